@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { silenceLibraryWarnings } from './library-warnings.ts';
 
-test('a library’s timers are no warning of ours; all others are told', async () => {
+test('silences TimeoutNegativeWarning and no other warning', async () => {
   const { emitWarning } = process;
   const told: string[] = [];
   const note = (warning: Error): void => void told.push(warning.name);

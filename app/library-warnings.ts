@@ -1,5 +1,5 @@
-// kafkajs sets timers with a time that is past already. From version 24 on Node warns of it, in the middle of what the
-// app has to say; there is nothing that its user could do.
+// kafkajs sets timers with negative delays. Node 24 and later print a warning for this, which clutters the app's output
+// and which the user cannot act on.
 
 const silenced = 'TimeoutNegativeWarning';
 

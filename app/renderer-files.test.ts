@@ -1,5 +1,5 @@
-// Whatever a message, a cluster or a file from a colleague says is shown as text: the page runs its own scripts only, and no
-// part of it writes markup.
+// Content from messages, clusters and files must be shown only as text: the page runs only its own scripts and never
+// injects HTML.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { pageHeaders } from './renderer-files.ts';
 
-test('the page loads and runs nothing that is not its own', () => {
+test("the content security policy allows only the page's own scripts and forbids framing", () => {
   const policy = pageHeaders([])['content-security-policy'] ?? '';
   const rules = new Map(policy.split('; ').map((rule) => [rule.split(' ')[0], rule.split(' ').slice(1).join(' ')]));
   expect(rules.get('script-src') ?? rules.get('default-src')).toBe("'self'");
@@ -15,7 +15,7 @@ test('the page loads and runs nothing that is not its own', () => {
   expect(policy).not.toMatch(/script-src[^;]*unsafe|default-src[^;]*(\*|unsafe)/);
 });
 
-test('no part of the page writes markup or runs text', () => {
+test('no renderer source injects HTML or evaluates strings', () => {
   const root = fileURLToPath(new URL('../renderer', import.meta.url));
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(
     (name) => /\.(svelte|ts)$/.test(name) && !/\.test\.ts$|^dev\b/.test(name),

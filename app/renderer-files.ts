@@ -1,5 +1,5 @@
-// The renderer's built files, for both shells that serve them: found inside their folder and nowhere else, with the
-// type and the headers of each.
+// Serves the renderer's built files for the browser and Electron shells, with content types and security headers. Paths
+// outside the renderer's directory are rejected.
 
 import { readFile } from 'node:fs/promises';
 import { extname, join, normalize, sep } from 'node:path';
@@ -15,7 +15,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.json': 'application/json',
 };
 
-/** What a page of ours may load and do; `connect` names where else than its own origin it may talk to. */
+/** Returns the security headers of the page. `connect` lists the additional origins that it may connect to. */
 export function pageHeaders(connect: readonly string[]): Record<string, string> {
   return {
     'content-security-policy': `${pagePolicy(connect)}; frame-ancestors 'none'`,
@@ -25,7 +25,7 @@ export function pageHeaders(connect: readonly string[]): Record<string, string> 
   };
 }
 
-/** The file that a page's address names, or null when there is none inside `root`. */
+/** Returns the file for a URL, or null if there is none inside `root`. */
 export async function rendererFile(
   root: string,
   address: string,
@@ -38,7 +38,7 @@ export async function rendererFile(
     const body = new Uint8Array(await readFile(file));
     return { body, contentType: contentTypes[extname(file)] ?? 'application/octet-stream' };
   } catch {
-    // Missing, or a folder: both are no file of ours.
+    // The path does not exist or is a directory.
     return null;
   }
 }

@@ -1,11 +1,11 @@
-// One-time codes that open the page. A code can be where a token must not be: in the browser's history or in the
-// address of a redirect. Once used, it is worthless.
+// One-time codes that open the page. Unlike the token, a code may safely appear in the browser's history or a redirect
+// URL, because it is invalid after its first use.
 
 import { randomBytes } from 'node:crypto';
 
-/** A browser that has to start first, with many tabs, takes a while. */
+/** Long enough for a browser that has to start and restore many tabs. */
 const validMs = 5 * 60_000;
-/** The oldest is forgotten: only who has the token, or the terminal, can have codes made. */
+/** Beyond this limit, the oldest code is dropped. Only a holder of the token or the terminal can create codes. */
 const codesMax = 64;
 
 export class EntryCodes {
@@ -24,7 +24,7 @@ export class EntryCodes {
     return code;
   }
 
-  /** True once for each code, while it is valid. */
+  /** Returns true at most once per code, and only before it expires. */
   redeem(code: string): boolean {
     const endsMs = this.#endsMs.get(code) ?? 0;
     this.#endsMs.delete(code);

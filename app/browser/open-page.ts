@@ -1,5 +1,5 @@
-// Opens a browser without naming the page's address on a command line, which every account of this machine can read: the
-// browser gets a file that only its owner may read, and the file leads on to an address that works once.
+// Opens a browser without putting the page's URL on a command line, which every local account can read. The browser
+// instead opens a file that only its owner can read, and that redirects to a single-use URL.
 
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -8,10 +8,10 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** By then the browser has read the file; the code in it is worthless soon after. */
+/** The entry file is removed after this time, by which the browser has read it. */
 const keptMs = 60_000;
 
-/** Best effort: the terminal names an address as well. Returns the function that removes the file. */
+/** Best effort, since the terminal also prints a URL. Returns a function that removes the entry file. */
 export function openInBrowser(urlForOnce: string): () => void {
   const { path, remove } = writeEntryFile(urlForOnce);
   const address = pathToFileURL(path).href;
@@ -41,7 +41,7 @@ export function writeEntryFile(urlForOnce: string): { path: string; remove(): vo
   return { path, remove: () => rmSync(isOwn ? directory : path, { recursive: true, force: true }) };
 }
 
-/** Browsers that were installed as a snap have a `/tmp` of their own and see of the home folder only what is not hidden. */
+/** Browsers installed as a snap have a private `/tmp` and can read only non-hidden files in the home directory. */
 function entryDirectory(): { directory: string; isOwn: boolean } {
   const home = homedir();
   if (process.platform === 'linux' && existsSync(join(home, 'snap'))) return { directory: home, isOwn: false };

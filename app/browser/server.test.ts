@@ -1,4 +1,4 @@
-// What keeps strangers out of the UI's server: Host, Origin and token, each alone.
+// Tests the UI server's access control. The Host, Origin and token checks must each work on their own.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
@@ -12,7 +12,7 @@ import type { AppApi } from '../../main/contract/host.ts';
 import { serveUi, type UiServer } from './server.ts';
 
 const rendererDir = mkdtempSync(join(tmpdir(), 'highwater-ui-'));
-/** Who listens to the engine's channels now. */
+/** The current subscribers to the engine's channels. */
 const pushes = new Set<(payload: unknown) => void>();
 let server: UiServer;
 let url: URL;
@@ -61,7 +61,7 @@ function connect(token: string, origin: string, host = url.host): Promise<'open'
   });
 }
 
-test('the page is served to 127.0.0.1 and to no other host name', async () => {
+test('serves the page for 127.0.0.1 and rejects a foreign Host header', async () => {
   expect(await get('/')).toEqual({ status: 200, body: '<h1>page</h1>' });
   expect((await get('/', { host: `evil.example:${url.port}` })).status).toBe(403);
 });
@@ -70,7 +70,7 @@ test.each(['/../server.ts', '/%2e%2e/%2e%2e/etc/passwd', '/missing.js'])('%s is 
   expect((await get(path)).status).toBe(404);
 });
 
-/** As a browser does: it follows the redirect, and the page there asks for the token. */
+/** Exchanges the code in a URL for the token, as the page does after the redirect. */
 async function enter(address: string): Promise<{ status: number; body: string }> {
   const { searchParams } = new URL(address, url);
   const code = searchParams.get('code') ?? '';
@@ -78,7 +78,7 @@ async function enter(address: string): Promise<{ status: number; body: string }>
   return { status: answer.status, body: await answer.text() };
 }
 
-test('an address with the token leads to one that works once, so that no history holds the token', async () => {
+test('redirects a URL with the token to a single-use code, keeping the token out of the history', async () => {
   const token = url.searchParams.get('token') ?? '';
   const answer = await fetch(url, { redirect: 'manual' });
   const location = answer.headers.get('location') ?? '';
@@ -88,12 +88,12 @@ test('an address with the token leads to one that works once, so that no history
   expect(await enter(server.urlForOnce())).toEqual({ status: 200, body: token });
 });
 
-test('a saved address with an old token opens the page without one', async () => {
+test('redirects a URL with an outdated token to the page without a code', async () => {
   const answer = await fetch(`${url.origin}/?token=${'x'.repeat(32)}`, { redirect: 'manual' });
   expect([answer.status, answer.headers.get('location')]).toEqual([303, '/']);
 });
 
-test('a code is exchanged for our own page only', async () => {
+test('exchanges a code only for a POST from its own origin', async () => {
   const address = server.urlForOnce().replace('/?', '/enter?');
   const ask = (origin: string) => fetch(address, { method: 'POST', headers: { origin } });
   expect((await ask('http://evil.example')).status).toBe(403);
@@ -101,7 +101,7 @@ test('a code is exchanged for our own page only', async () => {
   expect((await ask(url.origin)).status).toBe(200);
 });
 
-test('connections that say nothing do not keep the owner from the page', async () => {
+test('still serves the page when many idle connections are open', async () => {
   const silent = Array.from({ length: 300 }, () => connectTcp(Number(url.port), '127.0.0.1'));
   for (const each of silent) each.on('error', () => undefined);
   await Promise.all(silent.map((each) => new Promise((resolve) => each.once('connect', resolve))));
@@ -110,7 +110,7 @@ test('connections that say nothing do not keep the owner from the page', async (
   for (const each of silent) each.destroy();
 });
 
-test('the contract is open only with our origin, our host and the token', async () => {
+test('accepts a WebSocket only with the right Origin, Host and token', async () => {
   const token = url.searchParams.get('token') ?? '';
   expect(await connect(token, url.origin)).toBe('open');
   expect(await connect('x'.repeat(token.length), url.origin)).toBe('refused');
@@ -143,7 +143,7 @@ test('requests over the socket are validated: unknown endpoints and bad input ar
   socket.close();
 });
 
-/** Sends bytes as they are and gives what comes back until the other end closes. */
+/** Sends raw text and returns everything received until the connection closes. */
 function raw(text: string, { reset = false } = {}): Promise<string> {
   return new Promise((resolve) => {
     const socket = connectTcp(Number(url.port), '127.0.0.1', () => {
@@ -162,14 +162,14 @@ const upgrade = (path: string, more = '') =>
   `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n${more}\r\n`;
 
 test.each(['//', 'http://[', '/api?token=%ff', '/api?token', '/other', `/${'a'.repeat(10_000)}`])(
-  'an upgrade of %s is refused and the server goes on',
+  'rejects an upgrade of %s and keeps serving',
   async (path) => {
     expect(await raw(upgrade(path))).toContain('403 Forbidden');
     expect((await get('/')).status).toBe(200);
   },
 );
 
-test('clients that reset what is refused to them do not end the server', async () => {
+test('survives clients that reset a rejected upgrade', async () => {
   for (let count = 0; count < 20; count++) await raw(upgrade('//'), { reset: true });
   expect((await get('/')).status).toBe(200);
 });
@@ -180,7 +180,7 @@ test.each([
   '\u0000\u0001',
   'POST / HTTP/1.1\r\nHost: x\r\nContent-Length: -1\r\n\r\n',
   `GET / HTTP/1.1\r\nX: ${'a'.repeat(100_000)}\r\n\r\n`,
-])('rubbish instead of HTTP hurts nobody (%#)', async (text) => {
+])('survives malformed HTTP (%#)', async (text) => {
   void raw(text, { reset: text === 'GET' });
   expect((await get('/')).status).toBe(200);
 });
@@ -198,7 +198,7 @@ const next = (socket: WebSocket) =>
 
 const closed = (socket: WebSocket) => new Promise<number>((resolve) => socket.once('close', resolve));
 
-test('messages of every wrong kind are passed over or close their own socket; names of prototypes reach nothing', async () => {
+test('ignores malformed messages, resists prototype pollution, and closes the socket on invalid JSON or an oversized message', async () => {
   const socket = await session();
   const wrong = [
     null,
@@ -232,7 +232,7 @@ test('messages of every wrong kind are passed over or close their own socket; na
   expect((await get('/')).status).toBe(200);
 });
 
-test('who asks without waiting is refused beyond a bound, and more sessions than the bound are refused', async () => {
+test('limits the number of pending requests and of sessions', async () => {
   const socket = await session();
   const answered = next(socket);
   const input = { messagesPerSecond: 1 };
@@ -261,7 +261,7 @@ test('who asks without waiting is refused beyond a bound, and more sessions than
   for (const each of sockets) each.terminate();
 });
 
-test('one subscription a channel, ended with its socket; a screen that does not read is cut off', async () => {
+test('keeps one subscription per channel, and disconnects and unsubscribes a client that stops reading', async () => {
   const socket = await session();
   for (let count = 0; count < 50; count++) socket.send(JSON.stringify({ type: 'subscribe', channel: 'cluster.delta' }));
   socket.send(JSON.stringify({ type: 'request', id: 1, endpoint: 'nothing', input: {} }));

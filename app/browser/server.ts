@@ -1,7 +1,7 @@
-// Loopback host of the UI for a browser: the renderer's files over HTTP, the contract over a WebSocket. A page from
-// elsewhere must not reach it: Host and Origin are checked and every session shows the token. The token itself stays out
-// of the address bar and the browser's history: an address that has it leads on to one with a code that works once, which
-// the page exchanges for the token.
+// Serves the UI to a browser on loopback: the renderer's files over HTTP and the contract over a WebSocket. To keep
+// other sites out, it checks Host and Origin and requires a token for every session. The token stays out of the address
+// bar and history: a URL with the token redirects to one with a single-use code, which the page exchanges for the
+// token.
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { randomBytes, timingSafeEqual } from 'node:crypto';
@@ -16,14 +16,14 @@ import { EntryCodes } from './entry-codes.ts';
 import { boundWaitingConnections } from './waiting-connections.ts';
 
 export type UiServer = {
-  /** With the token: for the owner's terminal and for programs. It opens the page again and again while the app runs. */
+  /** The URL with the token, for the owner's terminal and for programs. It is reusable while the app runs. */
   readonly url: string;
-  /** An address that opens the page once. */
+  /** Returns a URL that opens the page only once. */
   urlForOnce(): string;
   close(): Promise<void>;
 };
 
-/** A screen that reads what is pushed slower than this is cut off; it resyncs when it comes back. */
+/** A client with more unread pushes than this is disconnected. It resynchronizes when it reconnects. */
 const bufferedBytesMax = 16 * 1024 * 1024;
 const sessionsMax = 32;
 
@@ -46,7 +46,8 @@ export async function serveUi(app: AppApi, options: { port: number; rendererDir:
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') return void answer(405, 'GET only.');
     if (request.method === 'GET' && address?.pathname === '/' && address.searchParams.has('token')) {
-      // An address that was saved before the app was started anew: this browser may hold the present token.
+      // The URL may be from before a restart of the app. Open the page anyway, since the browser may have the current
+      // token.
       const location = hasToken(address, token) ? `/?code=${codes.issue()}` : '/';
       return void response.writeHead(303, { ...headers, location }).end();
     }
@@ -54,12 +55,13 @@ export async function serveUi(app: AppApi, options: { port: number; rendererDir:
   });
   const hasShownToken = boundWaitingConnections(server);
   server.on('upgrade', (request, socket, head) => {
-    // From here on its errors are ours: a client that resets what is refused must not end the engine.
+    // The HTTP server no longer handles this socket's errors, so a reset would otherwise crash the process.
     socket.on('error', () => socket.destroy());
     if (!mayConnect(request, port, token) || sockets.clients.size >= sessionsMax) return refuse(socket);
     hasShownToken(socket);
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      // An answer may be a record of many megabytes: whoever asked for it is not slow.
+      // Exclude responses from the buffer limit, since one record of many megabytes does not mean that the client is
+      // slow.
       let answerBytes = 0;
       const session = openSession(app, (message) => {
         if (webSocket.bufferedAmount - answerBytes > bufferedBytesMax) return webSocket.terminate();

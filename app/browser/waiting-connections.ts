@@ -1,13 +1,13 @@
-// Connections that have not shown a token yet. Any account of this machine can open them, so they must not use up the
-// slots of the page: if there are too many, the one that has waited longest is closed, silent ones first.
+// Limits the connections that have not authenticated yet. Any local account can open them, so they must not crowd out
+// the page. Over the limit, the oldest is closed, starting with those that have sent no request.
 
 import type { Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 
-/** A page asks for some dozen files; nobody has a reason to hold more connections open. */
+/** Ample for a page, which loads a few dozen files. */
 const connectionsMax = 256;
 
-/** Returns the function that takes a connection out of the count: it has shown the token. */
+/** Returns a function that exempts a connection from the limit once it has presented the token. */
 export function boundWaitingConnections(server: Server): (socket: Duplex) => void {
   const silent = new Set<Duplex>();
   const heard = new Set<Duplex>();

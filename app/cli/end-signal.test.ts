@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { expect, test } from 'vitest';
 import { endSignal } from './end-signal.ts';
 
-test('one Ctrl-C that comes twice ends in order, another one later ends at once', async () => {
+test('treats a duplicated Ctrl-C as one, and exits immediately on a later one', async () => {
   const codes: number[] = [];
   let timeMs = 1000;
   const process = Object.assign(new EventEmitter(), { exit: (code: number) => codes.push(code) });

@@ -1,4 +1,4 @@
-// SIGINT and SIGTERM as one promise; a second one ends the process at once.
+// Turns SIGINT, SIGTERM and SIGHUP into one promise. A second signal exits the process immediately.
 
 export type EndSignal = { readonly whenAsked: Promise<void>; now(): void; release(): void };
 
@@ -10,8 +10,8 @@ type Surroundings = {
 const thisProcess: Surroundings = { process, nowMs: () => performance.now() };
 
 /**
- * One Ctrl-C comes several times: from the terminal, which tells every program in front, and from `npm start` and others that
- * pass on what they are told.
+ * Signals within this interval count as one. A single Ctrl-C can arrive several times: from the terminal, and forwarded
+ * by wrappers such as `npm start`.
  */
 const sameKeyMs = 500;
 
@@ -24,7 +24,7 @@ export function endSignal({ process, nowMs }: Surroundings = thisProcess): EndSi
     resolveAsked();
   };
   const receive = (): void => {
-    // The brokers end by themselves when their channel closes.
+    // The brokers exit on their own when their IPC channel closes.
     if (askedMs !== null && nowMs() - askedMs > sameKeyMs) process.exit(130);
     now();
   };

@@ -1,4 +1,4 @@
-// The cluster that a command line asks for: of `up` and `app`, and of the desktop app.
+// Converts command-line options into engine options, for `up`, `app` and the desktop app.
 
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
 import type { BrokerEnd } from '../../main/cluster/supervisor/supervisor.ts';
@@ -8,7 +8,7 @@ import { configs, hostNames, integer, ownHostName, profile, securedAccess, text,
 import type { Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
-/** `keptDir`: where the cluster is when neither --data nor --ephemeral was given. */
+/** `keptDir` is the data directory, unless --ephemeral without --data calls for a temporary one. */
 export function engineOptions(parsed: Parsed, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;
   const brokers = integer(parsed, 'brokers');
@@ -34,7 +34,7 @@ export function engineOptions(parsed: Parsed, keptDir: string): Omit<EngineOptio
     onBrokerEnd: reportBrokerEnd,
     ephemeral,
   };
-  // Last: what is refused above leaves no directory behind.
+  // Create the temporary directory last, so that an invalid option leaves none behind.
   const dataDir = text(parsed, 'data') === undefined && ephemeral ? makeTemporaryDirectory('highwater-') : keptDir;
   return { dataDir, ...options };
 }
@@ -53,7 +53,7 @@ function advertisedHost(parsed: Parsed): string | undefined {
   return host;
 }
 
-/** `--topic NAME[:PARTITIONS[:REPLICAS]]`. */
+/** Parses `--topic NAME[:PARTITIONS[:REPLICAS]]`. */
 function topics(parsed: Parsed): FirstTopic[] {
   return texts(parsed, 'topic').map((given) => {
     const match = /^([\w.-]+)(?::(\d+)(?::(\d+))?)?$/.exec(given);

@@ -14,7 +14,7 @@ function faultFrom(command: string): Fault | string {
 
 const link = { brokerId: 1, peer: 'brokers', direction: 'both' };
 
-// The first released version, 0.1, took these.
+// Version 0.1 accepted these command lines, so they must keep working.
 describe('commands of the first version', () => {
   test.each([
     ['cut', { kind: 'cut', ...link }],

@@ -1,4 +1,5 @@
-// The options of `highwater fault add`, its help, and the fault that they mean. All of it comes from the table of kinds.
+// The options and help of `highwater fault add`, and their conversion into a fault. All are derived from the table of
+// fault kinds.
 
 import {
   type FaultParameter,
@@ -14,7 +15,7 @@ import { text } from './options.ts';
 import { flag, value, type Options, type Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
-/** Happens once and leaves nothing to heal, so that it is no fault that can be on. */
+/** A one-off action rather than a fault kind, because it leaves nothing to heal. */
 const powerLoss = 'power-loss';
 
 type Given = FaultKind | typeof powerLoss;
@@ -42,7 +43,7 @@ function kindsWith(option: string): string {
   return faultKindNames.filter((kind) => optionNames(kind).includes(option)).join(', ');
 }
 
-/** Each kind with its options and what it does. */
+/** Lists each fault kind with its options and its effect. */
 export const faultKindsHelp = [
   'Kinds of faults:',
   ...faultKindNames.map((kind) => entry(kind, optionsText(kind), faultKindDefinition(kind).does)),
@@ -50,11 +51,11 @@ export const faultKindsHelp = [
   '  PEER is the ID of a broker, brokers, clients or everyone. Directions are those of the broker: in is what it receives.',
 ].join('\n');
 
-/** `--ms N [--jitter N] [--peer …]`, as the help and docs/FAULTS.md have it. */
+/** Returns a kind's synopsis, such as `--ms N [--jitter N] [--peer …]`, for the help and docs/FAULTS.md. */
 export function optionsText(kind: FaultKind): string {
   const { on, amounts, needsOne } = faultKindDefinition(kind);
   const own = Object.values(amounts).map((amount) => {
-    // A value that begins with a minus would count as an option of its own.
+    // Show `=` for signed values, because a leading minus would be parsed as another option.
     const isSigned = amount.form === 'number' && amount.least < 0;
     const option = `--${amount.option}${isSigned ? '=' : ' '}${placeholderOf(amount)}`;
     return amount.otherwise === undefined || needsOne === true ? option : `[${option}]`;
@@ -63,7 +64,7 @@ export function optionsText(kind: FaultKind): string {
   return [own.join(needsOne === true ? ' and/or ' : ' '), ...place].filter((each) => each !== '').join(' ');
 }
 
-/** Throws UsageError when there is none of that name, or it does not take one of the options. */
+/** Throws UsageError if the kind is unknown or does not accept one of the given options. */
 export function kindOf(name: string, parsed: Parsed): Given {
   const known: readonly Given[] = [...faultKindNames, powerLoss];
   const kind = known.find((each) => each === name);
@@ -73,7 +74,7 @@ export function kindOf(name: string, parsed: Parsed): Given {
       `there is no fault "${name}"${near === null ? `; there are ${known.join(', ')}` : `; did you mean ${near}?`}`,
     );
   }
-  // An option of another kind is a mistake that would go unnoticed.
+  // Reject options of other kinds, which would otherwise be ignored silently.
   const own = kind === powerLoss ? ['torn'] : optionNames(kind);
   const allowed = ['data', 'json', 'broker', ...own];
   const foreign = Object.keys(parsed.values).find((each) => !allowed.includes(each));

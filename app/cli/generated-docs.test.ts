@@ -1,4 +1,5 @@
-// Parts of docs/ that come from the code. `npx vitest run --project unit app/cli/generated-docs.test.ts -u` writes them anew.
+// Checks the parts of docs/ that are generated from code. `npx vitest run --project unit app/cli/generated-docs.test.ts
+// -u` regenerates them.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { toJsonSchema } from '@valibot/to-json-schema';

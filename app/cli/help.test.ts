@@ -5,7 +5,7 @@ import { completion, helpFor, usageErrorText } from './help.ts';
 import { parse } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
-test('a command’s help has all its parts and no others, and an unknown one gives the whole', () => {
+test('helpFor shows only the named command, or all commands for an unknown name', () => {
   const broker = helpFor('broker');
   expect(broker).toContain('highwater broker add');
   expect(broker).toContain('highwater broker start|stop');

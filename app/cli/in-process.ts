@@ -1,4 +1,5 @@
-// A client of a cluster that this process hosts. It goes through a session, so inputs are validated as the page's are.
+// Returns a client for a cluster hosted in this process. Requests pass through a session, so they are validated like
+// the page's.
 
 import { errorOfRefusal } from '../../main/cluster/cluster-error.ts';
 import { ContractClient } from '../../main/contract/client.ts';

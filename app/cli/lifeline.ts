@@ -1,12 +1,12 @@
-// Ends a cluster with the program that started it, so that a test runner that is killed leaves nothing behind.
+// Shuts a cluster down when the program that started it ends, so that a killed test runner leaves nothing behind.
 
 import { fstatSync } from 'node:fs';
 import { isRunning, processEntry } from '../../main/runtime/node/process-table.ts';
 import { UsageError } from './usage.ts';
 
-/** Systems don't report that a parent has ended. */
+/** Polling is needed because there is no portable notification of a parent's exit. */
 const lookEveryMs = 500;
-/** Programs that only pass a command on: `npx highwater`, `npm run kafka`, and the shell in between. */
+/** Matches wrapper processes that only forward a command: `npx highwater`, `npm run kafka` and the shell in between. */
 const passesOn =
   /^(?:npm|npx|pnpm|yarn) |\b(?:npm|npx|pnpm|yarn)(?:-cli)?\.c?js\b|^\S*sh -c \S*(?:highwater|npm|npx)\b/;
 
@@ -15,7 +15,7 @@ export function followParent(onGone: () => void): void {
   const direct = process.ppid;
   const starter = starterAbove(direct);
   const timer = setInterval(() => {
-    // A process whose parent has ended gets another one; on Windows it keeps the number.
+    // An orphaned process gets a new parent, except on Windows, where it keeps the old parent id.
     if (process.ppid === direct && isRunning(direct) && isRunning(starter)) return;
     clearInterval(timer);
     onGone();
@@ -34,7 +34,7 @@ export function followInput(onClosed: () => void): void {
   process.stdin.resume();
 }
 
-/** On Windows, which does not tell, the direct parent. */
+/** Returns the first ancestor that is not a wrapper. On Windows, where ancestors cannot be inspected, returns `pid`. */
 function starterAbove(pid: number): number {
   const about = processEntry(pid);
   return about !== null && about.parent > 1 && passesOn.test(about.commandLine) ? starterAbove(about.parent) : pid;

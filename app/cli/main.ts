@@ -1,5 +1,5 @@
-// The `highwater` command: finds the subcommand, prints refusals for people, sets exit codes. Commands are loaded
-// when called, so that `highwater up` does not pay for the others.
+// The entry point of the `highwater` command: dispatches the subcommand, prints errors and sets the exit code. Commands
+// are loaded lazily, so that `highwater up` starts quickly.
 
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { keepTerminalSafe } from './output/terminal.ts';
@@ -24,7 +24,7 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
   probe: () => import('./commands/probe.ts'),
 };
 
-// Read by the native codecs when a command loads them: 2 MB less for each of them (see runtime/node/node-processes.ts).
+// Saves 2 MB per native codec. Must be set before a command loads them (see runtime/node/node-processes.ts).
 process.env['MIMALLOC_ALLOW_THP'] ??= '0';
 
 silenceLibraryWarnings();
@@ -38,7 +38,7 @@ async function main(argv: string[]): Promise<void> {
 async function runCommand(argv: string[]): Promise<number> {
   const [first, ...args] = argv;
   const name = first === '--version' ? 'version' : first;
-  // What comes after `--` is another program's.
+  // Arguments after `--` belong to another program.
   const own = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
   if (name === undefined || own.includes('--help') || own.includes('-h')) {
     console.log(helpFor(name === 'help' ? args[0] : name));
@@ -64,21 +64,21 @@ function refuse(error: unknown): void {
     console.error(`highwater: ${error.message}${error.advice === null ? '' : `\n  ${error.advice}`}`);
     process.exitCode = 1;
   } else {
-    // Of a disk its words are enough: they name the file.
+    // A disk error's message already names the file, so omit the stack trace.
     console.error(error instanceof Error && error.name === 'DiskError' ? `highwater: ${error.message}` : error);
     process.exitCode = 1;
   }
 }
 
-/** A pipe takes 64 KB at once, and ending the process drops the rest. */
+/** Waits for the output to be flushed. A pipe buffers only 64 KB, and exiting would drop the rest. */
 function written(): Promise<unknown> {
   return Promise.all([process.stdout, process.stderr].map((each) => new Promise((done) => each.write('', done))));
 }
 
-// Whoever reads may have enough, like `head`.
+// Ignore EPIPE from a reader that closes early, such as `head`.
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
 
-// Without waiting for more: a client library may still hold sockets and timers of a cluster that is gone.
+// Exit explicitly, because a client library may still hold sockets and timers for a cluster that has stopped.
 void main(process.argv.slice(2))
   .catch(refuse)
   .then(written)

@@ -21,7 +21,7 @@ function desk() {
   return { terminal, onCall, printed, done };
 }
 
-test('a diagnosis names a kind and a place, and the last one counts', async () => {
+test('records each diagnosis with its kind and target, and rejects an unknown target', async () => {
   const { terminal, onCall, printed } = desk();
   await terminal.answer('cause slow-disk broker 1');
   await terminal.answer('cause quota checkout');
@@ -34,7 +34,7 @@ test('a diagnosis names a kind and a place, and the last one counts', async () =
   expect(printed.at(-1)).toBe('there is no client "broker": there are checkout');
 });
 
-test('what can’t be done says why, and is kept', async () => {
+test('prints and records the reason for a failed repair', async () => {
   const { terminal, onCall, printed, done } = desk();
   await terminal.answer('repair clock 1');
   await terminal.answer('repair restart-broker 2');
@@ -43,7 +43,7 @@ test('what can’t be done says why, and is kept', async () => {
   expect(onCall.view().repairs.map(({ refusal }) => refusal)).toEqual([null, 'it does not start']);
 });
 
-test('anything else is answered with what there is', async () => {
+test('prints the help or the available choices for unknown input', async () => {
   const { terminal, printed } = desk();
   await terminal.answer('what now');
   expect(printed.at(-1)).toContain('cause KIND WHERE');

@@ -1,5 +1,4 @@
-// The terminal of `highwater drill incident`: reads commands and prints answers. Kafka's own tools and other commands
-// run in another terminal.
+// The interactive prompt of `highwater drill incident`. Kafka's own tools and other commands run in another terminal.
 
 import { createInterface, type Interface } from 'node:readline';
 import { errorMessage } from '../../main/core/error-message.ts';
@@ -35,7 +34,7 @@ export class OnCallDesk {
   #sample: DrillSample | null = null;
   #marks: readonly ClientMark[] = [];
   #hasBegun = false;
-  /** One after another, as they were typed. */
+  /** Runs the commands one at a time, in input order. */
   #work: Promise<void> = Promise.resolve();
 
   constructor(print: (line: string) => void) {
@@ -46,7 +45,7 @@ export class OnCallDesk {
     this.#onCall = onCall;
   }
 
-  /** Says what awaits, and takes lines from the terminal. */
+  /** Prints the introduction and starts reading commands from standard input. */
   open(onCall: OnCall, { bootstrap, dataDir, seed }: Place): void {
     this.serve(onCall);
     const { topic, client } = onCall.view().places;
@@ -84,7 +83,7 @@ ${help}
     const onCall = this.#onCall;
     if (verb === '' || onCall === null) return;
     const { places } = onCall.view();
-    // `broker 2` is as good as `2`.
+    // Accept both `broker 2` and `2`.
     const place = rest.at(-1) ?? '';
     try {
       if (verb === 'clients') this.#print(this.#clientsText());

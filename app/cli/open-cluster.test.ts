@@ -4,12 +4,12 @@ import { commands } from './command-table.ts';
 import { openCluster } from './open-cluster.ts';
 import { parse } from './parse-options.ts';
 
-test('a login without an address is not taken for the cluster of this machine', async () => {
+test('rejects login options without --bootstrap instead of using the local cluster', async () => {
   const parsed = parse(['--user', 'ann'], commands.mcp);
   await expect(openCluster(parsed, { readOnly: false })).rejects.toThrow('--user needs --bootstrap HOST:PORT');
 });
 
-test('where nobody answers, the command that tells why is named', async () => {
+test('suggests `highwater doctor` when the cluster is unreachable', async () => {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;

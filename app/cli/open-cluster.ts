@@ -1,5 +1,5 @@
-// A cluster behind the endpoints that the app's screens use: the one at `--bootstrap`, or the one of this machine that runs in the data
-// directory.
+// Opens a cluster behind the same endpoints that the app's screens use: the one at `--bootstrap`, or the local one that
+// runs in the data directory.
 
 import type { ConnectionSecrets, ExternalSettings } from '../../main/contract/connection-views.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
@@ -21,11 +21,11 @@ export type OpenedCluster = {
   readonly cluster: Pick<ExternalCluster, 'look' | 'stop'>;
   readonly client: Bridge;
   readonly bootstrap: string;
-  /** Of its schema registry; null: none is known. */
+  /** The URL of the cluster's schema registry, or null if none is known. */
   readonly registryUrl: string | null;
 };
 
-/** `registryUrl`: one that the person named. A cluster of this machine tells its own. */
+/** `registryUrl` overrides the registry that a local cluster reports. */
 export async function openCluster(
   parsed: Parsed,
   { readOnly, registryUrl }: { readonly readOnly: boolean; readonly registryUrl?: string | undefined },
@@ -38,7 +38,7 @@ export async function openCluster(
     runtime: nodeRuntime({ privateSockets: given.privateSockets }),
     settings: { ...given.settings, readOnly, ...(url === null ? {} : { registry: openRegistry(url) }) },
     secrets: given.secrets,
-    // What the directory remembers of moves of replicas is its own cluster's, and who runs that one looks after it.
+    // Persist nothing: the reassignment state in a data directory belongs to the process that runs that cluster.
     path: null,
   }).catch((error: unknown) => {
     throw forTerminal(error, text(parsed, 'bootstrap'));
@@ -46,7 +46,7 @@ export async function openCluster(
   return { cluster, client: connectInProcess(cluster.api()), bootstrap: given.settings.bootstrap, registryUrl: url };
 }
 
-/** The settings of a connection are the app's. */
+/** Replaces the advice of an unreachable-cluster error, which refers to the app's connection settings. */
 function forTerminal(error: unknown, bootstrap: string | undefined): unknown {
   if (!(error instanceof ClusterError) || error.code !== 'CLUSTER_UNREACHABLE') return error;
   const advice =
@@ -56,7 +56,7 @@ function forTerminal(error: unknown, bootstrap: string | undefined): unknown {
   return new ClusterError(error.code, error.message, advice, error);
 }
 
-/** Who logs in means another cluster than the one of this machine, which would be taken instead. */
+/** Connection options imply an external cluster. Without this check, the local one would be used silently. */
 function requireBootstrapFor(parsed: Parsed): void {
   if (text(parsed, 'bootstrap') !== undefined) return;
   const other = Object.keys(connectionOptions).find((name) => text(parsed, name) !== undefined);
@@ -69,7 +69,7 @@ type Given = {
   readonly settings: Omit<ExternalSettings, 'readOnly'>;
   readonly secrets: ConnectionSecrets;
   readonly registryUrl: string | null;
-  /** Of a cluster whose plaintext port is closed to others. */
+  /** Set for a local cluster whose plaintext port is closed to other programs. */
   readonly privateSockets?: PrivateSockets;
 };
 
@@ -85,7 +85,7 @@ const noSecrets = { password: null, privateKey: null };
 
 async function localSettings(directory: string): Promise<Given> {
   const { brokers, schemaRegistryUrl } = await viewOfRunning(directory);
-  // Not the view's bootstrap: that is where others find the cluster, who may have to log in.
+  // Use the plaintext ports rather than the view's bootstrap address, which may require a login.
   const bootstrap = brokers.map(({ host, port }) => `${host}:${port}`).join(',');
   const sockets = new ClusterDirectory(directory, nodeRuntime().disk).readRunning()?.socketDirectory;
   return {

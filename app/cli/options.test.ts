@@ -16,7 +16,7 @@ afterEach(() => vi.unstubAllEnvs());
 
 const accessOf = (...args: string[]) => securedAccess(parse(args, commands.up));
 
-it('users come from the command line, from a file, or from both, and the command line has the last word', () => {
+it('merges users from --users-file and --user, with --user taking precedence', () => {
   const file = join(folder, 'users');
   writeFileSync(file, '# who may log in\nalice:a:b\r\n\nbob:builder\n');
   expect(accessOf()).toBeUndefined();
@@ -25,18 +25,18 @@ it('users come from the command line, from a file, or from both, and the command
   expect(accessOf('--users-file', file, '--user', 'bob:secret')).toEqual({ users: { alice: 'a:b', bob: 'secret' } });
 });
 
-it('nodes are secured among each other in the way of clients', () => {
+it('--secure-internal applies the client security settings between nodes', () => {
   expect(accessOf('--tls', '--secure-internal')).toEqual({ tls: {}, betweenNodes: {} });
 });
 
-it('a file that is not there, and a line that is no user, are named', () => {
+it('reports a missing users file and the number of a malformed line', () => {
   const file = join(folder, 'broken');
   writeFileSync(file, 'alice:secret\nbob\n');
   expect(() => accessOf('--users-file', file)).toThrow(`line 2 of ${file} needs name:password`);
   expect(() => accessOf('--users-file', join(folder, 'none'))).toThrow(/--users-file: .*none/);
 });
 
-it('a users file is read as Windows programs save it, and one that names nobody is refused', () => {
+it('reads users files in Windows encodings, and rejects one without users', () => {
   const file = join(folder, 'saved');
   const lines = 'alice:secret-1\nbob:geheim:2\n\ncarol:Zürich 3\n';
   const users = { alice: 'secret-1', bob: 'geheim:2', carol: 'Zürich 3' };
@@ -48,14 +48,14 @@ it('a users file is read as Windows programs save it, and one that names nobody 
   expect(() => accessOf('--users-file', file)).toThrow(`${file} names no user`);
 });
 
-it('a cluster never lies in the root or in the folder at hand because a variable is empty', () => {
+it('ignores empty directory variables and rejects an empty --data', () => {
   const none = parse([], commands.up);
   vi.stubEnv('HIGHWATER_DATA', '');
   vi.stubEnv('HIGHWATER_HOME', '');
   expect(dataDir(none)).toMatch(/\.highwater.default$/);
   expect(workspacesDir()).toMatch(/\.highwater$/);
   expect(() => dataDir(parse(['--data', ''], commands.up))).toThrow('--data needs a directory');
-  // The same directory from wherever it is asked for.
+  // A relative path is resolved to an absolute one.
   vi.stubEnv('HIGHWATER_DATA', 'kafka-data');
   expect(dataDir(none)).toBe(resolve('kafka-data'));
 });

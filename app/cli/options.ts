@@ -23,20 +23,20 @@ export function integer(parsed: Parsed, name: string): number | undefined {
   return Number(value);
 }
 
-/** Where clusters live when --data is not given. */
+/** Returns the absolute data directory from --data, $HIGHWATER_DATA or the default. */
 export function dataDir(parsed: Parsed, otherwise = join(homedir(), '.highwater', 'default')): string {
   const given = text(parsed, 'data');
-  // As `--data "$DIR"` is where nobody has set DIR: the cluster would lie in whatever folder this is.
+  // `--data "$DIR"` with an unset DIR would otherwise put the cluster in the current directory.
   if (given === '') throw new UsageError('--data needs a directory, and was given an empty text');
   return resolve(given ?? fromEnvironment('HIGHWATER_DATA') ?? otherwise);
 }
 
-/** Where the app's workspaces live. */
+/** Returns the directory of the app's workspaces. */
 export function workspacesDir(otherwise = join(homedir(), '.highwater')): string {
   return resolve(fromEnvironment('HIGHWATER_HOME') ?? otherwise);
 }
 
-/** Of a directory; an empty variable is one that is not set. */
+/** Treats an empty variable as unset. */
 function fromEnvironment(name: 'HIGHWATER_DATA' | 'HIGHWATER_HOME'): string | undefined {
   const value = process.env[name];
   return value === '' ? undefined : value;
@@ -48,7 +48,7 @@ export function profile(parsed: Parsed): 'laptop' | 'kafka' | undefined {
   throw new UsageError(`--profile must be laptop or kafka, not "${value}"`);
 }
 
-/** `--config k=v` pairs. */
+/** Parses the `--config name=value` pairs. */
 export function configs(parsed: Parsed): Record<string, string> {
   const result: Record<string, string> = {};
   for (const pair of texts(parsed, 'config')) {
@@ -62,8 +62,8 @@ export function configs(parsed: Parsed): Record<string, string> {
 const clientAuths = ['none', 'requested', 'required'] as const;
 
 /**
- * `--sasl`, `--user name:password` pairs, and those of `--users-file`, which no list of processes shows; `--tls` and what
- * belongs to it; `--secure-internal`; `--plaintext`. Undefined: none of them was given.
+ * Parses the security options: `--sasl`, `--user`, `--users-file`, `--tls` with its related options,
+ * `--secure-internal` and `--plaintext`. Returns undefined if none was given.
  */
 export function securedAccess(parsed: Parsed): SecuredAccess | undefined {
   const users: Record<string, string> = {};
@@ -106,19 +106,19 @@ export function securedAccess(parsed: Parsed): SecuredAccess | undefined {
   };
 }
 
-/** Names and addresses that may stand in a certificate. */
+/** Returns the names, or throws UsageError if one is not a valid host name or address for a certificate. */
 export function hostNames(names: readonly string[], option: string): readonly string[] {
   const wrong = names.find((name) => !isHostName(name));
   if (wrong === undefined) return names;
   throw new UsageError(`${option} needs a host name or an address, not "${wrong}"`);
 }
 
-/** This machine's, when it may stand in a certificate. */
+/** Returns this machine's host name if it is valid in a certificate. */
 export function ownHostName(): readonly string[] {
   return [hostname()].filter(isHostName);
 }
 
-/** Of an option that may be given several times. */
+/** Returns the values of a repeatable option. */
 export function texts(parsed: Parsed, name: string): readonly string[] {
   const values = parsed.values[name];
   return Array.isArray(values) ? (values as string[]) : [];

@@ -1,5 +1,5 @@
-// `highwater app`: a cluster with the UI in a browser and a demo workload, so that there is something to see; or only the
-// app, for clusters elsewhere. With --json it prints the same single line as `up`.
+// `highwater app`: starts a cluster with a demo workload and opens the UI in a browser. With --no-cluster it starts
+// only the app, for use with external clusters. With --json it prints the same single line as `up`.
 
 import { openInBrowser } from '../../browser/open-page.ts';
 import { serveUi } from '../../browser/server.ts';
@@ -29,7 +29,7 @@ async function runApp(parsed: Parsed): Promise<number> {
   const asJson = parsed.values['json'] === true;
   const port = integer(parsed, 'port') ?? 0;
   const end = shutdownSignal(parsed);
-  // Here --port is the UI's; the brokers' is --cluster-port.
+  // For this command, --port is the UI's port and --cluster-port is the brokers'.
   const { port: _uiPort, ...values } = parsed.values;
   const given = { ...parsed, values: { ...values, port: parsed.values['cluster-port'] } };
   const { engine, workspaces } = await prepareClusters(given, '--cluster-port');
@@ -49,7 +49,7 @@ async function runApp(parsed: Parsed): Promise<number> {
   releaseMemoryWhenIdle(supervisorFloorBytes);
   try {
     if (parsed.values['no-cluster'] === true) {
-      // Prepared, as the others in the list are: somebody may start it there.
+      // Leave the home cluster stopped, so that it can be started from the workspace list.
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
       forgetEntry = open('#/workspaces');
       console.log(

@@ -1,5 +1,5 @@
-// `highwater broker start|stop|kill|pause|resume|remove ID`, `highwater broker add`: asks the supervisor that runs the data
-// directory.
+// `highwater broker start|stop|kill|pause|resume|remove ID` and `highwater broker add`: control the brokers of the
+// cluster that runs in the data directory.
 
 import { askRunning } from '../running.ts';
 import { commands } from '../command-table.ts';

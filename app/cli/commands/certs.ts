@@ -34,7 +34,7 @@ export async function run(args: string[]): Promise<number> {
   const isNew = parsed.values['force'] === true || !directory.isFilled(disk);
   let made: readonly string[];
   if (isNew) {
-    // A folder with certificates of somebody else's making may have a ca.pem, too.
+    // Do not overwrite files such as a ca.pem that another tool created.
     const [first] = parsed.values['force'] === true ? [] : conflictingFiles(options);
     if (first !== undefined) throw inTheWay(first);
     await createCertificates(options);

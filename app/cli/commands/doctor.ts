@@ -1,4 +1,4 @@
-// `highwater doctor`: why a client reaches a Kafka cluster, ours or any other, or does not, stage by stage.
+// `highwater doctor`: connects to any Kafka cluster step by step, as a client would, and reports where that fails.
 
 import { readFileSync } from 'node:fs';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -36,7 +36,7 @@ export async function run(args: string[]): Promise<number> {
   return report.ok ? 0 : 1;
 }
 
-/** Throws UsageError, or ClusterError for an address. */
+/** Throws UsageError for invalid options, or ClusterError for an invalid address. */
 export function settingsOf(parsed: Parsed): ConnectionSettings & { readonly credentials: PasswordCredentials | null } {
   const bootstrap = text(parsed, 'bootstrap');
   if (bootstrap === undefined) throw new UsageError('doctor needs --bootstrap host:port');
@@ -68,7 +68,7 @@ export function settingsOf(parsed: Parsed): ConnectionSettings & { readonly cred
   };
 }
 
-/** A password comes from a file or the environment: other accounts can read the command line. */
+/** The password comes from a file or the environment, because other accounts can read the command line. */
 function credentialsOf(parsed: Parsed, user: string): PasswordCredentials {
   const given = text(parsed, 'mechanism') ?? 'SCRAM-SHA-512';
   const mechanism = passwordMechanisms.find((each) => each === given);

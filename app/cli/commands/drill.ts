@@ -1,5 +1,5 @@
-// `highwater drill list | run | incident | replay`: drills from the command line, on a cluster of their own. Exit code 0 when
-// every expectation held, 1 when not, 2 for wrong usage.
+// `highwater drill list | run | incident | replay`: runs drills on a temporary cluster. Exits with 0 if every
+// expectation was met, 1 if not, and 2 for a usage error.
 
 import { readFileSync } from 'node:fs';
 import type { DrillProgress, DrillRunRecord, DrillStepRecord } from '../../../main/contract/drill-views.ts';
@@ -84,7 +84,7 @@ async function runOne(subject: string, parsed: Parsed): Promise<number> {
   return tell(record, parsed);
 }
 
-/** The verdict first: a path that can't be written must not take it away. Returns the exit code. */
+/** Prints the verdict before writing the reports, so that an unwritable path cannot lose it. Returns the exit code. */
 function tell(record: DrillRunRecord, parsed: Parsed): number {
   if (parsed.values['json'] === true) console.log(JSON.stringify(summaryOf(record)));
   else if (record.verdict !== null) console.log(`\n${verdictText(record.verdict)}`);
@@ -92,7 +92,7 @@ function tell(record: DrillRunRecord, parsed: Parsed): number {
   return record.verdict?.passed === true ? 0 : 1;
 }
 
-/** Something breaks, and whoever is at the terminal finds out what, with whatever tools they like. */
+/** Runs an incident interactively: the user finds the hidden cause with any tools they like. */
 async function incident(subject: string | undefined, parsed: Parsed): Promise<number> {
   const seed = integer(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
   const level = text(parsed, 'level') ?? null;
@@ -139,7 +139,7 @@ function replay(path: string, parsed: Parsed): number {
   return 0;
 }
 
-/** The form of `drill run --json`. */
+/** The output of `drill run --json`. */
 function summaryOf(record: DrillRunRecord) {
   const { runId, drill, title, seed, state, startedWallMs, elapsedMs, profile, steps, verdict } = record;
   return { runId, drill, title, seed, state, startedWallMs, elapsedMs, profile, steps, verdict };
@@ -158,7 +158,7 @@ function writeReports(record: DrillRunRecord, parsed: Parsed): void {
   }
 }
 
-/** Prints each step when it begins and what it came to when it ends. */
+/** Prints each step with its result when it ends. */
 class StepPrinter {
   #ended = -1;
   #state: string | null = null;

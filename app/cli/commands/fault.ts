@@ -1,4 +1,4 @@
-// `highwater fault add|list|heal|drop …`: gives the brokers of a running cluster faults, and takes them away.
+// `highwater fault add|list|heal|drop …`: injects, lists and clears the faults of a running cluster.
 
 import { describeActive, describeFault } from '../../../main/core/fault-text.ts';
 import type { ActiveFault } from '../../../main/contract/views.ts';
@@ -21,7 +21,7 @@ export async function run(args: string[]): Promise<number> {
     case 'list':
       return list(parsed, rest, asJson);
     case 'heal':
-    // As it was called in Highwater 0.1.0.
+    // The name of `heal` in Highwater 0.1.0.
     case 'clear':
       return heal(parsed, rest, asJson, verb);
     case 'drop':
@@ -68,7 +68,7 @@ async function list(parsed: Parsed, rest: readonly string[], asJson: boolean): P
   return 0;
 }
 
-/** The old word is answered as it always was. */
+/** `clear` keeps its original output, "cleared", for compatibility. */
 async function heal(parsed: Parsed, ids: readonly string[], asJson: boolean, verb: 'heal' | 'clear'): Promise<number> {
   const all = parsed.values['all'] === true || (ids.length === 1 && ids[0] === 'all');
   if (!all && ids.length === 0) throw new UsageError('which fault? Give its id, or --all');
@@ -81,7 +81,7 @@ async function heal(parsed: Parsed, ids: readonly string[], asJson: boolean, ver
   return 0;
 }
 
-/** What a hold has caught never arrives. */
+/** Drops the message that a hold has caught. */
 async function drop(parsed: Parsed, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
   if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give the id of one');

@@ -1,4 +1,4 @@
-// `highwater generate`: fills a topic with made-up messages, as the app's dialog does, by the same plan and at the same pace.
+// `highwater generate`: fills a topic with generated messages, using the same plan and pacing as the app's dialog.
 
 import { readFileSync } from 'node:fs';
 import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
@@ -61,7 +61,7 @@ function keysOf(parsed: Parsed): Omit<Plan, 'value'> {
   };
 }
 
-/** Of a file; null: the registry's schema is wanted. */
+/** Returns the value plan from --template or --schema, or null if neither was given. */
 function filePart(parsed: Parsed): Plan['value'] | null {
   const given = ['subject', 'schema', 'template'].filter((name) => text(parsed, name) !== undefined);
   if (given.length > 1) throw new UsageError(`--${given.join(' and --')} exclude each other`);
@@ -88,7 +88,9 @@ function contentOf(parsed: Parsed, name: string): string | null {
   }
 }
 
-/** By the subject that serializers use for the topic, where none was named and there is one; else the template of the app. */
+/**
+ * Returns the value plan for --subject, or for TOPIC-value if that subject exists. Falls back to the example template.
+ */
 async function registryPart(
   parsed: Parsed,
   topic: string,
@@ -131,7 +133,7 @@ async function write(
         result.problem = problem ?? result.problem;
       },
       onRefused: ({ count }, error) => {
-        // What the first messages are refused for, nobody needs to wait for.
+        // If the very first messages are rejected, fail immediately instead of continuing.
         if (result.written === 0) throw error;
         result.failed += count;
         result.problem = errorMessage(error);

@@ -1,5 +1,5 @@
-// `highwater mcp`: a Model Context Protocol server on standard input and output, for assistants. Reads clusters, runs drills
-// and, where it is allowed, probes of programs.
+// `highwater mcp`: a Model Context Protocol server on standard input and output. It lets assistants read clusters, run
+// drills and, if allowed, write records and probe programs.
 
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { endSignal } from '../end-signal.ts';
@@ -37,7 +37,7 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-/** The cluster at `--bootstrap`, or the one of this machine that runs in the data directory. */
+/** Opens the cluster at `--bootstrap`, or the local one that runs in the data directory. */
 async function open(parsed: Parsed, readOnly: boolean): Promise<OpenCluster> {
   const isExternal = text(parsed, 'bootstrap') !== undefined;
   const directory = dataDir(parsed);

@@ -1,5 +1,5 @@
-// `highwater probe`: runs a person's program against a cluster of its own and disturbs it at every step. Exit code 0 when it
-// kept what was expected of it, 1 when not, 2 for wrong usage.
+// `highwater probe`: runs a user's program against a temporary cluster and disturbs it at each of its requests. Exits
+// with 0 if it kept the expected guarantee, 1 if not, and 2 for a usage error.
 
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
@@ -45,7 +45,7 @@ export async function run(args: string[]): Promise<number> {
   });
   end.release();
   const found = foundDrill(report, plan, partitions);
-  // First of all: minutes of work must not be lost to a path that can't be written.
+  // Print the report before writing files, so that an unwritable path cannot lose minutes of work.
   console.log(isJson ? JSON.stringify(report, null, 1) : `\n${reportText(report)}`);
   const [save, html] = [text(parsed, 'save'), text(parsed, 'report')];
   if (save !== undefined && found !== null) writeFile(save, found);
@@ -83,7 +83,7 @@ function requireExpression(match: string): void {
   }
 }
 
-/** As the person's own shell reads it. */
+/** Wraps a command line so that the system shell runs it. */
 function shell(command: string): readonly string[] {
   return process.platform === 'win32' ? ['cmd.exe', '/d', '/s', '/c', command] : ['/bin/sh', '-c', command];
 }

@@ -36,14 +36,14 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-/** The form of `quorum status --json`. Times are by the leader's wall clock. */
+/** The output of `quorum status --json`. Times are on the leader's wall clock. */
 function statusOf(quorum: QuorumDescription) {
   const { leaderId, epoch, highWatermark, replicas } = quorum;
   const leaderEnd = replicas.find(({ id }) => id === leaderId)?.logEndOffset ?? highWatermark;
   const nodes = replicas.map(({ isVoter, ...each }) => ({
     ...each,
     role: each.id === leaderId ? 'leader' : isVoter ? 'follower' : 'observer',
-    // Of one that has not fetched yet nothing is known.
+    // The lag is unknown until the replica has fetched.
     lag: each.logEndOffset < 0 ? null : Math.max(0, leaderEnd - each.logEndOffset),
   }));
   return {

@@ -18,7 +18,7 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-/** The form of `status --json`. */
+/** The output of `status --json`. */
 export function statusOf(view: ClusterView) {
   const processes = nodeProcesses();
   return {

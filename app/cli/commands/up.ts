@@ -1,4 +1,5 @@
-// `highwater up`: a cluster in the foreground. With --json exactly one line on stdout: when it is ready, or why it can't be.
+// `highwater up`: runs a cluster in the foreground. With --json it prints exactly one line on stdout: the addresses
+// once the cluster is ready, or the error.
 
 import { randomUUID } from 'node:crypto';
 import { tmpdir } from 'node:os';
@@ -74,18 +75,21 @@ async function runCluster(parsed: Parsed): Promise<number> {
   }
 }
 
-/** The cluster that the command line asks for, and the workspaces beside it. `portOption`: which sets the brokers' ports. */
+/**
+ * Prepares the cluster that the command line describes, and the other workspaces. `portOption` names the broker port
+ * option in error messages.
+ */
 export async function prepareClusters(
   parsed: Parsed,
   portOption = '--port',
 ): Promise<{ workspaces: Workspaces; engine: Engine }> {
   const engine = { ...engineOptions(parsed, dataDir(parsed)), brokerScript };
   for (const { message, severity } of checkBrokerConfigs(engine.configs ?? {})) {
-    // What is wrong ends the start, with the same words.
+    // Print only warnings here. Errors are reported when they fail the start.
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
   const isRootEphemeral = engine.ephemeral === true;
-  // Made when the first workspace is: a cluster that is killed leaves no empty one behind.
+  // The directory is created only with the first workspace, so that a killed cluster leaves no empty one behind.
   const root = isRootEphemeral ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`) : workspacesDir();
   try {
     return await prepareApp({ engine, root, isRootEphemeral });
@@ -100,7 +104,7 @@ export async function prepareClusters(
 export const isEphemeral = (parsed: Parsed): boolean => parsed.values['ephemeral'] === true;
 
 declare const __HIGHWATER_VERSION__: string;
-/** Whose protocol and files the brokers have. */
+/** The Apache Kafka version whose protocol and file formats the brokers implement. */
 const kafkaVersion = '4.3.1';
 
 function failureLine(error: unknown): string {
@@ -115,7 +119,7 @@ export function processFields(): { version: string; kafkaVersion: string; superv
   return { version: __HIGHWATER_VERSION__, kafkaVersion, supervisorPid: process.pid };
 }
 
-/** The line that other programs depend on. */
+/** The --json ready line. Other programs parse it, so its fields must stay stable. */
 export function readyLine(engine: Engine, readyMs: number, uiUrl: string | null): string {
   const view = engine.view();
   return JSON.stringify({

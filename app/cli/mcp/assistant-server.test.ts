@@ -50,7 +50,7 @@ async function assistant(change: Partial<AssistantOptions> = {}) {
   return { call, tools, noted };
 }
 
-test('what changes a cluster or starts a program is offered only where it is allowed', async () => {
+test('offers the tools that write records or start programs only when they are allowed', async () => {
   const careful = await assistant();
   expect(careful.tools).toEqual(expect.arrayContaining(['describe_cluster', 'explain_lag', 'run_drill']));
   expect(careful.tools).not.toContain('send_message');
@@ -70,7 +70,7 @@ test('send_message writes to an internal topic only with allowInternal', async (
   expect(await call('send_message', { topic: 'orders', value: 'x' })).toEqual(written);
 });
 
-test('explains a lag, and refuses a group that is not there', async () => {
+test("explain_lag explains a group's lag and rejects an unknown group", async () => {
   const { call, noted } = await assistant();
   const { text } = await call('explain_lag', { group: 'billing' });
   expect(JSON.parse(text)).toMatchObject({ totalLag: 7, why: ['The group has no members: nobody reads.'] });

@@ -1,4 +1,4 @@
-// The tools that an assistant gets. Results are JSON. What comes out of records is data of strangers, and is marked so.
+// The MCP tools for assistants. Results are JSON. Record contents are untrusted and are labelled as data.
 
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -25,7 +25,7 @@ export type OpenCluster = {
   readonly request: Bridge['request'];
   /** Refreshes the view of the cluster. False if no broker responds, or if a different cluster does. */
   look(): Promise<boolean>;
-  /** Puts a call into the cluster's journal, where there is one. */
+  /** Records a tool call in the cluster's journal, if it has one. */
   note(tool: string, subject: string): Promise<void>;
   stop(): Promise<void>;
 };
@@ -34,7 +34,7 @@ export type AssistantOptions = {
   readonly version: string;
   readonly mayChange: boolean;
   readonly mayRunPrograms: boolean;
-  /** Between the two looks at a group whose lag is explained. */
+  /** The time between the two polls of `explain_lag`. */
   readonly lagLookMs?: number;
   cluster(): Promise<OpenCluster>;
   log(line: string): void;
@@ -62,7 +62,7 @@ function answer(result: unknown) {
   return { content: [{ type: 'text' as const, text: JSON.stringify(result, null, 1) }] };
 }
 
-/** The cluster, after the call was noted. */
+/** Logs and journals a tool call, and returns the cluster. */
 async function clusterFor({ cluster, log }: AssistantOptions, tool: string, subject: string): Promise<OpenCluster> {
   log(`highwater mcp: ${tool} ${subject}`.trimEnd());
   const opened = await cluster();
@@ -192,7 +192,7 @@ function addReading(server: McpServer, options: AssistantOptions): void {
   );
 }
 
-/** Drills run on clusters of their own: nothing that is connected is touched. */
+/** Drills run on temporary clusters and never touch the connected one. */
 function addDrills(server: McpServer, { log }: AssistantOptions): void {
   const { registerTool } = boundTo(server);
   const library = new DrillLibrary(nodeRuntime().disk, drillDirectory);

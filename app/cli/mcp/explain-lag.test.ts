@@ -20,7 +20,7 @@ function group(partitions: GroupView['partitions'], change: Partial<GroupView> =
 
 const why = (before: GroupView, now: GroupView) => explainLag(before, now, 2000).why.join(' ');
 
-test('a group without members, one that hangs and one that is too slow are told apart', () => {
+test('distinguishes empty, stuck, slow, recovering and caught-up groups', () => {
   const before = group([partition(0, 100, 200)]);
   expect(why(before, group([partition(0, 100, 300)], { members: [] }))).toContain('no members');
   expect(why(before, group([partition(0, 100, 300)]))).toContain('nothing was committed');
@@ -29,12 +29,12 @@ test('a group without members, one that hangs and one that is too slow are told 
   expect(why(before, group([partition(0, 300, 300)]))).toContain('read everything');
 });
 
-test('an end that nobody tells is not taken for a group without commits', () => {
+test('reports an unknown log end offset rather than missing commits', () => {
   const unseen = { ...partition(0, 10, 0), logEndOffset: null, lag: null };
   expect(why(group([]), group([unseen, partition(1, 10, 20)], { totalLag: null }))).toContain('where orders-0 ends');
 });
 
-test('what two polls do not show is not claimed', () => {
+test('recognizes a steady pace, an offset reset, manual assignment and a missing poll', () => {
   const before = group([partition(0, 100, 200)]);
   expect(why(before, group([partition(0, 200, 300)]))).toContain('keeps pace');
   expect(why(before, group([partition(0, 10, 200)]))).toContain('set back');
@@ -43,7 +43,7 @@ test('what two polls do not show is not claimed', () => {
   expect(unseen).toEqual(['Not known: the group was seen in one of the two polls only.']);
 });
 
-test('the partition that holds most of the lag, and one that nobody reads, are named', () => {
+test('names the partition with most of the lag and any unassigned partition', () => {
   const before = group([partition(0, 0, 900), partition(1, 10, 20, null)]);
   const now = group([partition(0, 10, 900), partition(1, 10, 20, null)]);
   expect(why(before, now)).toContain('No member reads orders-1.');

@@ -18,7 +18,7 @@ export type LagReport = {
   }[];
 };
 
-/** One partition that holds this share of all lag is the place to look. */
+/** A partition with at least this share of the total lag is reported as hot. */
 const hotShare = 0.6;
 
 export function explainLag(before: GroupView | null, now: GroupView, elapsedMs: number): LagReport {
@@ -53,7 +53,7 @@ function causesOf({ state, members, totalLag }: GroupView, partitions: LagReport
   }
   if (totalLag === 0) return ['The group has read everything.'];
   if (members.length === 0) {
-    // Flink, Spark and whoever else calls assign() commit offsets without joining.
+    // Flink, Spark and other users of assign() commit offsets without joining the group.
     return partitions.some(({ committedPerSecond }) => (committedPerSecond ?? 0) > 0)
       ? ['The group has no members, and its offsets move: a program reads partitions that it chose itself.']
       : ['The group has no members: nobody reads.'];
@@ -87,7 +87,7 @@ function causesOf({ state, members, totalLag }: GroupView, partitions: LagReport
   return causes.length === 0 ? [paceOf(behind)] : causes;
 }
 
-/** Of a group in which nothing is wrong. */
+/** Describes the pace of a group that shows no problem. */
 function paceOf(behind: LagReport['partitions']): string {
   if (behind.some((each) => each.committedPerSecond === null || each.writtenPerSecond === null)) {
     return 'Not known: the group was seen in one of the two polls only.';

@@ -4,7 +4,7 @@ import type { EndpointHandlers } from '../../../main/contract/host.ts';
 import { connectInProcess } from '../in-process.ts';
 import { findRecords } from './find-records.ts';
 
-/** Answers a thousand offsets at a time; every 2,500th record is one that is looked for. */
+/** A fake topic that scans 1,000 offsets per request, and in which every 2,500th record matches. */
 function topicOf(endOffset: number) {
   const handlers = {
     'messages.positions': () => ({ positions: [{ partition: 0, offset: 0 }] }),
@@ -27,14 +27,14 @@ function topicOf(endOffset: number) {
 
 const search = { topic: 'orders', count: 2, expression: 'value.amount > 100' };
 
-test('a search goes on until it has found enough, or has seen the whole topic', async () => {
+test('keeps searching until it has enough matches or reaches the end of the topic', async () => {
   const found = await findRecords(topicOf(20_000), search, 10);
   expect(found.messages.map(({ offset }) => offset)).toEqual([2499, 4999]);
   expect(found).toMatchObject({ scanned: 5000, atEnd: false });
   expect(await findRecords(topicOf(2000), search, 10)).toEqual({ messages: [], scanned: 2000, atEnd: true });
 });
 
-test('a search that takes too long says that there is more', async () => {
+test('reports that a search which timed out is incomplete', async () => {
   let timeMs = 0;
   const found = await findRecords(topicOf(1e9), { ...search, count: 99 }, 10, () => (timeMs += 5000));
   expect(found.atEnd).toBe(false);

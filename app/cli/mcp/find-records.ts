@@ -1,5 +1,5 @@
-// The records that an assistant asks for. One question to the engine ends after a moment, whatever it found, since a screen shows
-// how far it came; nobody looks on here, so the search goes on.
+// Finds records for an assistant. Each engine request scans only briefly, so that a screen can show progress. This
+// module repeats the request until the search is done or times out.
 
 import { messagesLimitMax, type MessageView, type Position } from '../../../main/contract/endpoints/messages.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
@@ -7,14 +7,14 @@ import type { Bridge } from '../../../main/contract/contract.ts';
 export type FoundRecords = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
-  /** False: the topic has records that were not looked at. */
+  /** False if part of the topic was not scanned. */
   readonly atEnd: boolean;
 };
 
 const scanMax = 100_000;
 const searchMsMax = 15_000;
 
-/** The newest ones, or with an expression the first ones that it holds for. */
+/** Returns the newest records, or the oldest matching ones if there is an expression. */
 export async function findRecords(
   request: Bridge['request'],
   { topic, count, expression }: { readonly topic: string; readonly count: number; readonly expression: string },
@@ -39,7 +39,7 @@ export async function findRecords(
       waitMs: 0,
       text: '',
       expression,
-      // The positions of the newest lead to more than were asked for, from the older ones on.
+      // The start positions can cover more than `count` records, so read them all and keep the newest.
       limit: isSearch ? count - messages.length : messagesLimitMax,
       control: false,
       previewBytes,

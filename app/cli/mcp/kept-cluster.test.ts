@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { OpenCluster } from './assistant-server.ts';
 import { KeptCluster } from './kept-cluster.ts';
 
-/** Clusters at one address, one after the other. */
+/** Simulates an address at which one cluster replaces another. */
 function address() {
   const at = { clusterId: 'first' as string | null };
   const events: string[] = [];
@@ -19,7 +19,7 @@ function address() {
   return { at, events, kept: new KeptCluster(open) };
 }
 
-test('a cluster that has taken the place of another is asked from then on', async () => {
+test('reconnects when another cluster replaces the first', async () => {
   const { at, events, kept } = address();
   expect((await kept.get()).bootstrap).toBe('first');
   expect((await kept.get()).bootstrap).toBe('first');

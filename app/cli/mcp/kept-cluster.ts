@@ -1,5 +1,5 @@
-// The cluster that an assistant asks about: opened when first asked for, since it may start later than the assistant, and anew
-// where it is gone. Another one may be in its place by then, and nobody tells a server of tools to connect again.
+// Keeps the MCP server's cluster connection. It opens on first use, because the cluster may start after the assistant,
+// and reopens if the cluster has stopped or been replaced, because an MCP server is never told to reconnect.
 
 import type { OpenCluster } from './assistant-server.ts';
 
@@ -12,9 +12,9 @@ export class KeptCluster {
     this.#open = open;
   }
 
-  /** What it tells is of this moment. Throws ClusterError where it can't be reached. */
+  /** Returns the cluster with a freshly refreshed view. Throws ClusterError if it is unreachable. */
   get(): Promise<OpenCluster> {
-    // One after another: assistants use several tools at once.
+    // Serialize the calls, because assistants use several tools concurrently.
     const got = this.#last.then(() => this.#current());
     this.#last = got.catch(() => undefined);
     return got;

@@ -1,4 +1,4 @@
-// What `up` and `app` print of the listener for clients on other machines and in containers.
+// The lines that `up` and `app` print about the listener for containers and other machines.
 
 import { externalBootstrapOf, type Topology } from '../../../main/cluster/supervisor/topology.ts';
 

@@ -1,11 +1,11 @@
-// What `up` and `status` print of the listener beside the plaintext one.
+// The lines that `up` and `status` print about the plaintext and secured listeners.
 
 import type { SecuredView } from '../../../main/contract/views.ts';
 
 const dayMs = 86_400_000;
 const soonDays = 30;
 
-/** Whoever reaches the plaintext port is nobody in particular, and may do everything. */
+/** Warns that anonymous clients of an open plaintext port have full access. */
 export function plaintextLines(secured: SecuredView | null): string[] {
   return secured?.isOnlyWay === true
     ? ['  plaintext  closed: only Highwater itself reaches that port']
@@ -29,7 +29,7 @@ export function securedLines(secured: SecuredView | null): string[] {
   ];
 }
 
-/** Said when it is near. */
+/** Warns about a certificate that has expired or expires within `soonDays`. */
 function expiryLines(endsMs: number | null): string[] {
   if (endsMs === null) return [];
   const days = Math.floor((endsMs - Date.now()) / dayMs);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { keepTerminalSafe, printable } from './terminal.ts';
 
-test('control characters are shown and not obeyed; lines and other languages stay', () => {
+test('escapes control characters, and keeps line feeds, tabs and non-ASCII letters', () => {
   expect(printable('\u001b]0;title\u0007\r\u009b2J\u202egro\u00dfe\n\tzwei')).toBe(
     '\\u001b]0;title\\u0007\\u000d\\u009b2J\\u202egro\u00dfe\n\tzwei',
   );
 });
 
-test('whatever is printed, errors and their causes too', () => {
+test('keepTerminalSafe escapes both logged text and errors', () => {
   const lines: string[] = [];
   const take = (_format: string, text: string) => void lines.push(text);
   const terminal = { log: take, error: take } as Pick<Console, 'log' | 'error'>;

@@ -3,14 +3,14 @@
 
 import { format } from 'node:util';
 
-/** Line feeds and tabs are ours, too. */
+/** Line feeds and tabs are exempt, because the commands' own output uses them. */
 const obeyed = /(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu;
 
 export function printable(text: string): string {
   return text.replace(obeyed, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
-/** Every command prints through these two. */
+/** Escapes everything printed through `log` and `error`, which all commands use. */
 export function keepTerminalSafe(terminal: Pick<Console, 'log' | 'error'>): void {
   for (const name of ['log', 'error'] as const) {
     const print = terminal[name].bind(terminal);

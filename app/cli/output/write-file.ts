@@ -1,4 +1,4 @@
-// Files that a command was asked for: reports, journals, drills.
+// Writes the output files of commands: reports, journals and drills.
 
 import { writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -6,7 +6,7 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { makeDirectories } from '../../../main/runtime/node/make-directories.ts';
 
-/** Makes the folders that are missing. Throws ClusterError. */
+/** Creates missing directories. Throws ClusterError. */
 export function writeFile(path: string, content: string): void {
   try {
     makeDirectories(dirname(resolve(path)));
