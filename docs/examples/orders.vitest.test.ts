@@ -1,4 +1,4 @@
-// vitest, with kafkajs. The cluster's processes end with the test runner, however that ends.
+// Example for vitest with kafkajs. The cluster's processes exit with the test runner, even if it is killed.
 import { startCluster, type RunningCluster } from 'highwater';
 import { Kafka } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,5 +1,6 @@
-// What this machine takes for work that brokers can't do without, done by Node and nothing else: the files of ten thousand partitions,
-// and the messages of a cluster at rest. A figure of ours that comes close to it can't become much better.
+// Measures a baseline: what plain Node needs on this machine for work that brokers cannot avoid, namely creating the
+// files of 10,000 partitions and exchanging the messages of an idle cluster. A Highwater figure near this baseline
+// cannot improve much.
 
 import { fork } from 'node:child_process';
 import { closeSync, ftruncateSync, mkdirSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
@@ -12,7 +13,10 @@ const processCount = 3;
 const partitionCount = 10_000;
 const indexBytes = 10 * 1024 * 1024;
 const restSeconds = 20;
-/** A poll and its answer, as at rest with Kafka's defaults: of each broker at both others, and of two at the controller twice. */
+/**
+ * The poll interval and message sizes of an idle cluster with Kafka's defaults. Each broker polls both others, and two
+ * of them poll the controller on two more connections.
+ */
 const pollMs = 500;
 const pollBytes = 71;
 const answerBytes = 21;
@@ -21,7 +25,7 @@ type Task =
   | { readonly kind: 'files'; readonly directory: string }
   | { readonly kind: 'messages'; readonly ports: readonly number[] };
 
-/** The directory of a partition with a record, as Kafka lays it out. */
+/** Creates the directory of a partition with one record, in Kafka's layout. */
 function makePartition(directory: string): void {
   mkdirSync(directory);
   const make = (name: string, text: string, sizeBytes: number): void => {
@@ -50,7 +54,7 @@ function poll(port: number): void {
   socket.on('error', () => undefined);
   const next = (): void => {
     socket.write(Buffer.alloc(pollBytes));
-    // All processes at once: an idle machine wakes up once.
+    // Align the polls of all processes, so that an idle machine wakes up only once per interval.
     setTimeout(next, pollMs - (Date.now() % pollMs));
   };
   socket.on('connect', next);

@@ -1,5 +1,5 @@
-// What a sleep costs on this machine: the same calls, timed one behind the other and after a pause. A processor that has slept, or
-// served others meanwhile, has lost its caches and what it knew of the branches. A broker at rest runs only such code.
+// Measures how much slower code runs after a sleep, by timing the same calls right after a pause and back to back. A
+// CPU that slept or ran other work has lost its caches and branch predictions. An idle broker runs only such cold code.
 
 import { encodeRequest, readRequestHeader } from '../../main/wire/protocol/headers.ts';
 import { fetchApi } from '../../main/wire/protocol/messages/fetch.ts';
@@ -9,10 +9,10 @@ import { median } from './parts/figures.ts';
 
 const version = 17;
 const sampleCount = 31;
-/** Enough for V8's first compiler, as in a broker's first minute. */
+/** Enough calls to reach V8's baseline compiler, as in a broker's first minute. */
 const warmUpCount = 200;
 
-/** Writes and reads the poll of a follower that has nothing new to ask; returns the microseconds. */
+/** Encodes and decodes an idle follower's Fetch request, and returns the time taken in microseconds. */
 function timePoll(): number {
   const beganMs = performance.now();
   const { chunks } = encodeRequest(

@@ -1,4 +1,4 @@
-// Looks at a cluster over the wire as a client does: who is alive, who leads, who is in sync, where logs end.
+// Inspects a cluster over the Kafka protocol, as a client would: live brokers, leaders, ISRs and log end offsets.
 
 import { RpcClient } from '../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../main/wire/protocol/errors.ts';
@@ -43,7 +43,7 @@ export class Observer {
     this.#nodes = nodes;
   }
 
-  /** Whether this broker answers and names `count` brokers. Never throws. */
+  /** Returns whether the node responds and lists `count` brokers. Never throws. */
   static async seesAll(node: Node, count: number): Promise<boolean> {
     const observer = new Observer([node]);
     try {
@@ -60,13 +60,13 @@ export class Observer {
     this.#connections.clear();
   }
 
-  /** From the node named, else from the first that can be reached. */
+  /** Requests metadata from node `from`, or by default from the first reachable node. */
   async metadata(topic: string | null, from?: number): Promise<MetadataResponse> {
     const topics = topic === null ? [] : [{ name: topic }];
     return this.#ask(from, (connection) => connection.send(metadataApi, { topics, allowAutoTopicCreation: false }));
   }
 
-  /** Null while the topic, or a leader of it, is not there. */
+  /** Returns null if the topic does not exist or one of its partitions has no leader. */
   async topic(name: string, from?: number): Promise<TopicView | null> {
     const view = (await this.metadata(name, from)).topics[0];
     if (view === undefined || view.errorCode !== 0) return null;
@@ -76,7 +76,7 @@ export class Observer {
     return { topicId: view.topicId, partitions: view.partitions };
   }
 
-  /** Resolves when every replica is in sync, known to all brokers, and every leader serves. */
+  /** Creates a topic and resolves once all brokers report every replica in sync and every leader serves requests. */
   async createTopic(
     name: string,
     partitions: number,
@@ -84,12 +84,12 @@ export class Observer {
   ): Promise<TopicView> {
     await this.requestTopic(name, partitions, configs);
     const view = await this.untilInSync(name);
-    // Kafka's brokers name a leader a moment before that leader knows that it is one.
+    // Kafka's metadata can name a leader shortly before that broker has taken over the partition.
     await until(`leaders of ${name} that serve`, 30_000, () => this.endOffsets(name).catch(() => null));
     return view;
   }
 
-  /** Resolves with the answer to CreateTopics. */
+  /** Sends CreateTopics and resolves on its response, without waiting for leaders. */
   async requestTopic(name: string, partitions: number, configs: Readonly<Record<string, string>> = {}): Promise<void> {
     const topic = {
       name,
@@ -112,7 +112,7 @@ export class Observer {
     );
   }
 
-  /** Until every broker names every replica of the topic as in sync. */
+  /** Waits until every broker reports all replicas of the topic as in sync. */
   async untilInSync(name: string, timeoutMs = 120_000): Promise<TopicView> {
     const isWhole = (view: TopicView | null): boolean =>
       view !== null && view.partitions.every((each) => each.isrNodes.length === each.replicaNodes.length);
@@ -126,7 +126,7 @@ export class Observer {
     });
   }
 
-  /** High watermarks by partition, each from its leader. */
+  /** Fetches each partition's high watermark from its leader. */
   async endOffsets(name: string): Promise<Map<number, number>> {
     const view = await until(`leaders of ${name}`, 30_000, () => this.topic(name));
     const ends = new Map<number, number>();
@@ -168,7 +168,7 @@ export class Observer {
   }
 }
 
-/** The active controller, from the controllers' own listeners: only the active one answers DescribeQuorum. */
+/** Finds the active controller by sending DescribeQuorum to each controller listener. Only the active one succeeds. */
 export async function controllerAmong(nodes: readonly Node[]): Promise<{ id: number; epoch: number } | null> {
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
   const answers = await Promise.all(

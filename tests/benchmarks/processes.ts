@@ -1,4 +1,4 @@
-// What the operating system says of processes: CPU time and memory from /proc (Linux only).
+// Reads the CPU time and memory of processes from /proc (Linux only).
 
 import { readFileSync } from 'node:fs';
 import { pause } from './clusters/cluster.ts';
@@ -6,19 +6,20 @@ import { pause } from './clusters/cluster.ts';
 /** USER_HZ, fixed at 100 on every Linux that Node runs on. */
 const ticksPerSecond = 100;
 
-/** User and system time so far, all threads, in seconds. */
+/** Returns the total user and system time of the processes, across all threads. */
 export function cpuSeconds(pids: Iterable<number>): number {
   let ticks = 0;
   for (const pid of pids) {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // The name in parentheses may hold spaces; utime and stime are fields 14 and 15, the 12th and 13th behind it.
+    // The process name in parentheses may contain spaces. utime and stime are fields 14 and 15, the 12th and 13th after
+    // the name.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     ticks += Number(fields[11]) + Number(fields[12]);
   }
   return ticks / ticksPerSecond;
 }
 
-/** Proportional set size: shared pages are counted once over all who share them. */
+/** Returns the total proportional set size (PSS), which divides each shared page among the processes that share it. */
 export function proportionalSetBytes(pids: Iterable<number>): number {
   let kilobytes = 0;
   for (const pid of pids) {
@@ -28,7 +29,10 @@ export function proportionalSetBytes(pids: Iterable<number>): number {
   return kilobytes * 1024;
 }
 
-/** How much of a core everything on this machine uses over a while, in percent; what others do when we do nothing. */
+/**
+ * Measures the whole machine's CPU use over an interval, in percent of one core. While the benchmark is idle, this is
+ * the background load.
+ */
 export async function machineCpuPercent(overMs: number): Promise<number> {
   const before = busyTicks();
   const startedMs = performance.now();

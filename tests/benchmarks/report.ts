@@ -1,4 +1,4 @@
-// Medians side by side and their ratio.
+// Formats benchmark results: the median for each product and their ratio.
 
 import { median, type Figure, type Samples } from './parts/figures.ts';
 import type { ClusterName } from './clusters/cluster.ts';
@@ -24,7 +24,7 @@ export function resultTable(figures: readonly Figure[], results: Results): strin
   return [line(head), rule, ...body.map(line)].join('\n');
 }
 
-/** Ours to Kafka's, told the way that is easy to read: how many times better or worse. */
+/** Formats how many times better or worse Highwater's median is than Kafka's. */
 function ratio({ key, better }: Figure, results: Results): string {
   if (key === 'others') return '';
   const ours = median(results.get('highwater')?.get(key) ?? []);

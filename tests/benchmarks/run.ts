@@ -1,4 +1,4 @@
-// npm run bench: what this cluster costs and gives, and beside it Apache Kafka. See docs/reports/benchmarks.md.
+// `npm run bench` benchmarks Highwater, optionally side by side with Apache Kafka. See docs/reports/benchmarks.md.
 
 import { writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
@@ -25,8 +25,8 @@ import { throughputPart } from './parts/throughput.ts';
 import { machineCpuPercent } from './processes.ts';
 import { asJson, resultTable } from './report.ts';
 
-// In the order in which they run on one cluster. Throughput comes before latency, so that a JVM is warm when each
-// millisecond counts.
+// The parts in the order in which they run on a cluster. Throughput runs before latency, so that the JVM is warm for
+// the latency measurement.
 const parts: readonly Part[] = [
   idlePart,
   throughputPart,
@@ -73,7 +73,9 @@ const optionTypes = {
   help: { type: 'boolean' },
 } as const;
 
-/** Measured before each start, while nothing of ours runs: a noisy moment on one side only makes a ratio worthless. */
+/**
+ * Background load, measured before each cluster starts. Noise during only one product's run would invalidate the ratio.
+ */
 const others: Figure = {
   key: 'others',
   title: 'CPU that others used, before each start',
@@ -113,7 +115,7 @@ async function main(): Promise<number> {
   let failures = 0;
   const rounds = Number(values.rounds);
   for (let round = 1; round <= rounds; round++) {
-    // Each product goes first in turn.
+    // Alternate which product runs first.
     const order = round % 2 === 1 ? [...products] : [...products].reverse();
     for (const [name, start] of order) {
       const say = (text: string): void => console.error(`[${round}/${rounds} ${name}] ${text}`);
@@ -145,7 +147,10 @@ function partsNamed(only: string | undefined): readonly Part[] {
   return parts.filter(({ name }) => names.includes(name));
 }
 
-/** One life of one cluster. Gives how many parts failed; the others' figures stand. */
+/**
+ * Starts a cluster, runs the parts on it and stops it. Returns the number of failed parts, and keeps the samples of the
+ * others.
+ */
 async function runOnce(
   start: () => Promise<Cluster>,
   chosen: readonly Part[],
@@ -177,7 +182,7 @@ async function runOnce(
   return failures;
 }
 
-/** Without places of this machine. */
+/** Returns the command-line arguments without local paths. */
 function shownArguments(): string {
   return process.argv
     .slice(2)
@@ -186,7 +191,7 @@ function shownArguments(): string {
     .replace(/ ?--json \S+/, '');
 }
 
-/** What the figures depend on besides the code. */
+/** Describes the rounds, the profile and the machine, with a warning if the background load was high. */
 function circumstancesOf(
   results: ReadonlyMap<ClusterName, Samples>,
   rounds: number,
@@ -199,6 +204,6 @@ function circumstancesOf(
   return `${line}\n**Others used up to ${noise.toFixed(0)} % of a core: these figures are not to be relied on.**`;
 }
 
-// So that the starters' own handlers of 'exit' end what they started.
+// Exit explicitly so that the clusters' 'exit' handlers stop their processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(130));
 process.exitCode = await main();

@@ -1,5 +1,5 @@
-// What `highwater up --schema-registry` costs more than `highwater up`: time until it is ready, and memory. Clusters with and
-// without one take turns. See docs/reports/benchmarks.md.
+// Measures how much startup time and memory `--schema-registry` adds to `highwater up`, alternating between clusters
+// with and without it. See docs/reports/benchmarks.md.
 
 import { TestCluster } from '../support/cluster.ts';
 import { pause } from './clusters/cluster.ts';

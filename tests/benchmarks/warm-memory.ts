@@ -1,6 +1,7 @@
-// On a virtual machine memory that nobody used for a while may belong to the host: the first touch of each page then
-// costs several times a write into it (measured: a GB of page cache 0.3 CPU seconds, 2.7 on fresh pages). Replicas
-// write three times what is produced, so that this alone would decide the figures, of both products alike.
+// On a virtual machine, the host may reclaim memory that has been unused for a while. The first touch of each such page
+// then costs several times more than writing to it (measured for 1 GB of page cache: 2.7 CPU seconds on fresh pages,
+// 0.3 otherwise). Replicas write three times the produced volume, so this effect would dominate the figures of both
+// products.
 
 import { spawn } from 'node:child_process';
 
@@ -10,7 +11,10 @@ const blocks = [];
 for (let left = Number(process.argv[1]); left > 0; left -= blockBytes) blocks.push(Buffer.alloc(blockBytes, 1));
 `;
 
-/** Touches so many bytes in a process of its own, whose end leaves them free and backed. Call it just before measuring. */
+/**
+ * Touches `bytes` of memory in a child process, whose exit leaves the pages free but backed by the host. Call it just
+ * before measuring.
+ */
 export function warmMemory(bytes: number): Promise<void> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, ['-e', touchPages, String(bytes)], {

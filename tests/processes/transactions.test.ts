@@ -70,7 +70,7 @@ async function countsWithDeath(kind: string): Promise<{ lost: number; repeated: 
   return countsOf(kind);
 }
 
-test('a crash mid-batch loses records at most once, duplicates them at least once, and does neither exactly once', async () => {
+test('a crash mid-batch causes loss with at-most-once, duplicates with at-least-once, and neither with exactly-once', async () => {
   const [most, least, exactly] = await Promise.all(
     ['at-most-once', 'at-least-once', 'exactly-once'].map((kind) => countsWithDeath(kind)),
   );

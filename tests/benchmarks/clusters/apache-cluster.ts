@@ -1,5 +1,5 @@
-// Combined nodes (three unless told otherwise) of Apache Kafka from a directory of its jars, formatted and started as its own scripts do:
-// kafka-storage (kafka.tools.StorageTool) and kafka-server-start (1 GB of heap, G1).
+// Starts an Apache Kafka cluster of combined nodes (three by default) from a directory of jars. Nodes are formatted and
+// started as by Kafka's scripts: kafka-storage (kafka.tools.StorageTool) and kafka-server-start (1 GB heap, G1).
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -50,7 +50,7 @@ export async function startApacheKafka(jars: string, options: ClusterOptions): P
   process.on('exit', killAll);
 
   const stop = async (): Promise<void> => {
-    // Nobody reads its files again: no controlled shutdown.
+    // The data is deleted next, so skip the controlled shutdown.
     await Promise.all(members.map((member) => end(member)));
     process.off('exit', killAll);
     rmSync(directory, { recursive: true, force: true });
@@ -112,7 +112,7 @@ function propertiesOf(
     'controller.listener.names': 'CONTROLLER',
     'inter.broker.listener.name': 'PLAINTEXT',
     'log.dirs': join(directory, 'data'),
-    // What Highwater's default cluster has as well.
+    // Match the settings of Highwater's default cluster.
     'default.replication.factor': '3',
     'min.insync.replicas': '2',
     'offsets.topic.replication.factor': '3',

@@ -1,4 +1,5 @@
-// What the benchmarks and the client matrix need of a cluster, whoever's it is, and what its starters share.
+// The cluster interface that the benchmarks and the client matrix use for both Highwater and Apache Kafka, and helpers
+// shared by the two implementations.
 
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -12,18 +13,18 @@ export type Node = {
   readonly host: string;
   readonly port: number;
   readonly controllerPort: number;
-  /** Of the listener for those who log in, where there is one. */
+  /** Port of the SASL listener, if there is one. */
   readonly loginPort?: number;
 };
 
 export type ClusterOptions = {
-  /** Broker settings by Kafka's names, on top of each product's own defaults. */
+  /** Broker configs by their Kafka names, applied on top of each product's defaults. */
   readonly configs: Readonly<Record<string, string>>;
-  /** Three when left out. */
+  /** Defaults to 3. */
   readonly nodeCount?: number;
-  /** Names and passwords. With any each node has a further listener, SASL_PLAINTEXT, where they log in by PLAIN. */
+  /** Passwords by user name. If set, each node gets an additional SASL_PLAINTEXT listener with the PLAIN mechanism. */
   readonly users?: Readonly<Record<string, string>>;
-  /** Of each Java node; 1024 when left out. */
+  /** Heap size of each Apache Kafka node. Defaults to 1024. */
   readonly heapMegabytes?: number;
 };
 
@@ -31,23 +32,26 @@ export type Cluster = {
   readonly name: ClusterName;
   readonly nodes: readonly Node[];
   readonly bootstrap: string;
-  /** From the first command to the moment when every broker answers a client that it sees all; formatting apart. */
+  /** Time from the start command until every broker reports all brokers to clients, excluding storage formatting. */
   readonly startMs: number;
-  /** What has to be run once before the first start; 0 where nothing has. */
+  /** Time to format storage before the first start, or 0 if there is no such step. */
   readonly formatMs: number;
-  /** Processes that serve the wire, by node id. */
+  /** Broker process ids by node id. */
   brokerPids(): ReadonlyMap<number, number>;
-  /** All processes of the product, the supervisor with them. */
+  /** All process ids of the product, including Highwater's supervisor. */
   pids(): readonly number[];
-  /** SIGKILL; resolves when the process is gone. */
+  /** Kills a broker with SIGKILL and resolves when its process has exited. */
   kill(id: number): Promise<void>;
-  /** Starts a killed broker; resolves when its process has been started, not when it serves. */
+  /** Restarts a killed broker. Resolves once the process has started, which may be before it serves requests. */
   start(id: number): Promise<void>;
-  /** Ends everything and removes its files. */
+  /** Stops the cluster and deletes its files. */
   stop(): Promise<void>;
 };
 
-/** Where npm runs scripts; for a script started elsewhere the directory of package.json above it or its bundle. */
+/**
+ * Returns the repository root: the working directory under npm, otherwise the matching ancestor of this script or its
+ * bundle.
+ */
 export function projectRoot(): string {
   const marker = 'tests/benchmarks/run.ts';
   if (existsSync(join(process.cwd(), marker))) return process.cwd();
@@ -83,7 +87,7 @@ export async function freePorts(count: number): Promise<number[]> {
 
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Asks until the answer is not null; what it waits for stands in the error. */
+/** Polls until the result is not null. `what` describes the awaited condition in the timeout error. */
 export async function until<T>(
   what: string,
   timeoutMs: number,

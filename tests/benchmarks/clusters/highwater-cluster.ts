@@ -1,4 +1,5 @@
-// Highwater as its users start it: `highwater up --json --ephemeral`, killed by process id, restarted by its CLI.
+// Runs Highwater as users do: started with `highwater up --json --ephemeral`, with brokers killed by pid and restarted
+// through the CLI.
 
 import { execFile, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -8,7 +9,7 @@ import { killAndWait, projectRoot, until, isAlive, type Cluster, type ClusterOpt
 type BrokerLine = Node & { readonly pid: number | null };
 type ReadyLine = {
   readonly bootstrap: string;
-  /** Of the listener for those who log in, node by node. */
+  /** Addresses of the SASL listeners, in node order. */
   readonly securedBootstrap: string | null;
   readonly dataDir: string;
   readonly brokers: readonly BrokerLine[];
@@ -19,7 +20,7 @@ const readyTimeoutMs = 60_000;
 export async function startHighwater(options: ClusterOptions): Promise<Cluster & { readonly dataDir: string }> {
   const cli = join(projectRoot(), 'dist/cli/main.js');
   if (!existsSync(cli)) throw new Error('dist/cli/main.js is missing: run `npm run build` first');
-  // Kafka's timeouts unless the given settings say otherwise, so that both products run with the same.
+  // The `kafka` profile gives both products the same timeouts, unless the given configs override them.
   const configs = Object.entries(options.configs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
   const brokers = String(options.nodeCount ?? 3);
   const users = Object.entries(options.users ?? {}).flatMap(([name, password]) => ['--user', `${name}:${password}`]);
@@ -90,7 +91,7 @@ export async function startHighwater(options: ClusterOptions): Promise<Cluster &
 
 function command(cli: string, args: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
-    // The status of ten thousand partitions is longer than the megabyte that is read otherwise.
+    // The status of 10,000 partitions exceeds the default buffer of 1 MB.
     const options = { maxBuffer: Number.POSITIVE_INFINITY };
     execFile(process.execPath, [cli, ...args], options, (error, stdout, stderr) => {
       if (error === null) resolve(stdout);

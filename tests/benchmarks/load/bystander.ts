@@ -1,5 +1,5 @@
-// A client beside the work: asks brokers a small question all the time and notes the longest wait. What holds up a broker
-// holds up everybody, and this is how they feel it.
+// A client that keeps sending small Metadata requests during a benchmark and records the longest wait. It shows how
+// long other clients are delayed when a broker stalls.
 
 import { connect, type Socket } from 'node:net';
 import { encodeRequest } from '../../../main/wire/protocol/headers.ts';
@@ -8,7 +8,7 @@ import { pause, type Node } from '../clusters/cluster.ts';
 
 const everyMs = 5;
 
-/** Until `work` is done. A broker that dies meanwhile counts up to then. */
+/** Returns the longest wait at any node while `work` runs. If a broker dies, its waits up to that point count. */
 export async function longestWaitMs(nodes: readonly Node[], work: () => Promise<void>): Promise<number> {
   let isOver = false;
   const done = work().finally(() => (isOver = true));
@@ -36,7 +36,7 @@ async function longestAt(node: Node, isOver: () => boolean): Promise<number> {
   return longestMs;
 }
 
-/** Connected, or closed if it can't be. */
+/** Connects to a node. If connecting fails, resolves with the closed socket instead of rejecting. */
 export function opened({ host, port }: Node): Promise<Socket> {
   return new Promise((resolve) => {
     const socket = connect({ host, port });

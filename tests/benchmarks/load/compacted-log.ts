@@ -1,4 +1,4 @@
-// A log that compaction shrinks to a hundredth: batches that all have the same keys.
+// A topic whose batches all have the same keys, so that compaction shrinks it to about a hundredth.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
@@ -34,7 +34,7 @@ export class CompactedLog {
     return new CompactedLog(name, topicId, leader, await connectTo(leader));
   }
 
-  /** Writes 96 MB; resolves once less than a third of them is left. */
+  /** Writes 96 MB and resolves once compaction has reduced the log to less than a third. */
   async fillAndShrink(): Promise<void> {
     const timestamp = Date.now();
     const value = Buffer.alloc(200, 'x');

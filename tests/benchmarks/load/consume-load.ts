@@ -1,5 +1,5 @@
-// A consumer that costs next to nothing: one connection per broker, one fetch under way on each with the sizes of
-// the Java client's defaults, and of what comes only the batch headers are read.
+// A consumer with minimal overhead. It has one connection and one in-flight fetch per broker, uses the Java client's
+// default fetch sizes, and reads only batch headers.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
@@ -59,7 +59,7 @@ async function readAll(
 
 export type FetchedPartition = { readonly partitionIndex: number; readonly bytes: Buffer };
 
-/** One fetch without a session; partitions that brought nothing are left out. */
+/** Sends one Fetch without a session and returns the partitions that had records. */
 export async function fetchFrom(
   connection: RpcClient,
   topicId: string,
@@ -78,7 +78,10 @@ export async function fetchFrom(
   return fetched;
 }
 
-/** Calls back for each whole batch; the last one may be cut off. The view is reused. */
+/**
+ * Calls `action` for each complete batch, skipping a truncated last one. The RecordBatch object is reused between
+ * calls.
+ */
 export function forEachWholeBatch(bytes: Buffer, action: (batch: RecordBatch) => void): void {
   const batch = new RecordBatch(bytes);
   for (let at = 0; at + recordBatchOverheadBytes <= bytes.length;) {

@@ -1,5 +1,5 @@
-// One record into each of thousands of partitions, with acks=all: only then all replicas are really there. The metadata names
-// them as in sync from the start.
+// Writes one record with acks=all to each of thousands of partitions. Only that proves that all replicas exist, because
+// the metadata lists them as in sync from the start.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
@@ -10,7 +10,7 @@ import { connectTo, type Observer } from '../observer.ts';
 const pollMs = 20;
 const timeoutMs = 60_000;
 
-/** Resolves when all partitions of the topics have acknowledged one. */
+/** Resolves once every partition of the topics has acknowledged a record. */
 export async function untilAllAcknowledge(
   nodes: readonly Node[],
   observer: Observer,
@@ -36,7 +36,7 @@ export async function untilAllAcknowledge(
       if (led.length === 0) return;
       const partitionData = led.map(({ partitionIndex }) => ({ index: partitionIndex, records }));
       const topicData = [{ name, topicId: view.topicId, partitionData }];
-      // One that does not answer in time is asked again.
+      // Ignore failures and timeouts. The next poll retries the remaining partitions.
       const client = await clientOf(node).catch(() => null);
       const answer = await client?.send(produceApi, { acks: -1, timeoutMs, topicData }).catch(() => null);
       for (const { index, errorCode } of answer?.responses[0]?.partitionResponses ?? []) {

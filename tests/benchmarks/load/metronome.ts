@@ -1,9 +1,9 @@
-// Says when a moment has come, within a tenth of a millisecond. A timer of Node's comes 0.7 ms late at the median: as
-// much as a record needs to its consumer, so that what was measured was mostly the timer.
+// A timer that is accurate to 0.1 ms. Node's timers fire 0.7 ms late at the median, which is as long as a record takes
+// to reach its consumer and would dominate the measured latency.
 
 import { Worker } from 'node:worker_threads';
 
-/** A thread of its own that sleeps up to each moment; it reads the machine's clock, which all threads share. */
+/** Source of the worker thread that sleeps until each tick. It uses `process.hrtime`, which all threads share. */
 const beat = `
 const { parentPort, workerData } = require('node:worker_threads');
 const never = new Int32Array(new SharedArrayBuffer(4));
@@ -16,10 +16,13 @@ for (let n = 0; n < count; n++) {
 }
 `;
 
-/** Time that the thread needs to begin. */
+/** Time allowed for the worker thread to start. */
 const leadMs = 200;
 
-/** Calls `tick` at each of `count` moments, `intervalMs` apart; gives the first, on the clock of `performance.now()`. */
+/**
+ * Calls `tick` `count` times, `intervalMs` apart. `firstMs` is the time of the first tick on the `performance.now()`
+ * clock.
+ */
 export function startMetronome(count: number, intervalMs: number, tick: () => void): { firstMs: number; stop(): void } {
   const [seconds, nanoseconds] = process.hrtime();
   const firstMs = performance.now() + leadMs;

@@ -1,5 +1,5 @@
-// A producer at a fixed rate that behaves as the Java client without linger: a record leaves at once while fewer
-// than five requests are under way to its broker, else it waits in its partition's batch.
+// A fixed-rate producer that behaves like the Java client with linger.ms=0. A record is sent immediately if fewer than
+// five requests are in flight to its broker, and otherwise waits in its partition's batch.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
@@ -12,7 +12,7 @@ import { startMetronome } from './metronome.ts';
 const inFlightMax = 5;
 const timeoutMs = 30_000;
 
-/** What waits for one broker. */
+/** The connection to one broker and the records waiting for it. */
 class Lane {
   readonly #connection: RpcClient;
   readonly #topic: string;
@@ -58,7 +58,7 @@ class Lane {
 
 export class PacedProducer {
   readonly #lanes: readonly Lane[];
-  /** By partition. */
+  /** The lane of each partition's leader, indexed by partition. */
   readonly #laneOf: readonly Lane[];
 
   private constructor(lanes: readonly Lane[], laneOf: readonly Lane[]) {
@@ -79,7 +79,7 @@ export class PacedProducer {
     return new PacedProducer(lanes, laneOf);
   }
 
-  /** Calls `recordAt(n)` for every n when its time has come; resolves with the moments at which each was due. */
+  /** Sends `recordAt(n)` when record n is due, and resolves with the due time of each record. */
   async run(count: number, perSecond: number, recordAt: (n: number) => NewRecord): Promise<Float64Array> {
     const dueMs = new Float64Array(count);
     let next = 0;

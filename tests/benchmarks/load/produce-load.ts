@@ -1,5 +1,5 @@
-// A producer that costs next to nothing: prepared batches, one connection per broker and producer, 5 requests in
-// flight on each, every request with one batch for each partition that the broker leads, as a busy client sends.
+// A producer with minimal overhead. It sends prebuilt batches over two connections per broker, with five requests in
+// flight on each. Like a busy client, it puts one batch for every partition that the broker leads in each request.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
@@ -14,7 +14,7 @@ export type ProduceLoad = {
   readonly nodes: readonly Node[];
   readonly batches: readonly PreparedBatch[];
   readonly acks: 1 | -1;
-  /** Of record values, over all partitions. */
+  /** Total size of the record values to write, across all partitions. */
   readonly bytes: number;
 };
 

@@ -1,5 +1,5 @@
-// Requests that leave at fixed moments, whatever becomes of those before. A broker answers one after the other on a
-// connection, so that each goes on one of its own.
+// Sends requests on a fixed schedule, regardless of earlier responses. A broker responds in order on each connection,
+// so every in-flight request uses its own connection.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
@@ -17,11 +17,11 @@ export type SteadyLoad = {
   readonly nodes: readonly Node[];
   readonly requests: number;
   readonly perSecond: number;
-  /** What request `n` brings to its partition. */
+  /** Returns the batch to send in request `n`. */
   batchAt(n: number): Buffer;
 };
 
-/** Resolves when all are acknowledged by all replicas. */
+/** Resolves once every request has been acknowledged with acks=all. */
 export async function steadyLoad({ topic, view, nodes, requests, perSecond, batchAt }: SteadyLoad): Promise<void> {
   const free = new Map<number, RpcClient[]>();
   const all: RpcClient[] = [];

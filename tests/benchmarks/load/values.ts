@@ -1,17 +1,17 @@
-// What the records hold: text that looks like events, so that lz4 finds about as much in it as in real ones.
+// Generates record values that resemble JSON events, so that lz4 compresses them about as well as real data.
 
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../main/wire/records/compression-type.ts';
 
 export const recordBytes = 1024;
 export const batchBytesMax = 64 * 1024;
-/** What goes with a record of 1 KB: length, attributes, deltas, key and header count. */
+/** Overhead of a 1 KB record: length, attributes, deltas, key length and header count. */
 const recordOverheadBytes = 16;
 
 const names = 'order customer payment basket invoice region status created product quantity'.split(' ');
 const choices = 'open paid shipped returned north south express standard card transfer gold silver'.split(' ');
 
-/** A small generator with a seed: the same bytes in every run and for every product. */
+/** A small seeded generator, so that every run and every product gets the same bytes. */
 function createRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
@@ -36,7 +36,7 @@ export function createValue(seed: number): Buffer {
 
 export type PreparedBatch = { readonly bytes: Buffer; readonly recordCount: number };
 
-/** Batches as a producer with batch.size 64 KB would send them, made before the clock starts. */
+/** Builds the batches that a producer with a batch.size of 64 KB would send. Call it before timing starts. */
 export function prepareBatches(count: number, compression: CompressionType): PreparedBatch[] {
   const recordCount = Math.floor(batchBytesMax / (recordBytes + recordOverheadBytes));
   return Array.from({ length: count }, (_, batch) => {

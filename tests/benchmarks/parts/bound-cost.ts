@@ -1,5 +1,5 @@
-// What counting answers costs a server that sends nothing but records: CPU per GB with the bound and without it, taken in
-// turns in one process, with the client that reads them.
+// Measures the overhead of accounting for response memory, on a server that only sends records. It compares CPU per GB
+// with and without the memory limit, alternating within one process that also runs the client.
 
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { ResponseMemory } from '../../../main/wire/net/response-memory.ts';
@@ -22,14 +22,14 @@ class Uncounted extends ResponseMemory {
   override hold(): void {}
 }
 
-/** CPU seconds per GB. */
+/** Returns the median CPU seconds per GB with and without the limit. */
 export async function boundCost(): Promise<{ readonly bounded: number; readonly unbounded: number }> {
   const bounded: number[] = [];
   const unbounded: number[] = [];
   for (let turn = 0; turn < turns * 2; turn++) {
     const isBounded = turn % 2 === 0;
     const cost = await costOf(isBounded ? new ResponseMemory() : new Uncounted());
-    // The first of each warms up.
+    // Discard the first run of each variant as warm-up.
     if (turn >= 2) (isBounded ? bounded : unbounded).push(cost);
   }
   return { bounded: median(bounded), unbounded: median(unbounded) };

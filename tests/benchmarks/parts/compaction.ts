@@ -1,5 +1,5 @@
-// How long until a log whose keys repeat has shrunk, and what it costs. Both products look for work every second instead of
-// every 15: else the figure is the moment at which their pause ends.
+// Measures the time and CPU needed to compact a log with repeated keys. Both products check for work every second
+// instead of every 15, because the cleaner's backoff would otherwise dominate the result.
 
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
@@ -13,7 +13,7 @@ const shrunk: Figure = { key: 'compaction-time', title: '96 MB written and compa
 const cpu: Figure = { key: 'compaction-cpu', title: 'broker CPU for that', unit: 'CPU s', better: 'less' };
 
 const pauseMs = 1000;
-/** Pauses that began under the old setting are over. */
+/** The default cleaner backoff. Waiting this long lets a backoff that began under the old setting expire. */
 const formerPauseMs = 15_000;
 
 export const compactionPart: Part = {

@@ -1,5 +1,6 @@
-// SIGKILL of a leader, SIGKILL of the active controller, and the way back: how long nobody leads, how long nobody
-// can write with acks=all, how long until the restarted broker is in every ISR. Timeouts are the same on both sides.
+// Measures failover after a SIGKILL of a partition leader and of the active controller: the time until a new leader is
+// known, until acks=all succeeds, and until the restarted broker is back in every ISR. Both products use the same
+// timeouts.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
@@ -20,7 +21,7 @@ const topic = 'failover';
 const partitionCount = 12;
 const patienceMs = 60_000;
 const pollMs = 10;
-/** Caches, sessions and elections of the round before are over. */
+/** Time for the previous round's caches, sessions and elections to settle. */
 const settleMs = 3_000;
 
 export const failoverPart: Part = {
@@ -43,7 +44,8 @@ async function round({ cluster, note, say }: PartInput, victimIs: 'leader' | 'co
   const controller = await until('a controller', patienceMs, () => controllerAmong(cluster.nodes));
   before.close();
   const isController = (id: number): boolean => id === controller.id;
-  // A leader that is not the controller; for the controller's death a partition that lives elsewhere.
+  // Watch a partition that the controller does not lead, so that leader and controller failures are measured
+  // separately.
   const watched = view.partitions.find(({ leaderId }) => !isController(leaderId));
   if (watched === undefined) throw new Error(`broker ${controller.id} is controller and leads everything`);
   const victim = victimIs === 'leader' ? watched.leaderId : controller.id;
@@ -99,7 +101,7 @@ async function round({ cluster, note, say }: PartInput, victimIs: 'leader' | 'co
   after.close();
 }
 
-/** Writes one record at a time until one is acknowledged by all in-sync replicas. */
+/** Retries a single record until it is acknowledged with acks=all. */
 class Writer {
   readonly #nodes: readonly Node[];
   readonly #topicId: string;

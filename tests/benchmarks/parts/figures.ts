@@ -1,4 +1,4 @@
-// The figures that a run gives: their names, units and which way is better. Parts fill them, the report prints them.
+// Types for benchmark parts and their figures. Each part records samples of its figures, and the report prints them.
 
 import type { ProfileName } from '../../../main/cluster/supervisor/profiles.ts';
 import type { Cluster } from '../clusters/cluster.ts';
@@ -30,18 +30,21 @@ export type PartInput = {
   readonly cluster: Cluster;
   readonly observer: Observer;
   readonly options: PartOptions;
-  /** Adds a sample of a figure. */
+  /** Records a sample of a figure. */
   note(figure: Figure, value: number): void;
-  /** Says what goes on. */
+  /** Logs progress. */
   say(text: string): void;
 };
 
 export type Part = {
   readonly name: string;
-  /** The timeouts of both products: a full machine must not cost a broker its session where that is not the point. */
+  /**
+   * The timeout profile for both products. Parts that do not measure failover need long timeouts, so that brokers keep
+   * their sessions under load.
+   */
   readonly profile: ProfileName;
   readonly figures: readonly Figure[];
-  /** Its page in docs/reports, where it has one of its own. */
+  /** The part's own page in docs/reports, if it has one. */
   readonly report?: string;
   run(input: PartInput): Promise<void>;
 };

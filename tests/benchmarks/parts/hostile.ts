@@ -1,5 +1,5 @@
-// Clients that do harm without meaning to: 100 that ask for records or settings and never read, and thousands of damaged
-// requests. What it costs the brokers, and how long others wait beside them.
+// Measures the impact of misbehaving clients: 100 that request records or configs and never read the responses, and
+// thousands of corrupted requests. It reports the brokers' memory and CPU, and the delay for other clients.
 
 import type { Socket } from 'node:net';
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
@@ -25,9 +25,9 @@ const records = 120;
 const recordBytes = 500_000;
 const damagedRequests = 2000;
 const atOnce = 50;
-/** What a broker wants to keep of it is kept by then. */
+/** Time for a broker to build all the responses that it is going to buffer. */
 const settleMs = 5000;
-/** The last one with topics by name. */
+/** The last Fetch version that identifies topics by name. */
 const fetchVersion = 12;
 
 const figure = (key: string, title: string, unit: Figure['unit']): Figure => ({ key, title, unit, better: 'less' });
@@ -54,7 +54,7 @@ async function fill(node: Node, name: string, topicId: string): Promise<void> {
   client.close();
 }
 
-/** Each sends the request once and never reads. Gives the memory of the largest broker. */
+/** Opens connections that each send the request once and never read. Returns the memory of the largest broker in MB. */
 async function silentOnes({ cluster }: PartInput, node: Node, request: Buffer): Promise<number> {
   const sockets: Socket[] = [];
   for (let count = 0; count < silentClients; count++) {
@@ -71,7 +71,7 @@ async function silentOnes({ cluster }: PartInput, node: Node, request: Buffer): 
 
 async function damaged(node: Node): Promise<void> {
   const random = seededRandom(1, 'damaged requests');
-  // Not Metadata: a damaged name would be a topic to create.
+  // Use ListOffsets rather than Metadata, where a corrupted topic name would create a topic.
   const asked = { name: 'heavy', partitions: [{ partitionIndex: 0, timestamp: -1 }] };
   const whole = framesOf(listOffsetsApi, 7, { replicaId: -1, topics: [asked] });
   for (let count = 0; count < damagedRequests; count += atOnce) {
@@ -84,7 +84,7 @@ async function damaged(node: Node): Promise<void> {
               socket.destroy();
               resolve();
             };
-            // Refused by closing, answered, or waited for: half a request is none.
+            // The broker may close the connection, respond, or keep waiting for the rest of a truncated request.
             socket.once('data', end).once('close', end).setTimeout(200, end);
             socket.write(mutate(whole, random));
           }),

@@ -1,4 +1,4 @@
-// What a cluster costs that nobody uses: one topic of 12 partitions, no client.
+// Measures the memory and CPU of an idle cluster with one topic of 12 partitions and no clients.
 
 import { pause } from '../clusters/cluster.ts';
 import { cpuSeconds, proportionalSetBytes } from '../processes.ts';
@@ -12,7 +12,7 @@ const memory: Figure = {
 };
 const cpu: Figure = { key: 'idle-cpu', title: 'idle CPU (all processes)', unit: '% of a core', better: 'less' };
 
-/** Start-up work is over by then, on both sides. */
+/** Time for both products to finish their startup work. */
 const settleMs = 10_000;
 
 export const idlePart: Part = {

@@ -1,5 +1,6 @@
-// From the moment a record is due at the producer to the moment a consumer in a long poll holds it: acks=all, three
-// replicas, 12 partitions, 1 KB records at a fixed rate. A stall counts against every record that was due in it.
+// Measures end-to-end latency, from the time a record is due at the producer until a long-polling consumer receives it.
+// It uses acks=all, three replicas, 12 partitions and 1 KB records at a fixed rate. A stall counts against every record
+// that was due during it.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { RecordCursor } from '../../../main/wire/records/record.ts';

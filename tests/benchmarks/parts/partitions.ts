@@ -1,6 +1,6 @@
-// Thousands of partitions: how long they take to be made, what they cost at rest, how long a broker's leaders are gone after
-// a SIGKILL, how long it takes to catch up, and how long others wait meanwhile. CPU time stands beside it: a shared machine does
-// not change it.
+// Measures a cluster with thousands of partitions: creation time, idle cost, failover time after a SIGKILL, catch-up
+// time, and the delay for other clients meanwhile. CPU time is reported too, because it is not distorted on a shared
+// machine.
 
 import { pause, until } from '../clusters/cluster.ts';
 import { longestWaitMs } from '../load/bystander.ts';
@@ -25,7 +25,7 @@ const deleteWait = figure('many-delete-wait', 'longest wait while all are delete
 
 const patienceMs = 300_000;
 const pollMs = 100;
-/** What creating them left to do is over: files that may come later are made, and garbage is collected. */
+/** Time for work deferred from topic creation, such as lazily created files and garbage collection. */
 const afterCreateMs = 30_000;
 const afterDeleteMs = 5000;
 
@@ -38,7 +38,7 @@ type Partition = {
 export const partitionsPart: Part = {
   name: 'partitions',
   report: 'many-partitions',
-  // With a session of a second Apache Kafka's brokers lose theirs again and again on two cores.
+  // With one-second sessions, Apache Kafka's brokers repeatedly lose their sessions on two cores.
   profile: 'kafka',
   figures: [
     ...[create, ready, createCpu, createWait, afterCpu, idle, memory],
@@ -46,7 +46,7 @@ export const partitionsPart: Part = {
   ],
   run: async ({ cluster, observer, options, note, say }) => {
     const names = Array.from({ length: options.topics }, (_, index) => `many-${index}`);
-    /** Until the nodes asked say so of every partition. */
+    /** Waits until `from` reports that every partition satisfies the condition. */
     const all = async (what: string, from: Observer, isRight: (partition: Partition) => boolean): Promise<void> => {
       const left = new Set(names);
       await until(

@@ -1,4 +1,4 @@
-// How long others wait while a broker compacts a log, and while a hundred consumers join a group at once.
+// Measures the delay for other clients while a broker compacts a log, and while 100 consumers join a group at once.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { consumerGroupHeartbeatApi } from '../../../main/wire/protocol/messages/consumer-group-heartbeat.ts';
@@ -71,7 +71,10 @@ async function coordinatorOf(nodes: readonly Node[], any: Node, groupId: string)
   }
 }
 
-/** Joins and goes on until every member owns one partition: there are as many as members. */
+/**
+ * Joins the group and sends heartbeats until every member owns exactly one partition. There are as many partitions as
+ * members.
+ */
 async function untilOneEach(
   client: RpcClient,
   groupId: string,
@@ -90,7 +93,7 @@ async function untilOneEach(
       topicPartitions: owned.map(({ topicId, partitions }) => ({ topicId, partitions: [...partitions] })),
     });
     if (answer.errorCode !== 0) {
-      // It was taken for dead, or its coordinator is still loading: it begins anew.
+      // The member was fenced or the coordinator is still loading, so join again.
       [memberEpoch, owned] = [0, []];
       settled.delete(memberId);
       return null;

@@ -1,4 +1,5 @@
-// SIGKILL of a broker with 1.3 GB in one partition, none of which has been flushed for certain: how long until it is back.
+// Measures how long a broker takes to get back in sync after a SIGKILL, with 1.3 GB of possibly unflushed data in one
+// partition.
 
 import { until } from '../clusters/cluster.ts';
 import { produceLoad } from '../load/produce-load.ts';

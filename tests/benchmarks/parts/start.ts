@@ -1,4 +1,4 @@
-// From the first command to a cluster that serves. The starter of the cluster has measured it.
+// Reports the time from the start command until the cluster serves requests, as measured while starting it.
 
 import type { Figure, Part } from './figures.ts';
 

@@ -1,5 +1,5 @@
-// What a moderate, steady load costs: records that each come in a request of their own, and a consumer at the end of what is
-// written. A machine is rarely full; how much of it is left for other work depends on this.
+// Measures broker CPU under a moderate, steady load: one record per request, and a consumer that tails the log.
+// Machines are rarely saturated, so this determines how much CPU is left for other work.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
@@ -25,11 +25,11 @@ const tail: Figure = {
 };
 
 const partitionCount = 12;
-/** Java compiles what it runs often: for a while it costs several times as much. */
+/** The JVM uses several times more CPU until its JIT has compiled the hot code. */
 const warmUpSeconds = 20;
 const seconds = 15;
 const singlesPerSecond = 5000;
-/** As the Java client's `batch.size` allows. */
+/** The number of records that fit in the Java client's default `batch.size`. */
 const recordsPerBatch = 15;
 const tailBytesPerSecond = 20e6;
 
@@ -39,7 +39,7 @@ export const steadyPart: Part = {
   profile: 'kafka',
   figures: [single, tail],
   run: async (input) => {
-    // Not by the second: a product that falls behind takes longer for them.
+    // Report total CPU rather than a rate, because a product that falls behind takes longer for the same records.
     input.note(single, await measure(input, 'singles', 1, singlesPerSecond, false));
     const perSecond = tailBytesPerSecond / (recordsPerBatch * recordBytes);
     const all = await measure(input, 'tail', recordsPerBatch, perSecond, true);
@@ -47,7 +47,7 @@ export const steadyPart: Part = {
   },
 };
 
-/** CPU seconds of the brokers. */
+/** Runs the load after a warm-up and returns the CPU seconds that the brokers used. */
 async function measure(
   { cluster, observer }: PartInput,
   topic: string,
@@ -72,7 +72,7 @@ async function measure(
   return used;
 }
 
-/** Reads what every leader has, as soon as it is there. */
+/** A consumer that tails every partition from its leader. */
 class Reader {
   readonly #clients: readonly RpcClient[];
   #records = 0;
@@ -91,7 +91,7 @@ class Reader {
     return new Reader(clients, view);
   }
 
-  /** Throws where it read fewer, or could not read. */
+  /** Drains the partitions and stops. Throws if a fetch failed or the record count differs from `expected`. */
   async stop(expected: number): Promise<void> {
     this.#isOver = true;
     await this.#loops;

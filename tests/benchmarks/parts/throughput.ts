@@ -1,5 +1,6 @@
-// Records of 1 KB in batches of 64 KB to 12 partitions with three replicas, as fast as they are taken, then read back.
-// GB and MB are of record values before compression. Broker CPU is counted until every replica has everything.
+// Measures throughput. It writes 1 KB records in 64 KB batches to 12 partitions with three replicas as fast as
+// possible, and then reads them back. Sizes count record values before compression. Broker CPU is counted until every
+// replica has caught up.
 
 import { until } from '../clusters/cluster.ts';
 import { consumeLoad } from '../load/consume-load.ts';
@@ -22,7 +23,7 @@ type Case = {
 
 const partitionCount = 12;
 const batchesPrepared = 24;
-/** Three replicas, and room for what else the machine writes meanwhile. */
+/** Page cache needed per produced byte: three replicas, plus headroom for other writes on the machine. */
 const pageCacheShare = 4;
 const gigabyte = 1e9;
 const megabyte = 1e6;
@@ -103,7 +104,7 @@ async function measure(input: PartInput, what: Case, batches: readonly PreparedB
   await observer.deleteTopic(topic);
 }
 
-/** High watermarks that sum up to all records, and every replica in sync. */
+/** Waits until the high watermarks add up to `records` and every replica is in sync. */
 async function untilReplicated(
   observer: Observer,
   topic: string,

@@ -1,10 +1,10 @@
-// Where two clusters answered the same question otherwise, field by field. The order of an answer's rows is not
-// compared: Kafka's is often that of a hash table.
+// Compares two clusters' responses to the same requests, field by field. The order of array entries is ignored, because
+// Kafka's often comes from a hash table.
 
 import type { Note } from './side.ts';
 
 export type Difference = {
-  /** `scenario / step: field`. */
+  /** The location of the difference, as `scenario / step: field`. */
   readonly at: string;
   readonly ours: string;
   readonly kafkas: string;
@@ -24,7 +24,7 @@ export function differencesBetween(
     const at = `${scenario} / ${step}`;
     if (!known.has(step)) return [{ at, ours: JSON.stringify(answer), kafkas: 'was not asked' }];
     const theirs = known.get(step);
-    // Only one of them answered.
+    // Only one of the clusters sent a response.
     if (typeof answer !== typeof theirs) return [{ at, ours: JSON.stringify(answer), kafkas: JSON.stringify(theirs) }];
     return differentLeaves(at, leavesOf(answer), leavesOf(theirs));
   });
@@ -72,7 +72,9 @@ function collect(value: unknown, path: string, leaves: Map<string, string>): voi
   leaves.set(path, JSON.stringify(value));
 }
 
-/** What tells a row from its neighbours: its first name or number that is no error. */
+/**
+ * Returns a key that identifies an array entry: usually its first string or number field that is not an error field.
+ */
 function nameOf(row: unknown): string | null {
   if ('acls' in (row as object)) return JSON.stringify({ ...(row as object), acls: undefined });
   if ('principal' in (row as object)) return JSON.stringify(row);
@@ -88,7 +90,7 @@ function nameOf(row: unknown): string | null {
   return null;
 }
 
-/** The same difference in several versions is told once: `(Fetch 4, 5, 7)`. */
+/** Merges a difference that occurs in several API versions into one entry, such as `(Fetch 4, 5, 7)`. */
 export function acrossVersions(differences: readonly Difference[]): readonly Difference[] {
   const rows = new Map<string, { difference: Difference; versions: string[] }>();
   for (const difference of differences) {

@@ -1,4 +1,4 @@
-// Differences that are meant, each with its reason. One without a reason is a bug of ours until it has been looked at.
+// The intentional differences from Kafka, each with its reason. Any other difference counts as a Highwater bug.
 
 import type { Difference } from './differences.ts';
 
@@ -35,7 +35,7 @@ const reasons: readonly Reason[] = [
   { at: /^Quotas .* a user twice/, because: 'Kafka takes the last of the two; ours refuses what can’t be meant.' },
   { at: /an empty password \(AlterUserScram/, because: notLooked },
   { at: /an operation nobody knows \(Incremental/, because: ownTrouble },
-  // Requests made from a seed: what they say stands in the name of the step.
+  // Generated requests. Their step names contain the request body, which these patterns match.
   { at: /"records":null.*\(Produce/, because: ownTrouble },
   { at: /"ownerPrincipalType":null,"ownerPrincipalName":"[^"].*\(CreateDelegationToken/, because: ownTrouble },
   { at: /"shareAcquireMode":(?:-|[2-9]|\d\d).*\(ShareFetch/, because: ownTrouble },

@@ -1,5 +1,6 @@
-// What Apache Kafka 4.3.1 answered, kept beside the scenarios as text: a scenario begins with `#`, each of its steps is
-// a line, name and answer with a tab between. So our brokers are compared without a Kafka at hand.
+// Reads and writes the recorded responses of Apache Kafka 4.3.1, which allow a comparison without running Kafka. In the
+// file, a line starting with `#` begins a scenario, and each following line holds a step name and its response,
+// separated by a tab.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
-// npm run differ: the same questions to our brokers and to Apache Kafka 4.3.1, the answers field by field. Without
-// Kafka's jars the answers that it gave before stand in for it. See README.md beside this file.
+// `npm run differ` sends the same requests to Highwater and to Apache Kafka 4.3.1 and compares the responses field by
+// field. Without Kafka's jars it uses the recorded responses. See README.md in this folder.
 
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -52,7 +52,7 @@ async function main(): Promise<number> {
       ? readRecording(file)
       : await answersOf((place) => startApacheKafka(resolve(jars), clusterOptions(place)), chosen);
   if (values.record) {
-    // What was not asked this time stands as it was.
+    // Keep the recorded responses of scenarios that did not run this time.
     const before = existsSync(file) ? [...readRecording(file)] : [];
     writeRecording(file, new Map([...before, ...kafkas]));
     console.log(`${[...kafkas.values()].flat().length} answers are in ${file}`);
@@ -113,6 +113,6 @@ function report(differences: readonly Difference[], count: number, isWhole: bool
   return unexplained.length === 0 ? 0 : 1;
 }
 
-// So that the starters' own handlers of 'exit' end what they started.
+// Exit explicitly so that the clusters' 'exit' handlers stop their processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(130));
 process.exitCode = await main();

@@ -1,4 +1,4 @@
-// Access control lists, quotas, SCRAM credentials, delegation tokens, telemetry: what is refused, and what is told.
+// Scenarios for ACLs, quotas, SCRAM credentials and delegation tokens: validation errors and describe results.
 
 import { alterClientQuotasApi } from '../../../../main/wire/protocol/messages/alter-client-quotas.ts';
 import { alterUserScramCredentialsApi } from '../../../../main/wire/protocol/messages/alter-user-scram-credentials.ts';

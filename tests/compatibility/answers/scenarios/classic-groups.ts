@@ -1,4 +1,5 @@
-// The classic group protocol: who may join, sync, beat and leave when; static members; what a group is said to be.
+// Scenarios for the classic group protocol: JoinGroup, SyncGroup, Heartbeat and LeaveGroup in each state, static
+// members, and describing and listing groups.
 
 import { deleteGroupsApi } from '../../../../main/wire/protocol/messages/delete-groups.ts';
 import { describeGroupsApi } from '../../../../main/wire/protocol/messages/describe-groups.ts';
@@ -23,7 +24,7 @@ function sync(groupId: string, memberId: string, generationId: number, more: Wri
   return { groupId, memberId, generationId, assignments, protocolType: 'consumer', protocolName: 'range', ...more };
 }
 
-/** A group of one member that has its assignment. */
+/** Creates a stable classic group with one member, and returns the member id. */
 export async function stableGroup(side: Side, groupId: string, groupInstanceId: string | null = null): Promise<string> {
   await side.coordinator(groupId);
   const first = await side.until(`a coordinator that serves ${groupId}`, async () => {
@@ -181,7 +182,7 @@ const instances: Scenario = {
   },
 };
 
-/** Two members: what each of them hears while the group rebalances. */
+/** Records the responses that each of two members receives during a rebalance. */
 const rebalance: Scenario = {
   name: 'Classic groups: two members',
   async run(side) {

@@ -1,4 +1,5 @@
-// What a guest is told who may not change the cluster, nor speak as its nodes do; and the tokens that a guest may have.
+// Scenarios for an unprivileged user (the guest): cluster operations and inter-broker requests that it is not
+// authorized for, and its delegation tokens.
 
 import { addRaftVoterApi } from '../../../../main/wire/protocol/messages/add-raft-voter.ts';
 import { alterClientQuotasApi } from '../../../../main/wire/protocol/messages/alter-client-quotas.ts';

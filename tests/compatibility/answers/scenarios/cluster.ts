@@ -1,4 +1,4 @@
-// What is asked of the cluster as a whole: its nodes, its quorum, elections, reassignments, features.
+// Scenarios for cluster-wide requests: nodes, the quorum, elections, reassignments and features.
 
 import { alterPartitionReassignmentsApi } from '../../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
 import { addRaftVoterApi } from '../../../../main/wire/protocol/messages/add-raft-voter.ts';

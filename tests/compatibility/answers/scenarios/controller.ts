@@ -1,4 +1,4 @@
-// The controllers' own listener, as tools with --bootstrap-controller ask it.
+// Scenarios for the controller listener, which tools use with --bootstrap-controller.
 
 import { alterPartitionReassignmentsApi } from '../../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
 import { apiVersionsApi } from '../../../../main/wire/protocol/messages/api-versions.ts';

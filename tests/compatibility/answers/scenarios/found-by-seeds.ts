@@ -1,4 +1,4 @@
-// What requests made from a seed (`npm run differ -- --seeds`) showed to be answered otherwise, in the fewest words.
+// Minimal regression scenarios for differences found by generated requests (`npm run differ -- --seeds`).
 
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
@@ -41,7 +41,7 @@ const decisions: Scenario = {
   },
 };
 
-/** Coordinators that have been made only now. */
+/** Errors returned while a newly created coordinator is not ready yet. */
 const loading: ReadonlySet<number> = new Set([
   ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
   ErrorCode.COORDINATOR_NOT_AVAILABLE,
@@ -101,7 +101,7 @@ const brokers: Scenario = {
   },
 };
 
-/** Stands before everything else, and leaves nothing behind. */
+/** Must run before all other scenarios, while no group exists. It deletes its topic afterwards. */
 export const beforeAnyGroup: Scenario = {
   name: 'Found by seeds: before any group',
   async run(side) {

@@ -1,4 +1,5 @@
-// Requests made from the schemas, in every version, from a seed: both clusters get the same ones in the same order.
+// Generates requests from the protocol schemas and a seed, in any version. Both clusters receive the same requests in
+// the same order.
 
 import { oneOf } from '../../../fuzz/fuzz-target.ts';
 import { randomStruct, type Vocabulary } from '../../../fuzz/schema-values.ts';
@@ -13,8 +14,8 @@ import { stableGroup } from './classic-groups.ts';
 import { batch } from './records.ts';
 
 /**
- * What would change the cluster for all that come after, what is answered when time has passed, what Kafka closes the
- * connection over when it is made up, and what only brokers ask of each other.
+ * APIs that are not generated, because they would change the cluster for later requests, have time-dependent responses,
+ * make Kafka close the connection on random input, or are used only between brokers.
  */
 const left: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
@@ -38,7 +39,7 @@ const left: ReadonlySet<number> = new Set([
 
 const asked = advertisedByKafka('broker').filter(({ api }) => !left.has(api.key));
 
-/** `count` requests of the seed. */
+/** Builds a scenario of `count` requests generated from the seed. */
 export function generatedScenario(seed: number, count: number): Scenario {
   return {
     name: `Seed ${seed}`,
@@ -50,10 +51,11 @@ export function generatedScenario(seed: number, count: number): Scenario {
       await firstThings(side, topicId);
       for (let index = 0; index < count; index++) {
         const { api, versions } = oneOf(random, asked);
-        // Older ones make topics by the way, which one cluster has sooner than the other.
+        // Metadata before version 4 always auto-creates topics, and the clusters would finish creating them at
+        // different times.
         const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
         const version = least + random.below(versions.max - least + 1);
-        // The topic's id is another in each cluster: it must not take from the seed's numbers.
+        // The topic id differs between the clusters, so it is supplied here and must not influence the random sequence.
         const words: Vocabulary = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
           uuids: [topicId],
@@ -68,7 +70,10 @@ export function generatedScenario(seed: number, count: number): Scenario {
   };
 }
 
-/** What a cluster makes only when it is asked for, and has at once or a moment later. */
+/**
+ * Triggers the lazy creation of coordinators and producer ids and waits for it, so that its timing cannot affect
+ * responses.
+ */
 async function firstThings(side: Side, topicId: string): Promise<void> {
   await side.coordinator('some transaction', 1);
   await side.coordinator(`some group:${topicId}:0`, 2);
@@ -77,16 +82,19 @@ async function firstThings(side: Side, topicId: string): Promise<void> {
     const { errorCode } = await side.quietly(initProducerIdApi, 4, asked);
     return errorCode === ErrorCode.NONE ? true : null;
   });
-  // Named in this order, whatever the order of an answer.
+  // Number the topic ids in name order, independent of the order in any response.
   const { topics } = await side.quietly(metadataApi, 12, { topics: null });
   const ids = topics.map((topic) => [topic.name ?? '', topic.topicId] as const).sort();
   for (const [, id] of ids) side.know(id);
 }
 
-/** Numbers that stand for one of a few things: Kafka fails over others, and says no more than that. */
+/** Enum fields and their number of valid values. For other values Kafka only returns a generic failure. */
 const meanings: Readonly<Record<string, number>> = { isolationLevel: 2, configOperation: 4 };
 
-/** Nobody names one thing twice, or a topic without partitions: Kafka's answers to it are accidents of its tables. */
+/**
+ * Makes a random request plausible. It removes duplicate entries and topics without partitions, for which Kafka's
+ * responses are accidents of its data structures.
+ */
 function meant<T>(value: T): T {
   if (Array.isArray(value)) {
     const rows = new Map(value.map((row: unknown) => [nameOf(row), meant(row)]));
@@ -96,7 +104,7 @@ function meant<T>(value: T): T {
   const fields = Object.entries(value).map(([name, each]) => {
     const count = meanings[name];
     if (name === 'allowAutoTopicCreation') return [name, false];
-    // Who asks is no broker.
+    // Always send as a client, never as a replica.
     if (name === 'replicaId') return [name, Math.min(Number(each), -1)];
     return [name, count === undefined || typeof each !== 'number' ? meant(each) : Math.abs(each) % count];
   });
@@ -113,12 +121,12 @@ function nameOf(row: unknown): unknown {
 function isHollow(row: unknown): boolean {
   if (typeof row !== 'object' || row === null) return false;
   const { partitions, partitionData, partitionIndexes, partitionIndex, startOffset } = row as Record<string, unknown>;
-  // Kafka makes the share group that shall begin there, and then fails.
+  // For a negative partition, Kafka creates the share group and then fails.
   if (startOffset !== undefined && Number(partitionIndex) < 0) return true;
   return [partitions, partitionData, partitionIndexes].some((each) => Array.isArray(each) && each.length === 0);
 }
 
-/** Nobody waits for long, and nothing is given up because the machine has other things to do. */
+/** Sets short waits and long timeouts, so that requests finish quickly but do not time out on a busy machine. */
 function timed(body: Record<string, unknown>, random: Random): Record<string, unknown> {
   const any = random.below(100);
   return {

@@ -1,4 +1,5 @@
-// What a guest is told of topics, groups and transactional ids that belong to others.
+// Scenarios for an unprivileged user (the guest) that accesses topics, groups and transactional ids without the
+// required ACLs.
 
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';
@@ -56,7 +57,7 @@ const principal = `User:${guest.name}`;
 
 type Entry = readonly [resourceType: number, resourceName: string, operation: number];
 
-/** Entries that allow the guest something, made and known to the broker. */
+/** Creates ACLs that allow the guest these operations, and waits until the broker has them. */
 async function allow(side: Side, entries: readonly Entry[]): Promise<void> {
   const creations = entries.map(([resourceType, resourceName, allowed]) => ({
     resourceType,
@@ -76,7 +77,7 @@ async function allow(side: Side, entries: readonly Entry[]): Promise<void> {
 
 type Topic = { readonly name: string; readonly topicId: string };
 
-/** One of others, one that the guest may describe; the same of topics that are not there. */
+/** Returns four topics: two that exist and two that do not. The guest may describe only one of each pair. */
 async function topicsOf(side: Side): Promise<readonly Topic[]> {
   const topics = [
     { name: 'others', topicId: await side.createTopic('others') },
@@ -255,7 +256,7 @@ async function ofNewerMembers(side: Side, groupId: string, [others]: readonly To
   await side.ask(`${groupId}: shared offsets deleted`, deleteShareGroupOffsetsApi, 0, { groupId, topics: deleted });
 }
 
-/** A group that is anybody's, and topics that are not. */
+/** Uses groups that the guest may read together with topics that it may not. */
 async function ofOpenGroup(side: Side, topics: readonly Topic[]): Promise<void> {
   const groupId = 'open-group';
   await side.askEach('offsets of others’ topics committed', offsetCommitApi, committing(groupId, topics));

@@ -1,4 +1,4 @@
-// All scenarios, in the order in which they run: lists of everything there is stand before what adds to it.
+// All scenarios in running order. Those that list all topics or groups must run before those that create more.
 
 import type { Scenario } from '../side.ts';
 import { accessScenarios } from './access.ts';

@@ -1,4 +1,4 @@
-// Groups whose members only send heartbeats: KIP-848 (consumer), KIP-932 (share) and KIP-1071 (streams).
+// Scenarios for the heartbeat-based group protocols: KIP-848 (consumer), KIP-932 (share) and KIP-1071 (streams).
 
 import { alterShareGroupOffsetsApi } from '../../../../main/wire/protocol/messages/alter-share-group-offsets.ts';
 import { consumerGroupDescribeApi } from '../../../../main/wire/protocol/messages/consumer-group-describe.ts';

@@ -1,4 +1,5 @@
-// Produce: what is refused and how, sequences of idempotent producers, timestamps, compression, old formats.
+// Scenarios for Produce: validation errors, idempotent sequence numbers, timestamps, compression and old message
+// formats.
 
 import { apiVersionsApi } from '../../../../main/wire/protocol/messages/api-versions.ts';
 import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-producer-id.ts';
@@ -81,7 +82,7 @@ const refusals: Scenario = {
   },
 };
 
-/** Nobody answers acks=0: what is behind it on the connection tells whether it went well. */
+/** A Produce with acks=0 gets no response. A follow-up request shows whether the broker closed the connection. */
 async function withoutAcks(side: Side, topic: Target): Promise<void> {
   const cases: [string, (version: number) => Writable<ProduceRequest>][] = [
     ['a record', to(topic, batch(), { acks: 0 })],
@@ -140,7 +141,7 @@ const settings: Scenario = {
   },
 };
 
-/** A node that has just started has no ids to give yet. */
+/** Obtains a producer id, retrying because a node that has just started has no ids to allocate yet. */
 async function newProducerId(side: Side): Promise<number> {
   return side.until('a producer id', async () => {
     const body = { transactionalId: null, transactionTimeoutMs: 60_000 };
@@ -201,7 +202,7 @@ const sequences: Scenario = {
   },
 };
 
-/** What is written in the records, below a checksum that holds. */
+/** Batches with inconsistent contents but a valid checksum. */
 const contents: Scenario = {
   name: 'Produce: odd batches',
   async run(side) {

@@ -1,4 +1,5 @@
-// Fetch with its sessions, ListOffsets, OffsetForLeaderEpoch, DeleteRecords, DescribeProducers, DescribeLogDirs.
+// Scenarios for Fetch and its sessions, ListOffsets, OffsetForLeaderEpoch, DeleteRecords, DescribeProducers and
+// DescribeLogDirs.
 
 import { deleteRecordsApi } from '../../../../main/wire/protocol/messages/delete-records.ts';
 import { describeLogDirsApi } from '../../../../main/wire/protocol/messages/describe-log-dirs.ts';
@@ -17,7 +18,7 @@ import { batch, longAgoMs } from './records.ts';
 type Topic = { readonly name: string; readonly topicId: string };
 type Position = Writable<FetchRequest['topics'][number]['partitions'][number]>;
 
-/** 3 batches of 2 records: offsets 0 to 5. */
+/** Creates a topic whose partition 0 holds three batches of two records, at offsets 0 to 5. */
 async function filledTopic(side: Side, name: string, options: BatchOptions = {}): Promise<Topic> {
   const topicId = await side.createTopic(name, 2);
   for (let index = 0; index < 3; index++) {

@@ -1,4 +1,4 @@
-// Groups of KIP-848 and KIP-1071 with several members: who gets what, who must give up what first, in which epoch.
+// Scenarios for KIP-848 and KIP-1071 groups with several members: assignments, the order of revocation, and epochs.
 
 import { consumerGroupDescribeApi } from '../../../../main/wire/protocol/messages/consumer-group-describe.ts';
 import {
@@ -24,7 +24,7 @@ const first = 'bWVtYmVyLW9uZS1mb3ItYQ';
 const second = 'bWVtYmVyLXR3by1mb3ItYQ';
 const third = 'bWVtYmVyLTMtZm9yLWEtZw';
 
-/** Assignments are made anew a second after the last ones at the soonest, so that every step waits for what it needs. */
+/** Assignments are recomputed at most once per second, so each step polls for the state that it needs. */
 const consumers: Scenario = {
   name: 'Consumer groups: several members',
   async run(side) {
@@ -94,7 +94,7 @@ const consumers: Scenario = {
   },
 };
 
-/** A member of the older protocol joins a group of the newer one. */
+/** A classic-protocol member joins a KIP-848 group. */
 const migration: Scenario = {
   name: 'Consumer groups: a classic member',
   async run(side) {

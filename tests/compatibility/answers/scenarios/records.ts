@@ -1,4 +1,5 @@
-// Records that the scenarios write: small, and of a time that no clock says any more.
+// Builds the small record batches that scenarios write. Their timestamps lie in the past, so they cannot be mistaken
+// for clock values.
 
 import { buildBatch, type BatchOptions } from '../../../../main/wire/records/batch-builder.ts';
 import { legacyChecksum } from '../../../../main/wire/records/legacy.ts';
@@ -20,7 +21,7 @@ export function keylessBatch(): Buffer {
   return buildBatch({}, [{ key: null, value: Buffer.from('v'), timestamp: longAgoMs }]);
 }
 
-/** With a byte of the records turned over; the checksum stays that of the whole ones. */
+/** Returns a batch with its last byte inverted, so that its checksum no longer matches. */
 export function corruptBatch(): Buffer {
   const bytes = batch();
   const last = bytes.length - 1;
@@ -28,7 +29,7 @@ export function corruptBatch(): Buffer {
   return bytes;
 }
 
-/** Changed as told, with a checksum that holds again. */
+/** Returns a batch modified by `change`, with its checksum recomputed. */
 export function changedBatch(change: (bytes: Buffer) => void, options: BatchOptions = {}, count = 1): Buffer {
   const bytes = batch(options, count);
   change(bytes);
@@ -36,7 +37,7 @@ export function changedBatch(change: (bytes: Buffer) => void, options: BatchOpti
   return bytes;
 }
 
-/** One message of format 0 or 1. */
+/** Returns one message in the legacy format 0 or 1. */
 export function oldMessage(magic: 0 | 1): Buffer {
   const body = Buffer.alloc(magic === 0 ? 11 : 19);
   body.writeInt8(magic, 0);

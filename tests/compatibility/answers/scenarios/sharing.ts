@@ -1,4 +1,5 @@
-// Records that a share group's members get, acknowledge and get again: what is acquired, what is refused and how.
+// Scenarios for share group records: acquiring, acknowledging and redelivering them, and the errors for invalid
+// acknowledgements.
 
 import { alterShareGroupOffsetsApi } from '../../../../main/wire/protocol/messages/alter-share-group-offsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../../../main/wire/protocol/messages/delete-share-group-offsets.ts';
@@ -18,7 +19,7 @@ const memberId = 'bWVtYmVyLW9uZS1mb3ItYQ';
 const otherId = 'bWVtYmVyLXR3by1mb3ItYQ';
 const acknowledgement = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 } as const;
 
-/** First and last offset, and one type for all or one for each. */
+/** An offset range with either one acknowledge type for the whole range or one per offset. */
 type Acknowledged = readonly [firstOffset: number, lastOffset: number, ...types: number[]];
 
 const batches = (rows: readonly Acknowledged[]) =>
@@ -57,7 +58,7 @@ const taking: Scenario = {
       topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: batches(rows) }] }],
       ...more,
     });
-    // Its state must be initialized first.
+    // Retry until the share partition's state has been initialized.
     await side.askUntil('the first records', shareFetchApi, 1, fetching(), (answer) =>
       answer.responses.some(({ partitions }) => partitions.some((each) => each.acquiredRecords.length > 0)),
     );
@@ -110,7 +111,7 @@ async function offsets(side: Side, what: string): Promise<void> {
   await side.ask(`all offsets ${what}`, describeShareGroupOffsetsApi, 1, { groups: [{ groupId, topics: null }] });
 }
 
-/** Of a group without members. */
+/** Alters and deletes the share group's offsets once it has no members. */
 async function changes(side: Side): Promise<void> {
   const alter = (what: string, topicName: string, partitionIndex: number, startOffset: number) =>
     side.ask(what, alterShareGroupOffsetsApi, 0, {
@@ -150,7 +151,7 @@ const idle: Scenario = {
       batchSize: 3,
       topics: [{ topicId, partitions: [{ partitionIndex }] }],
     });
-    // Its state must be initialized first.
+    // Retry until the share partition's state has been initialized.
     await side.askUntil(
       'the first answer',
       shareFetchApi,

@@ -1,4 +1,5 @@
-// What only several nodes show: brokers that do not lead or coordinate, reassignments, elections of preferred leaders.
+// Scenarios that need several nodes: requests to a broker that is not the leader or coordinator, reassignments, and
+// preferred leader elections.
 
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';
@@ -32,7 +33,7 @@ import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-
 import type { Scenario, Side } from '../side.ts';
 import { batch } from './records.ts';
 
-/** One partition a row, on these brokers. */
+/** Creates a topic with one partition per entry of `rows`, assigned to the listed brokers. Returns the topic id. */
 async function placed(side: Side, name: string, rows: readonly (readonly number[])[]): Promise<string> {
   const assignments = rows.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
   const topic = { name, numPartitions: -1, replicationFactor: -1, assignments };

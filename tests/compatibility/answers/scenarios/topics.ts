@@ -1,4 +1,5 @@
-// Metadata, CreateTopics with every validation and its words, DeleteTopics, CreatePartitions, DescribeTopicPartitions.
+// Scenarios for Metadata, CreateTopics with all its validation messages, DeleteTopics, CreatePartitions and
+// DescribeTopicPartitions.
 
 import { createPartitionsApi } from '../../../../main/wire/protocol/messages/create-partitions.ts';
 import { createTopicsApi, type CreateTopicsRequest } from '../../../../main/wire/protocol/messages/create-topics.ts';

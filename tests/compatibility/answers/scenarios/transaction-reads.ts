@@ -1,5 +1,5 @@
-// What readers see of transactions: records, ends, producers and offsets while one is open, and after it was committed or
-// aborted.
+// Scenarios for what consumers see of a transaction while it is open and after it commits or aborts: records, end
+// offsets, producers and committed offsets.
 
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';
@@ -37,7 +37,8 @@ async function end(side: Side, producer: Producer, committed: boolean): Promise<
 const records: Scenario = {
   name: 'Transactions: what readers see',
   async run(side) {
-    // The records are of years ago and the markers are not: no new segment for that.
+    // The records have old timestamps and the markers current ones. A huge segment.ms keeps that gap from rolling a
+    // segment.
     const topicId = await side.createTopic(name, 1, { 'segment.ms': '1000000000000' });
     const first = await begin(side, 'seen-first');
     const second = await begin(side, 'seen-second');

@@ -1,4 +1,4 @@
-// Transactions: every request of a producer in every state that its transaction can be in.
+// Scenarios that send each transactional request in each transaction state.
 
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';
@@ -58,7 +58,7 @@ const inits: Scenario = {
   },
 };
 
-/** Each request in a state of the transaction; a new transactional id for each, so that none disturbs the next. */
+/** Each combination of request and state uses its own transactional id, so that the cases are independent. */
 const states: Scenario = {
   name: 'Transactions: requests in every state',
   async run(side) {

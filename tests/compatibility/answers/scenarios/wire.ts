@@ -1,4 +1,5 @@
-// What closes a connection, and what is answered though it is odd: frames, headers, API keys, versions.
+// Scenarios for malformed frames, headers, API keys and versions: which ones close the connection and which still get a
+// response.
 
 import { encodeRequest } from '../../../../main/wire/protocol/headers.ts';
 import { apiVersionsApi } from '../../../../main/wire/protocol/messages/api-versions.ts';
@@ -6,7 +7,7 @@ import { heartbeatApi } from '../../../../main/wire/protocol/messages/heartbeat.
 import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts';
 import type { Scenario } from '../side.ts';
 
-/** Length, API key, version, correlation id, client id "raw", then the rest. */
+/** Builds a request frame: length, API key, version, correlation id and client id "raw", followed by `rest`. */
 function frame(apiKey: number, version: number, rest: Buffer = Buffer.alloc(0)): Buffer {
   const head = Buffer.alloc(17);
   head.writeInt32BE(13 + rest.length, 0);

@@ -1,5 +1,6 @@
-// A group of the older protocol whose members, static ones among them, come, leave, return and vanish. After every
-// change the members do what clients do: who hears of a rebalance joins again, and the leader hands out numbers.
+// A random sequence on a classic group whose dynamic and static members join, leave, restart and time out. After each
+// change the members act like real clients: they rejoin when notified of a rebalance, and the leader distributes
+// assignments.
 
 import { describeGroupsApi } from '../../../../main/wire/protocol/messages/describe-groups.ts';
 import { consumerProtocolSubscription } from '../../../../main/wire/protocol/messages/embedded-messages.ts';
@@ -59,12 +60,12 @@ class Group {
     };
     this.#members.push(member);
     await this.#rebalance(member, 'joins');
-    // Refused, for one because it speaks no protocol that all others speak.
+    // The join was rejected, for example because the member shares no protocol with the others.
     if (member.generationId < 0) this.#members.splice(this.#members.indexOf(member), 1);
     return true;
   }
 
-  /** A client that was started again: it has forgotten its member id, and maybe speaks otherwise. */
+  /** Restarts a static member. It loses its member id and may offer different protocols. */
   async restart(): Promise<boolean> {
     const member = this.#anyStatic();
     if (member === undefined) return false;
@@ -96,7 +97,7 @@ class Group {
     return true;
   }
 
-  /** One with a short session comes and says nothing any more. */
+  /** A member joins with a short session timeout and then sends no more heartbeats. */
   async vanish(): Promise<boolean> {
     if (!(await this.enter(hastyMs))) return false;
     const [member] = this.#members.slice(-1);
@@ -160,12 +161,12 @@ class Group {
     await this.#settle(`${member.name} left`);
   }
 
-  /** One asks to join; when that begins a rebalance, the others follow, and all get their part. */
+  /** Sends a member's JoinGroup. If that starts a rebalance, the other members rejoin, and all of them sync. */
   async #rebalance(member: Member, what: string): Promise<void> {
     const step = this.#walk.say(`${member.name} ${what}`);
     let answer: JoinGroupResponse | null = null;
     const joining = this.#join(member).then((joined) => (answer = joined));
-    // Either it is answered at once, or the group waits for the others.
+    // Wait until the join is answered or the group is waiting for the other members.
     await this.#walk.side.until('the group to notice', async () => {
       if (answer !== null) return true;
       return (await this.#described()).groups[0]?.groupState === 'PreparingRebalance' ? true : null;
@@ -178,7 +179,7 @@ class Group {
     await this.#sync([member, ...rejoined], joins, step);
   }
 
-  /** Somebody is gone: who hears of it joins again. */
+  /** Completes the rebalance after a member has gone: every member that is notified rejoins. */
   async #settle(what: string): Promise<void> {
     const heard = await this.#beats(this.#members);
     const rejoined = this.#members.filter((each) => heard.get(each.name) === 'REBALANCE_IN_PROGRESS');
@@ -244,7 +245,7 @@ class Group {
         if (joined?.errorCode !== 0) return `${member.name}: not asked`;
         const { memberId, generationId, groupInstanceId } = member;
         const leads = joined.leader === memberId && !joined.skipAssignment;
-        // Each its own name, whatever the order of the members.
+        // Assign each member its own name, so that the result does not depend on the order of the members.
         const assignments = leads
           ? this.#members.map((each) => ({ memberId: each.memberId, assignment: Buffer.from(`for ${each.name}`) }))
           : [];

@@ -1,7 +1,8 @@
-// A group of KIP-848 whose members, static ones among them, come, leave, go for a moment and return. They do what
-// clients do: take what they are given, give up what they must, and say so. Which partitions a member gets hangs on the
-// order of a hash table, and with it what is free at once; how many it shall have in the end does not: there are as many
-// as can be divided evenly.
+// A random sequence on a KIP-848 group whose dynamic and static members join, leave, leave temporarily and return. They
+// act like real clients: they accept assigned partitions, give up revoked ones and report what they own.
+//
+// Which partitions a member gets depends on hash table order, so only partition counts are compared. The topic's
+// partition count divides evenly among any number of members, which makes the final counts deterministic.
 
 import { consumerGroupDescribeApi } from '../../../../main/wire/protocol/messages/consumer-group-describe.ts';
 import {
@@ -23,10 +24,10 @@ type Member = {
   owned: readonly number[];
 };
 
-/** Among one to four members. */
+/** A partition count that divides evenly among one to four members. */
 const evenly = 12;
 
-/** As clients make them; `normal-form.ts` leaves these as they are. */
+/** Builds a client-generated member id. normal-form.ts does not replace ids with this prefix. */
 const idOf = (index: number): string => `bWVtYmVyLSR7aW5kZXg${String(index).padStart(3, '0')}`;
 
 class Group {
@@ -35,7 +36,7 @@ class Group {
   readonly #topicId: string;
   #partitions = evenly;
   readonly #members: Member[] = [];
-  /** Static members that went for a moment. */
+  /** Static members that have left temporarily. */
   readonly #away: Member[] = [];
   #count = 0;
 
@@ -75,7 +76,7 @@ class Group {
     return true;
   }
 
-  /** Until nobody has anything to give up or to take. */
+  /** Sends enough heartbeat rounds for all members to finish reconciling. */
   async settle(): Promise<void> {
     for (let round = 1; round <= 3; round++) {
       for (const member of this.#members) {
@@ -107,7 +108,7 @@ class Group {
     return true;
   }
 
-  /** A static member returns as another process, with a member id of its own. */
+  /** A static member returns as a new process with a new member id. */
   async comeBack(): Promise<boolean> {
     const before = this.#away.pop();
     if (before === undefined) return false;
@@ -117,7 +118,7 @@ class Group {
     return true;
   }
 
-  /** Two processes by one name. */
+  /** A second process joins with an instance id that is already in use. */
   async intrude(): Promise<boolean> {
     const member = this.#members.find(({ instanceId }) => instanceId !== null);
     if (member === undefined) return false;
@@ -180,7 +181,7 @@ class Group {
     await side.ask(this.#walk.say('offsets'), offsetFetchApi, 9, { groups: [{ groupId: this.#topic, topics: null }] });
   }
 
-  /** Resolves with whether it was accepted. */
+  /** Sends a heartbeat, records the response, and resolves with whether it was accepted. */
   async #beat(
     member: Member,
     what: string,
@@ -199,7 +200,7 @@ class Group {
     const step = this.#walk.say(`${member.name} ${what}`);
     this.#walk.side.note(step, { ...others, errorCode: errorName(errorCode) });
     if (errorCode !== 0) {
-      // A client that was fenced begins anew.
+      // Drop a fenced member, since a real client would have to join again.
       if (isFollowed && this.#members.includes(member)) this.#members.splice(this.#members.indexOf(member), 1);
       return false;
     }

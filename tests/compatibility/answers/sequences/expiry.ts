@@ -1,5 +1,5 @@
-// Offsets that expire: of groups without members, with members that still read the topic, and with those that don't; by
-// the time that an old client gives with its commit, and by the broker's, which is a minute here.
+// Tests offset expiry for empty groups and for subscribed and unsubscribed topics. Offsets expire either by the
+// retention time in an old client's commit or by the broker's retention, which is one minute here.
 
 import { listGroupsApi } from '../../../../main/wire/protocol/messages/list-groups.ts';
 import { consumerGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/consumer-group-heartbeat.ts';
@@ -14,7 +14,7 @@ import type { Side } from '../side.ts';
 import { sequence, type Walk } from './walk.ts';
 
 const briefMs = 1000;
-/** The broker's retention, in minutes, and a little. */
+/** The broker's retention of one minute, plus a margin. */
 const minuteMs = 64_000;
 
 export const expiry = sequence(
@@ -47,7 +47,7 @@ export const expiry = sequence(
         for (const name of [read, unread]) {
           const topics = [{ name, partitions: [{ partitionIndex, committedOffset: 7 }] }];
           const step = walk.say(`${groupId} commits ${name}, kept for ${retentionTimeMs} ms`);
-          // Newer members can't give a time.
+          // KIP-848 members need OffsetCommit version 9, which has no retention time.
           await side.ask(step, offsetCommitApi, groupId === newer ? 9 : 4, {
             groupId,
             ...members.get(groupId),

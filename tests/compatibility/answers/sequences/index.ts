@@ -1,4 +1,4 @@
-// All sequences: each is a scenario of its own for every seed.
+// All random sequences. Each one yields a separate scenario for every seed.
 
 import { classicGroups } from './classic-groups.ts';
 import { consumerGroups } from './consumer-groups.ts';

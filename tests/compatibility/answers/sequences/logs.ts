@@ -1,5 +1,5 @@
-// One partition: records of plain, idempotent and transactional producers, settings of the topic changed between them,
-// its beginning deleted, reads from anywhere; in the end it is compacted.
+// A random sequence on one partition: plain, idempotent and transactional writes, topic config changes, DeleteRecords,
+// and reads from random offsets. The log is compacted at the end.
 
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';
@@ -24,7 +24,7 @@ import { sequence, type Walk } from './walk.ts';
 
 const hourMs = 3_600_000;
 
-/** Each with a value that it goes back to. */
+/** The values to try for each config. The first is the one that the config is reset to. */
 const settings: Readonly<Record<string, readonly string[]>> = {
   'max.message.bytes': ['1048588', '200', '100'],
   'message.timestamp.type': ['CreateTime', 'LogAppendTime'],
@@ -36,7 +36,7 @@ const settings: Readonly<Record<string, readonly string[]>> = {
   'segment.bytes': ['1073741824', '1048576'],
 };
 
-/** Whether little is written while it holds. */
+/** Whether the config can reject most writes, in which case it is always reset after one write. */
 const isStrict = (name: string): boolean => /^(max|min|message\.timestamp\.before)/.test(name);
 
 class Log {
@@ -47,7 +47,7 @@ class Log {
   readonly #idempotent: { readonly producerId: number; readonly producerEpoch: number };
   #idempotentSequence = 0;
   #end = 0;
-  /** Of the records, which say by themselves when they were made. */
+  /** The simulated clock for record timestamps. */
   #clockMs = longAgoMs;
 
   constructor(
@@ -148,7 +148,7 @@ class Log {
 
   async deleteRecords(): Promise<void> {
     const offset = this.#walk.pick([-1, 0, this.#walk.random.below(this.#end + 1), this.#end + 5]);
-    // The end lies behind markers, too: where it is both clusters know.
+    // -1 deletes up to the high watermark, which also counts transaction markers and is the same in both clusters.
     const body = { topics: [{ name: this.#place.name, partitions: [{ partitionIndex: 0, offset }] }], timeoutMs: 5000 };
     await this.#walk.side.ask(this.#walk.say(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
     await this.read();
@@ -166,7 +166,7 @@ class Log {
       topics: [{ topicId: this.#place.topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes }] }],
     });
     const { errorCode, highWatermark, lastStableOffset, logStartOffset, records } = responses[0]?.partitions[0] ?? {};
-    // How many batches come with the first hangs on where segments end.
+    // Compare only the first batch. How many follow it depends on segment boundaries.
     const [first] = batchesIn(records ?? Buffer.alloc(0));
     const told = { errorCode, highWatermark, lastStableOffset, logStartOffset };
     side.note(this.#walk.say(step), { ...told, first: first === undefined ? null : linesOf(first) });
@@ -194,7 +194,7 @@ class Log {
     await noteProducers(this.#walk.side, this.#walk.say('who writes'), asked);
   }
 
-  /** Everything but the last segment, which begins with the last record. */
+  /** Compacts every segment except the active one, which holds only the last record. */
   async compact(): Promise<void> {
     await this.#alter({
       'min.compaction.lag.ms': '0',
@@ -208,7 +208,7 @@ class Log {
       'message.timestamp.before.max.ms': '9223372036854775807',
     });
     const { side } = this.#walk;
-    // Markers are of today: a segment that begins with one is closed by what is later.
+    // Markers have current timestamps, so only a later timestamp rolls a segment that starts with one.
     let timestamp = Date.now();
     const last = async (key: string): Promise<void> => {
       timestamp += hourMs / 5;
@@ -216,7 +216,7 @@ class Log {
       const topicData = [{ name: this.#place.name, partitionData: [{ index: 0, records }] }];
       await side.quietly(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData });
     };
-    // One record twice: when the first of them is gone, the cleaner has been there.
+    // Write the same key twice. Once the first copy is gone, the cleaner has run.
     await last('last');
     await last('last');
     await last('behind');
@@ -228,7 +228,10 @@ class Log {
   }
 }
 
-/** A broker takes the settings of a topic a moment after it tells them. */
+/**
+ * Waits until DescribeConfigs shows the values, and a little longer, because a broker applies them shortly after
+ * reporting them.
+ */
 async function untilTold(side: Side, topic: string, values: Readonly<Record<string, string>>): Promise<void> {
   await side.until('the settings', async () => {
     const resources = [{ resourceType: 2, resourceName: topic, configurationKeys: Object.keys(values) }];
@@ -241,7 +244,7 @@ async function untilTold(side: Side, topic: string, values: Readonly<Record<stri
 export const logs = sequence('Logs', async (walk) => {
   const { side } = walk;
   await prepareCompression('zstd');
-  // Nothing is cleaned before the end.
+  // Prevent compaction until the end of the sequence.
   const topicId = await side.createTopic(walk.mark, 1, { 'min.compaction.lag.ms': String(2n ** 63n - 1n) });
   const transactional = await begin(side, walk.mark);
   const idempotent = await side.until('an id', async () => {

@@ -1,4 +1,5 @@
-// Quotas changed while a client works: which of several holds for it, and whether it is throttled.
+// A random sequence that changes quotas while a client produces and fetches. It compares which quota applies, by
+// whether the client is throttled.
 
 import { alterClientQuotasApi } from '../../../../main/wire/protocol/messages/alter-client-quotas.ts';
 import { describeClientQuotasApi } from '../../../../main/wire/protocol/messages/describe-client-quotas.ts';
@@ -10,7 +11,7 @@ import { sequence } from './walk.ts';
 
 type Entity = readonly (readonly [entityType: string, entityName: string | null])[];
 
-/** From the closest to the farthest; the client is User:ANONYMOUS and calls itself `raw`. */
+/** Quota entities from most to least specific. The client is User:ANONYMOUS with client id `raw`. */
 const entities: readonly Entity[] = [
   [
     ['user', 'ANONYMOUS'],
@@ -34,7 +35,7 @@ const entities: readonly Entity[] = [
   [['client-id', null]],
   [['user', 'ann']],
 ];
-/** Nothing is held back by it, or what one request brings is. */
+/** One rate that never throttles, and one that a single request exceeds. */
 const rates = [1e12, 2000] as const;
 const valueBytes = 30_000;
 const keys = ['producer_byte_rate', 'consumer_byte_rate'] as const;
@@ -55,7 +56,7 @@ export const quotas = sequence('Quotas', async (walk) => {
     });
     await pause(100);
   };
-  /** Each on a connection of its own: a throttled one is not read for a while. */
+  /** Each request uses a new connection, because the broker mutes a throttled one for a while. */
   const write = async (): Promise<void> => {
     const topicData = [{ name: mark, partitionData: [{ index: 0, records: batch({}, 1, valueBytes) }] }];
     const step = walk.say('written');
@@ -78,7 +79,7 @@ export const quotas = sequence('Quotas', async (walk) => {
     [3, read],
   ]);
   await side.ask(walk.say('quotas'), describeClientQuotasApi, 1, { components: [], strict: false });
-  // The others of this cluster are not held back.
+  // Remove the quotas so that they do not throttle later scenarios on this cluster.
   for (const entity of entities) {
     const ops = keys.map((key) => ({ key, value: 0, remove: true }));
     const named = entity.map(([entityType, entityName]) => ({ entityType, entityName }));

@@ -1,5 +1,5 @@
-// What can be read of a partition, as a consumer sees it: every record with its offset, key and value, and what stands
-// in the headers of its batch.
+// Reads a partition as a consumer would, and records each batch's header fields and each record's offset, key and
+// value.
 
 import { describeProducersApi } from '../../../../main/wire/protocol/messages/describe-producers.ts';
 import { fetchApi } from '../../../../main/wire/protocol/messages/fetch.ts';
@@ -14,14 +14,14 @@ export type Place = { readonly name: string; readonly topicId: string; readonly 
 const all = 0;
 const committedOnly = 1;
 
-/** Everything from the log's start, and for those who read committed records only; where it begins and ends. */
+/** Records the whole log, its start and end offsets, and what a read_committed consumer sees of it. */
 export async function noteContents(side: Side, step: string, place: Place): Promise<void> {
   const everything = await read(side, place, all);
   const { aborted, ...committed } = await read(side, place, committedOnly);
   side.note(step, { everything: everything.lines, ...committed, aborted: [...aborted].sort((a, b) => a - b) });
 }
 
-/** Without their ids, which are other ones in each cluster. */
+/** Records the active producers without their ids and timestamps, which differ between clusters. */
 export async function noteProducers(
   side: Side,
   step: string,
@@ -58,7 +58,8 @@ async function read(side: Side, { name, topicId, partition = 0 }: Place, isolati
       ({ lastOffset }) => lastOffset >= fetchOffset,
     );
     for (const batch of batches) lines.push(...linesOf(batch));
-    // A reader needs those that touch what it got.
+    // Compare only the aborted transactions that start before the end of the fetched records. A consumer needs no
+    // others.
     const end = batches.at(-1)?.nextOffset ?? fetchOffset;
     for (const { firstOffset } of found?.abortedTransactions ?? []) if (firstOffset < end) aborted.add(firstOffset);
     if (batches.length === 0) {

@@ -1,5 +1,5 @@
-// Two members of a share group take records of one partition and accept, release, reject or renew them, let their locks
-// run out, begin new sessions; meanwhile more is written, in transactions too, and some is deleted.
+// A random sequence in which two share group members acquire records from one partition and accept, release, reject or
+// renew them, let locks expire, and start new sessions. Meanwhile records are written and deleted.
 
 import { deleteRecordsApi } from '../../../../main/wire/protocol/messages/delete-records.ts';
 import { describeShareGroupOffsetsApi } from '../../../../main/wire/protocol/messages/describe-share-group-offsets.ts';
@@ -49,7 +49,7 @@ class Group {
     await this.write();
     const [first] = this.#members;
     if (first === undefined) return;
-    // Its state must be initialized first.
+    // Retry until the share partition's state has been initialized.
     await side.until('the first records', async () => ((await this.#fetch(first, 1, [], null)) > 0 ? true : null));
   }
 
@@ -72,12 +72,12 @@ class Group {
   async fetch(): Promise<void> {
     const member = this.#walk.pick(this.#members);
     const records = this.#walk.pick([1, 2, 4, 10]);
-    // What is released with a request may or may not be given out again by its answer.
+    // Only accept records here. A record released in a ShareFetch may or may not be redelivered in the same response.
     const rows = this.#walk.chance(1, 3) ? this.#some(member, [accept]) : [];
     await this.#fetch(member, records, rows, this.#walk.say(`${member.name} takes ${records}${told(rows)}`));
   }
 
-  /** Resolves with how many it got. */
+  /** Sends a ShareFetch and resolves with the number of acquired offset ranges. */
   async #fetch(member: Member, maxRecords: number, rows: Rows, step: string | null): Promise<number> {
     const isFirst = member.session === 0;
     const body = {
@@ -88,7 +88,7 @@ class Group {
       minBytes: 1,
       maxRecords,
       batchSize: 100,
-      // What is acquired in rows of a batch or less; the strict way gives no more than was asked for.
+      // Mode 0 acquires whole batches. Mode 1, used for some seeds, acquires no more than `maxRecords`.
       shareAcquireMode: this.#walk.mark.endsWith('1') ? 1 : 0,
       topics:
         isFirst || rows.length > 0
@@ -126,7 +126,10 @@ class Group {
     return true;
   }
 
-  /** Some of what it holds, in runs; now and then also what it does not hold. */
+  /**
+   * Picks a run of offsets that the member holds to acknowledge. Occasionally the run includes an offset that it does
+   * not hold.
+   */
   #some(member: Member, known = [accept, accept, release, release, reject]): Rows {
     const held = [...new Set(member.held)].sort((a, b) => a - b);
     const first = held[this.#walk.random.below(Math.max(1, held.length))];
@@ -142,7 +145,7 @@ class Group {
     return [{ firstOffset: first, lastOffset: last, acknowledgeTypes }];
   }
 
-  /** What one holds runs out, and is given to the other. */
+  /** Lets one member's locks expire, so that the records are redelivered to the other. */
   async expire(): Promise<boolean> {
     const [one, two] = this.#members;
     if (one === undefined || two === undefined || one.session === 0) return false;
@@ -154,7 +157,7 @@ class Group {
     return true;
   }
 
-  /** Told by an answer: it takes effect a moment later. */
+  /** Sets the lock duration and polls until a response confirms it, because the change takes effect with a delay. */
   async #lockFor(member: Member, lockMs: number): Promise<void> {
     await this.#set({ 'share.record.lock.duration.ms': String(lockMs) });
     await this.#walk.side.until(`locks of ${lockMs} ms`, async () => {
@@ -170,7 +173,7 @@ class Group {
     });
   }
 
-  /** What it held is free again. */
+  /** Closes a member's session, which releases the records that it held. */
   async endSession(): Promise<boolean> {
     const member = this.#walk.pick(this.#members);
     if (member.session === 0) return false;
@@ -182,7 +185,7 @@ class Group {
     });
     member.session = 0;
     member.held = [];
-    // It is answered before what was held is free.
+    // The response arrives before the records are released.
     await pause(200);
     return true;
   }
