@@ -3,8 +3,6 @@
   import { untrack } from 'svelte';
   import Factory from '@lucide/svelte/icons/factory';
   import Download from '@lucide/svelte/icons/download';
-  import Pause from '@lucide/svelte/icons/pause';
-  import Play from '@lucide/svelte/icons/play';
   import Send from '@lucide/svelte/icons/send';
   import Upload from '@lucide/svelte/icons/upload';
   import { type MessageView, registeredSchemasMax } from '../../../main/contract/endpoints/messages.ts';
@@ -12,28 +10,22 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { type FeedStart, type FeedQuery, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
   import { RegistrySchemas } from './registry-schemas.svelte.ts';
-  import { fieldTime, isToday } from '../../text/date-time.ts';
-  import { typedTime, zoneText } from '../../text/time-zone.ts';
-  import { formatClock, formatCount, plural, pluralEstimate } from '../../text/format.ts';
+  import { plural, pluralEstimate } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column } from '../../ui/DataTable.svelte';
-  import { later } from '../../ui/later.ts';
-  import Menu from '../../ui/Menu.svelte';
   import PageHead from '../../ui/PageHead.svelte';
-  import SearchBox from '../../ui/SearchBox.svelte';
-  import Segmented from '../../ui/Segmented.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import CompareDialog from './CompareDialog.svelte';
   import DecoderChoice from './DecoderChoice.svelte';
   import ExportDialog from './ExportDialog.svelte';
   import ImportDialog from './ImportDialog.svelte';
-  import MessageCell from './MessageCell.svelte';
   import MessageDetails from './MessageDetails.svelte';
   import MessageFoot from './MessageFoot.svelte';
-  import { type Part, isPlainDecoder, recordOf, timestampText } from './message-parts.ts';
+  import { type Part, isPlainDecoder, recordOf } from './message-parts.ts';
+  import MessageTable, { keyOf } from './MessageTable.svelte';
   import NoMessages from './NoMessages.svelte';
   import ProduceDialog from './ProduceDialog.svelte';
+  import QueryBar, { type Begin } from './QueryBar.svelte';
   import { draftOf, emptyDraft, type RecordDraft } from './record-draft.ts';
   import { readBySchemas } from './produce/read-by-schemas.ts';
   import { withRegistrySchemas } from '../../../main/serde/decoders/registry-decoder.ts';
@@ -45,10 +37,11 @@
   } from '../../../main/serde/decoders/schema-decoders.ts';
   import SchemasDialog from './SchemasDialog.svelte';
   import SendToDialog from './SendToDialog.svelte';
+  import TopicFields from './TopicFields.svelte';
   import { loadFullMessage } from './full-messages.ts';
 
   const { topic }: { topic: string } = $props();
-  const { cluster, router, preferences, schemas, notices, screen } = getPage();
+  const { cluster, router, schemas, notices, screen } = getPage();
   const model = getModel();
   const lastCount = 200;
   /** The number of offsets that a search from the end covers at first. Each further search covers ten times as many. */
@@ -57,15 +50,8 @@
   const openedMs = Date.now();
 
   const feed = new MessageFeed(cluster.bridge, cluster.answers);
-  const topics = $derived(
-    model.current.topics.filter((one) => preferences.showInternal || !one.internal || one.topic === topic),
-  );
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
-  /** Defer rendering the topic options, of which there can be hundreds. */
-  let listsAll = $state(false);
-  $effect(() => later(() => (listsAll = true)));
 
-  type Begin = 'last' | 'oldest' | 'offset' | 'time' | 'live';
   const begin = $derived<Begin>(
     (['oldest', 'offset', 'time', 'live'] as const).find((known) => known === router.query('from')) ?? 'last',
   );
@@ -109,12 +95,8 @@
     schemasOpen = true;
   }
 
-  let where = $state('');
-  let whereProblem = $state<string | null>(null);
+  let queryBar = $state<{ clear(): void }>();
   let again = $state(0);
-  $effect(() => {
-    where = router.query('where');
-  });
   const searching = $derived(text !== '' || expression !== '');
   /** Search with the decoders of the list, so that any visible text can be found. */
   const searchedBy = $derived({
@@ -160,17 +142,8 @@
   });
   $effect(() => () => feed.stop());
 
-  async function useExpression(): Promise<void> {
-    const { problem } = await cluster.bridge.request('messages.checkExpression', { expression: where });
-    whereProblem = problem;
-    if (problem !== null) return;
-    router.setQuery({ where: where.trim() });
-    if (where.trim() !== '') preferences.rememberFilter(where.trim());
-  }
-
   const newestFirst = $derived(begin === 'live' || begin === 'last');
   const rows = $derived(newestFirst ? feed.messages.toReversed() : feed.messages);
-  const keyOf = (message: MessageView): string => `${message.partition}-${message.offset}`;
   const selectedKey = $derived(router.query('message'));
   const selected = $derived(feed.messages.find((message) => keyOf(message) === selectedKey) ?? null);
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
@@ -199,8 +172,6 @@
   }
   const total = $derived(feed.bounds.reduce((sum, one) => sum + Math.max(0, one.endOffset - one.logStartOffset), 0));
 
-  /** Show dates only if some record is not from today. */
-  const dated = $derived(feed.messages.some(({ timestamp }) => !isToday(Number(timestamp))));
   let marked = $state.raw<ReadonlyMap<string, MessageView>>(new Map());
   const chosen = $derived([...marked.values()]);
   $effect(() => {
@@ -219,35 +190,6 @@
   let exportOpen = $state(false);
   let importOpen = $state(false);
 
-  const columns = $derived<readonly Column<MessageView>[]>([
-    {
-      id: 'mark',
-      label: 'Select',
-      width: 60,
-      cell: markCell,
-      tip: 'x selects the message, to send, compare or export several',
-    },
-    {
-      id: 'timestamp',
-      label: dated ? 'Timestamp' : 'Today at',
-      width: dated ? 188 : 116,
-      text: (row) => (dated ? timestampText(row.timestamp) : formatClock(Number(row.timestamp))),
-      quiet: true,
-    },
-    { id: 'partition', label: 'Partition', width: 68, align: 'end', text: (row) => `${row.partition}` },
-    { id: 'offset', label: 'Offset', width: 88, align: 'end', text: (row) => formatCount(row.offset) },
-    { id: 'key', label: 'Key', width: 130, cell: keyCell },
-    { id: 'value', label: 'Value', width: 200, grow: true, cell: valueCell },
-    {
-      id: 'size',
-      label: 'Bytes',
-      width: 92,
-      align: 'end',
-      quiet: true,
-      spare: true,
-      text: (row) => formatCount(row.keyBytes + row.valueBytes),
-    },
-  ]);
   let produceOpen = $state(false);
   let draft = $state.raw<RecordDraft>(emptyDraft(null));
   function produceNew(): void {
@@ -280,18 +222,6 @@
   }
 </script>
 
-{#snippet markCell(row: MessageView)}
-  <input
-    type="checkbox"
-    tabindex="-1"
-    aria-label="Select partition {row.partition} offset {row.offset}"
-    checked={marked.has(keyOf(row))}
-    onchange={() => mark(row)}
-  />
-{/snippet}
-{#snippet keyCell(row: MessageView)}<MessageCell message={row} part="key" decoder={keyDecoder} />{/snippet}
-{#snippet valueCell(row: MessageView)}<MessageCell message={row} part="value" decoder={valueDecoder} />{/snippet}
-
 {#snippet details()}
   {#if selected}
     {#key selectedKey}
@@ -309,25 +239,7 @@
 
 <PageHead title="Messages">
   {#snippet facts()}
-    <label class="topic"
-      ><span class="visually-hidden">Topic</span>
-      <select value={topic} onchange={(event) => router.go('messages', [event.currentTarget.value])}>
-        {#each listsAll ? topics : topics.filter((one) => one.topic === topic) as one (one.topic)}<option
-            value={one.topic}>{one.topic}</option
-          >{/each}
-      </select></label
-    >
-    <label class="topic"
-      ><span class="visually-hidden">Partition</span>
-      <select
-        value={partition === null ? '' : `${partition}`}
-        onchange={(event) => router.setQuery({ partition: event.currentTarget.value })}
-      >
-        <option value="">{partitions.length === 1 ? '1 partition' : `all ${partitions.length} partitions`}</option>
-        {#each partitions as one (one.partition)}<option value={`${one.partition}`}>partition {one.partition}</option
-          >{/each}
-      </select></label
-    >
+    <TopicFields {topic} {partition} />
     <span class="caption" data-tip="Log end − log start: an estimate on compacted topics"
       >{pluralEstimate(total, 'record')}</span
     >
@@ -356,72 +268,7 @@
     <Button size="small" look="quiet" onclick={() => (marked = new Map())}>Select none</Button>
   </Toolbar>
 {/if}
-<Toolbar label="Start position">
-  <Segmented
-    label="Start position"
-    value={begin}
-    choices={[
-      { value: 'last', label: 'Newest', tip: `The last ${lastCount}` },
-      { value: 'oldest', label: 'Oldest' },
-      { value: 'offset', label: 'Offset' },
-      { value: 'time', label: 'Time' },
-      { value: 'live', label: 'Live', tip: 'Follows the end of the log' },
-    ]}
-    onchange={(value) => router.setQuery({ from: value === 'last' ? null : value, message: null })}
-  />
-  {#if begin === 'offset'}
-    <input
-      type="number"
-      min="0"
-      aria-label="Start offset"
-      value={offset}
-      onchange={(event) => router.setQuery({ offset: event.currentTarget.value })}
-    />
-  {:else if begin === 'time'}
-    <input
-      type="datetime-local"
-      step="1"
-      aria-label="Start time, in {zoneText()}"
-      value={fieldTime(timeMs)}
-      onchange={({ currentTarget: { value } }) =>
-        router.setQuery({ time: value === '' ? null : new Date(typedTime(value)).toISOString() })}
-    />
-  {:else if begin === 'live'}
-    <Button size="small" onclick={() => feed.togglePause()}
-      >{#if feed.paused}<Play size={13} /> Resume{:else}<Pause size={13} /> Pause{/if}</Button
-    >
-  {/if}
-  <SearchBox
-    label="Text in key, value, headers"
-    value={text}
-    width={210}
-    oninput={(value) => router.setQuery({ text: value })}
-  />
-  <form
-    onsubmit={(event) => {
-      event.preventDefault();
-      void useExpression();
-    }}
-  >
-    <input
-      class="mono where"
-      type="text"
-      spellcheck="false"
-      autocomplete="off"
-      list="message-filters"
-      aria-label="Filter expression"
-      aria-invalid={whereProblem !== null}
-      placeholder="value.amount > 100"
-      data-tip="Enter applies it: value.amount > 100 and key startsWith &quot;eu&quot;&#10;Names: key, value, headers, offset, partition, timestamp, size&#10;Words: and or not contains startsWith endsWith matches in exists(…) length(…) lower(…)"
-      bind:value={where}
-      onblur={() => {
-        if (where !== router.query('where')) void useExpression();
-      }}
-    />
-    <datalist id="message-filters">
-      {#each preferences.messageFilters as used (used)}<option value={used}></option>{/each}
-    </datalist>
-  </form>
+<QueryBar bind:this={queryBar} {feed} {begin} {offset} {timeMs} {lastCount} {linked} {committed} {control}>
   {#each [{ part: 'key', decoder: keyDecoder }, { part: 'value', decoder: valueDecoder }] as const as { part, decoder } (part)}
     <DecoderChoice
       {part}
@@ -431,42 +278,11 @@
       onschemas={() => chooseSchema(part)}
     />
   {/each}
-  <Menu
-    heading="Isolation and control records"
-    items={[
-      {
-        kind: 'check',
-        label: 'Only committed transactions',
-        checked: committed,
-        toggle: () => router.setQuery({ isolation: committed ? null : 'committed' }),
-      },
-      {
-        kind: 'check',
-        label: 'Control records',
-        checked: control,
-        toggle: () => router.setQuery({ control: control ? null : 'shown' }),
-      },
-    ]}
-  >
-    {#snippet trigger({ props })}
-      <button {...props} type="button" class="plain"
-        >{committed ? 'Only committed' : 'With uncommitted'}{control ? ' + control' : ''}</button
-      >
-    {/snippet}
-  </Menu>
-</Toolbar>
-{#if linked !== ''}
-  <p class="linked" role="status">
-    This link has a filter expression: <code>{linked}</code>
-    <Button size="small" onclick={() => void useExpression()}>Apply filter</Button>
-    <Button size="small" onclick={() => router.setQuery({ where: null })}>Remove</Button>
-  </p>
-{/if}
+</QueryBar>
 {#if registered.problem}<p class="problem" role="status">
     Shown as bytes where a schema is needed: {registered.problem.message}.
     <Button size="small" onclick={() => registered.retry()}>Try again</Button>
   </p>{/if}
-{#if whereProblem}<p class="problem" role="alert">Invalid expression: {whereProblem}.</p>{/if}
 <SplitPane
   label="Size of the message panel"
   bind:size
@@ -475,18 +291,15 @@
   second={selected === null ? undefined : details}
 >
   {#snippet first()}
-    <DataTable
+    <MessageTable
       bind:this={table}
-      onview={([first]) => (firstSeen = first)}
+      {topic}
       {rows}
-      {columns}
-      rowHeight={26}
-      {keyOf}
-      label="Messages of {topic}"
-      keepPlace={newestFirst}
-      selectedKey={selectedKey === '' ? null : selectedKey}
+      {decoders}
+      {marked}
+      {newestFirst}
       onmark={mark}
-      onselect={(row) => router.setQuery({ message: keyOf(row) })}
+      onview={([first]) => (firstSeen = first)}
     >
       {#snippet empty()}
         <NoMessages
@@ -497,16 +310,12 @@
           {total}
           leftOut={searching ? leftOut : 0}
           onfurther={lookFurther}
-          onclear={() => {
-            where = '';
-            whereProblem = null;
-            router.setQuery({ text: null, where: null, back: null, count: null });
-          }}
+          onclear={() => queryBar?.clear()}
           onproduce={produceNew}
           onoldest={() => router.setQuery({ from: 'oldest' })}
         />
       {/snippet}
-    </DataTable>
+    </MessageTable>
     <MessageFoot
       {feed}
       live={begin === 'live'}
@@ -528,57 +337,6 @@
 <SchemasDialog bind:open={schemasOpen} onsaved={(name) => router.setQuery({ [schemasFor]: `schema:${name}` })} />
 
 <style>
-  .topic select {
-    max-width: min(480px, 36vw);
-    /* Size the select to its current value instead of its longest option. */
-    field-sizing: content;
-    font-weight: 550;
-    color: var(--text-1);
-  }
-  form {
-    display: flex;
-    flex: 1;
-    min-width: 120px;
-  }
-  .where {
-    flex: 1;
-    min-width: 0;
-    padding: 0 8px;
-  }
-  input[type='number'] {
-    width: 110px;
-  }
-  .plain {
-    display: inline-flex;
-    align-items: center;
-    gap: 6px;
-    height: 24px;
-    padding: 0 8px;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-control);
-    background: var(--surface-2);
-    font-size: var(--size-table);
-    font-weight: 500;
-    white-space: nowrap;
-  }
-  .plain:hover {
-    background: var(--surface-3);
-  }
-  .linked {
-    display: flex;
-    flex: none;
-    align-items: center;
-    gap: 8px;
-    margin: 0;
-    padding: 4px 16px;
-    background: var(--surface-2);
-    font-size: var(--size-table);
-  }
-  .linked code {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
   .problem {
     flex: none;
     padding: 4px 16px;

@@ -1,0 +1,93 @@
+<!-- The message list and its columns. The selected message is stored in the URL. -->
+<script lang="ts" module>
+  import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+
+  export const keyOf = (message: MessageView): string => `${message.partition}-${message.offset}`;
+</script>
+
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { getPage } from '../../state/context.ts';
+  import { isToday } from '../../text/date-time.ts';
+  import { formatClock, formatCount } from '../../text/format.ts';
+  import DataTable, { type Column } from '../../ui/DataTable.svelte';
+  import MessageCell from './MessageCell.svelte';
+  import { type Decoders, timestampText } from './message-parts.ts';
+
+  type Props = {
+    topic: string;
+    rows: readonly MessageView[];
+    decoders: Decoders;
+    marked: ReadonlyMap<string, MessageView>;
+    newestFirst: boolean;
+    onmark: (message: MessageView) => void;
+    onview: (visible: readonly MessageView[]) => void;
+    empty: Snippet;
+  };
+  const { topic, rows, decoders, marked, newestFirst, onmark, onview, empty }: Props = $props();
+  const { router } = getPage();
+
+  let table = $state<{ follow(): void }>();
+  export function follow(): void {
+    table?.follow();
+  }
+
+  /** Show dates only if some record is not from today. */
+  const dated = $derived(rows.some(({ timestamp }) => !isToday(Number(timestamp))));
+  const columns = $derived<readonly Column<MessageView>[]>([
+    {
+      id: 'mark',
+      label: 'Select',
+      width: 60,
+      cell: markCell,
+      tip: 'x selects the message, to send, compare or export several',
+    },
+    {
+      id: 'timestamp',
+      label: dated ? 'Timestamp' : 'Today at',
+      width: dated ? 188 : 116,
+      text: (row) => (dated ? timestampText(row.timestamp) : formatClock(Number(row.timestamp))),
+      quiet: true,
+    },
+    { id: 'partition', label: 'Partition', width: 68, align: 'end', text: (row) => `${row.partition}` },
+    { id: 'offset', label: 'Offset', width: 88, align: 'end', text: (row) => formatCount(row.offset) },
+    { id: 'key', label: 'Key', width: 130, cell: keyCell },
+    { id: 'value', label: 'Value', width: 200, grow: true, cell: valueCell },
+    {
+      id: 'size',
+      label: 'Bytes',
+      width: 92,
+      align: 'end',
+      quiet: true,
+      spare: true,
+      text: (row) => formatCount(row.keyBytes + row.valueBytes),
+    },
+  ]);
+</script>
+
+{#snippet markCell(row: MessageView)}
+  <input
+    type="checkbox"
+    tabindex="-1"
+    aria-label="Select partition {row.partition} offset {row.offset}"
+    checked={marked.has(keyOf(row))}
+    onchange={() => onmark(row)}
+  />
+{/snippet}
+{#snippet keyCell(row: MessageView)}<MessageCell message={row} part="key" decoder={decoders.key} />{/snippet}
+{#snippet valueCell(row: MessageView)}<MessageCell message={row} part="value" decoder={decoders.value} />{/snippet}
+
+<DataTable
+  bind:this={table}
+  {rows}
+  {columns}
+  rowHeight={26}
+  {keyOf}
+  label="Messages of {topic}"
+  keepPlace={newestFirst}
+  selectedKey={router.query('message') || null}
+  {onview}
+  {onmark}
+  onselect={(row) => router.setQuery({ message: keyOf(row) })}
+  {empty}
+/>

@@ -1,0 +1,210 @@
+<!-- The start position and filters of the message list. Every choice is stored in the URL. -->
+<script lang="ts" module>
+  export type Begin = 'last' | 'oldest' | 'offset' | 'time' | 'live';
+</script>
+
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Pause from '@lucide/svelte/icons/pause';
+  import Play from '@lucide/svelte/icons/play';
+  import { getPage } from '../../state/context.ts';
+  import { fieldTime } from '../../text/date-time.ts';
+  import { typedTime, zoneText } from '../../text/time-zone.ts';
+  import Button from '../../ui/Button.svelte';
+  import Menu from '../../ui/Menu.svelte';
+  import SearchBox from '../../ui/SearchBox.svelte';
+  import Segmented from '../../ui/Segmented.svelte';
+  import Toolbar from '../../ui/Toolbar.svelte';
+  import type { MessageFeed } from './message-feed.svelte.ts';
+
+  type Props = {
+    feed: MessageFeed;
+    begin: Begin;
+    offset: number;
+    timeMs: number;
+    lastCount: number;
+    /** A filter expression from a link that the user has not confirmed yet. */
+    linked: string;
+    committed: boolean;
+    control: boolean;
+    /** The decoder choices. */
+    children: Snippet;
+  };
+  const { feed, begin, offset, timeMs, lastCount, linked, committed, control, children }: Props = $props();
+  const { cluster, router, preferences } = getPage();
+
+  let where = $state('');
+  let whereProblem = $state<string | null>(null);
+  $effect(() => {
+    where = router.query('where');
+  });
+
+  async function useExpression(): Promise<void> {
+    const { problem } = await cluster.bridge.request('messages.checkExpression', { expression: where });
+    whereProblem = problem;
+    if (problem !== null) return;
+    router.setQuery({ where: where.trim() });
+    if (where.trim() !== '') preferences.rememberFilter(where.trim());
+  }
+
+  /** Removes both filters, including an expression that was typed but not applied. */
+  export function clear(): void {
+    where = '';
+    whereProblem = null;
+    router.setQuery({ text: null, where: null, back: null, count: null });
+  }
+</script>
+
+<Toolbar label="Start position">
+  <Segmented
+    label="Start position"
+    value={begin}
+    choices={[
+      { value: 'last', label: 'Newest', tip: `The last ${lastCount}` },
+      { value: 'oldest', label: 'Oldest' },
+      { value: 'offset', label: 'Offset' },
+      { value: 'time', label: 'Time' },
+      { value: 'live', label: 'Live', tip: 'Follows the end of the log' },
+    ]}
+    onchange={(value) => router.setQuery({ from: value === 'last' ? null : value, message: null })}
+  />
+  {#if begin === 'offset'}
+    <input
+      type="number"
+      min="0"
+      aria-label="Start offset"
+      value={offset}
+      onchange={(event) => router.setQuery({ offset: event.currentTarget.value })}
+    />
+  {:else if begin === 'time'}
+    <input
+      type="datetime-local"
+      step="1"
+      aria-label="Start time, in {zoneText()}"
+      value={fieldTime(timeMs)}
+      onchange={({ currentTarget: { value } }) =>
+        router.setQuery({ time: value === '' ? null : new Date(typedTime(value)).toISOString() })}
+    />
+  {:else if begin === 'live'}
+    <Button size="small" onclick={() => feed.togglePause()}
+      >{#if feed.paused}<Play size={13} /> Resume{:else}<Pause size={13} /> Pause{/if}</Button
+    >
+  {/if}
+  <SearchBox
+    label="Text in key, value, headers"
+    value={router.query('text')}
+    width={210}
+    oninput={(value) => router.setQuery({ text: value })}
+  />
+  <form
+    onsubmit={(event) => {
+      event.preventDefault();
+      void useExpression();
+    }}
+  >
+    <input
+      class="mono where"
+      type="text"
+      spellcheck="false"
+      autocomplete="off"
+      list="message-filters"
+      aria-label="Filter expression"
+      aria-invalid={whereProblem !== null}
+      placeholder="value.amount > 100"
+      data-tip="Enter applies it: value.amount > 100 and key startsWith &quot;eu&quot;&#10;Names: key, value, headers, offset, partition, timestamp, size&#10;Words: and or not contains startsWith endsWith matches in exists(…) length(…) lower(…)"
+      bind:value={where}
+      onblur={() => {
+        if (where !== router.query('where')) void useExpression();
+      }}
+    />
+    <datalist id="message-filters">
+      {#each preferences.messageFilters as used (used)}<option value={used}></option>{/each}
+    </datalist>
+  </form>
+  {@render children()}
+  <Menu
+    heading="Isolation and control records"
+    items={[
+      {
+        kind: 'check',
+        label: 'Only committed transactions',
+        checked: committed,
+        toggle: () => router.setQuery({ isolation: committed ? null : 'committed' }),
+      },
+      {
+        kind: 'check',
+        label: 'Control records',
+        checked: control,
+        toggle: () => router.setQuery({ control: control ? null : 'shown' }),
+      },
+    ]}
+  >
+    {#snippet trigger({ props })}
+      <button {...props} type="button" class="plain"
+        >{committed ? 'Only committed' : 'With uncommitted'}{control ? ' + control' : ''}</button
+      >
+    {/snippet}
+  </Menu>
+</Toolbar>
+{#if linked !== ''}
+  <p class="linked" role="status">
+    This link has a filter expression: <code>{linked}</code>
+    <Button size="small" onclick={() => void useExpression()}>Apply filter</Button>
+    <Button size="small" onclick={() => router.setQuery({ where: null })}>Remove</Button>
+  </p>
+{/if}
+{#if whereProblem}<p class="problem" role="alert">Invalid expression: {whereProblem}.</p>{/if}
+
+<style>
+  form {
+    display: flex;
+    flex: 1;
+    min-width: 120px;
+  }
+  .where {
+    flex: 1;
+    min-width: 0;
+    padding: 0 8px;
+  }
+  input[type='number'] {
+    width: 110px;
+  }
+  .plain {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    height: 24px;
+    padding: 0 8px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-control);
+    background: var(--surface-2);
+    font-size: var(--size-table);
+    font-weight: 500;
+    white-space: nowrap;
+  }
+  .plain:hover {
+    background: var(--surface-3);
+  }
+  .linked {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 8px;
+    margin: 0;
+    padding: 4px 16px;
+    background: var(--surface-2);
+    font-size: var(--size-table);
+  }
+  .linked code {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .problem {
+    flex: none;
+    padding: 4px 16px;
+    background: var(--lost-soft);
+    color: var(--lost-text);
+    font-size: var(--size-table);
+  }
+</style>
