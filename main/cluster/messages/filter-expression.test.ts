@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseExact } from '../../serde/json/exact-json.ts';
+import { DecimalValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
 import { compileFilter, FilterError, type FilterScope } from './filter-expression.ts';
 
 const exact = parseExact('{"big":1669859068457630241,"price":1.10}') as object;
@@ -116,4 +117,31 @@ test('Object.prototype members cannot be called as filter functions', () => {
   for (const name of ['constructor', 'toString', '__proto__', 'valueOf']) {
     expect(() => compileFilter(`${name}(value) == 1`)).toThrow('unknown name');
   }
+});
+
+const typed = new Map<string, unknown>([
+  ['amount', new DecimalValue('9.00')],
+  ['limit', new DecimalValue('100.00')],
+  ['big', 2n ** 63n - 1n],
+  ['at', new TimeValue('2024-08-13T23:00:00.000001Z')],
+  ['before', new TimeValue('2024-08-13T23:00:00.000Z')],
+  ['day', new TimeValue('2024-08-13')],
+  ['clock', new TimeValue('11:42:00.000')],
+  ['json', '2024-08-14T01:00:00+02:00'],
+  ['text', '2024-08-13'],
+  ['seat', new MembersWithDefaults(new Map([['stock', 0]]))],
+]);
+
+test.each([
+  'value.amount < value.limit and value.amount == 9 and value.amount < "10" and value.amount * 2 == 18',
+  'value.big == 9223372036854775807 and value.big > 9223372036854775806',
+  'value.at == "2024-08-13T23:00:00Z" and value.at > "2024-08-13T23:00:00.000000Z" and value.at > value.before',
+  'value.at == "2024-08-14" and value.at in ["2024-08-14 08:00"] and "2024-08-13" < value.at',
+  'value.at startsWith "2024-08-13" and value contains "\\"amount\\":\\"9.00\\""',
+  'value.day == "2024-08-13" and value.day < "2024-08-13 00:01" and value.clock == "11:42" and value.clock < "12:00"',
+  'value.json == "2024-08-13T23:00Z" and value.text == "2024-08-13" and value.text < "2024-08-14"',
+  'timestamp < value.at and timestamp == 1700000000000 and timestamp in ["2023-11-15"]',
+  'value.seat.stock == 0 and exists(value.seat.stock) and not exists(value.seat.other)',
+])('compares typed values, with dates in Tokyo: %s', (text) => {
+  expect(compileFilter(text, 'Asia/Tokyo')({ ...scope, value: typed })).toBe(true);
 });

@@ -10,13 +10,24 @@
 import { numberOf } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
-import { compareWithSpan, parseTimeSpan } from './filter-moments.ts';
+import { parseTimeLiteral, type TimeZone } from './filter-moments.ts';
 import { FilterError, type Token, tokensOf } from './filter-tokens.ts';
-import { toNumber, arePresent, comparisons, equal, functions, memberOf, textOf } from './filter-values.ts';
+import {
+  arePresent,
+  comparisons,
+  DateLiteral,
+  equal,
+  functions,
+  isText,
+  memberOf,
+  RecordTime,
+  textOf,
+  toNumber,
+} from './filter-values.ts';
 
 export type FilterScope = {
   readonly key: unknown;
-  /** The parsed value (with exact numbers) if it is JSON, otherwise its text. */
+  /** The typed value from a schema, the parsed value (with exact numbers) if it is JSON, and otherwise its text. */
   readonly value: unknown;
   readonly headers: Readonly<Record<string, string | null>>;
   readonly offset: number;
@@ -39,9 +50,12 @@ const depthMax = 64;
 const matchedLengthMax = 4096;
 const scopeNames = ['key', 'value', 'headers', 'offset', 'partition', 'timestamp', 'size'] as const;
 
-/** Compiles an expression into a predicate. Throws FilterError with the position of a syntax error. */
-export function compileFilter(text: string): Filter {
-  const evaluate = compileValue(text);
+/**
+ * Compiles an expression into a predicate. Dates without a zone are in `timeZone`. Throws FilterError with the position
+ * of a syntax error.
+ */
+export function compileFilter(text: string, timeZone?: TimeZone): Filter {
+  const evaluate = parse(text, timeZone);
   return (scope) => truthy(evaluate(scope));
 }
 
@@ -50,21 +64,27 @@ export function compileFilter(text: string): Filter {
  * cannot represent exactly is returned as a string. Throws FilterError like `compileFilter`.
  */
 export function compileValue(text: string): (scope: FilterScope) => unknown {
-  if (text.length > expressionLengthMax) throw new FilterError(`longer than ${expressionLengthMax} characters`, 0);
-  const evaluate = new Parser(tokensOf(text)).whole();
+  const evaluate = parse(text, undefined);
   return (scope) => {
     const value = evaluate(scope);
-    return value instanceof JsonNumber ? value.text : value;
+    return value instanceof JsonNumber || isText(value) ? textOf(value) : value;
   };
+}
+
+function parse(text: string, timeZone: TimeZone): Evaluate {
+  if (text.length > expressionLengthMax) throw new FilterError(`longer than ${expressionLengthMax} characters`, 0);
+  return new Parser(tokensOf(text), timeZone).whole();
 }
 
 class Parser {
   readonly #tokens: readonly Token[];
+  readonly #timeZone: TimeZone;
   #next = 0;
   #depth = 0;
 
-  constructor(tokens: readonly Token[]) {
+  constructor(tokens: readonly Token[], timeZone: TimeZone) {
     this.#tokens = tokens;
+    this.#timeZone = timeZone;
   }
 
   whole(): Evaluate {
@@ -129,10 +149,10 @@ class Parser {
 
   #comparison(): Evaluate {
     const leftAt = this.#next;
-    const left = this.#sum();
+    const left = this.#operand();
     const isTimestamp = isWord(this.#single(leftAt), 'timestamp');
     if (this.#take('is') !== null) {
-      const [isNot, right] = [this.#take('not') !== null, this.#sum()];
+      const [isNot, right] = [this.#take('not') !== null, this.#operand()];
       return (scope) => equal(left(scope), right(scope)) !== isNot;
     }
     // Supports negated operators, as in `partition not in [1, 2]`.
@@ -162,9 +182,11 @@ class Parser {
     if (operator === 'matches') return this.#matches(left);
     if (operator === 'in') return this.#in(left);
     const rightAt = this.#next;
-    const right = this.#sum();
+    const right = this.#operand();
     const text = this.#single(rightAt);
-    if (isTimestamp && text?.kind === 'string') return comparedWithDate(operator, text);
+    if (isTimestamp && text?.kind === 'string' && !parseTimeLiteral(text.text, this.#timeZone)?.instant) {
+      throw new FilterError(`"${text.text}" is not a date; write "2026-01-31" or "2026-01-31 18:30"`, text.at);
+    }
     const compare = comparisons[operator];
     if (compare === undefined) throw new FilterError(`unknown operator ${operator}`, this.#peek().at);
     return (scope) => compare(left(scope), right(scope));
@@ -185,7 +207,7 @@ class Parser {
     this.#expect('[');
     const items: Evaluate[] = [];
     if (this.#take(']') === null) {
-      do items.push(this.#sum());
+      do items.push(this.#operand());
       while (this.#take(',') !== null);
       this.#expect(']');
     }
@@ -195,14 +217,25 @@ class Parser {
     };
   }
 
+  /** Parses one side of a comparison, and marks a lone date literal or `timestamp` as a time. */
+  #operand(): Evaluate {
+    const from = this.#next;
+    const evaluate = this.#sum();
+    const token = this.#single(from);
+    if (isWord(token, 'timestamp')) return (scope) => new RecordTime(textOf(scope.timestamp));
+    const literal = token?.kind === 'string' ? parseTimeLiteral(token.text, this.#timeZone) : null;
+    if (token === null || literal === null) return evaluate;
+    const date = new DateLiteral(token.text, literal);
+    return () => date;
+  }
+
   #sum(): Evaluate {
     let left = this.#product();
     for (let sign = this.#take('+', '-'); sign !== null; sign = this.#take('+', '-')) {
       const [one, other, plus] = [left, this.#product(), sign === '+'];
       left = (scope) => {
         const [a, b] = [one(scope), other(scope)];
-        if (plus && (typeof a === 'string' || typeof b === 'string'))
-          return arePresent(a, b) ? textOf(a) + textOf(b) : null;
+        if (plus && (isText(a) || isText(b))) return arePresent(a, b) ? textOf(a) + textOf(b) : null;
         return plus ? toNumber(a) + toNumber(b) : toNumber(a) - toNumber(b);
       };
     }
@@ -299,14 +332,6 @@ function unexpected({ kind, text, at }: Token): FilterError {
 
 function isWord(token: Token | null, word: string): boolean {
   return token?.kind === 'word' && token.text.toLowerCase() === word;
-}
-
-function comparedWithDate(operator: string, { text, at }: Token): Evaluate {
-  const span = parseTimeSpan(text);
-  if (span === null) {
-    throw new FilterError(`"${text}" is not a date; write "2026-01-31" or "2026-01-31 18:30"`, at);
-  }
-  return (scope) => compareWithSpan(operator, toNumber(scope.timestamp), span);
 }
 
 /** Compiles the pattern with RE2, which matches in linear time. JavaScript's RegExp can take exponential time. */

@@ -1,51 +1,79 @@
-// Parses date literals in filter expressions, as in `timestamp >= "2026-01-01"`. A date without a zone uses the local
-// time zone, like the timestamps in the message list. Pure, apart from that time zone.
+// Dates and times in filter expressions, as in `timestamp >= "2026-01-01"` or `value.at < "2026-01-01T10:00Z"`. Pure,
+// apart from the machine's time zone.
 
-/** A half-open interval [from, to) in epoch milliseconds. */
-export type TimeSpan = { readonly from: number; readonly to: number };
+import { dayNanoseconds, parseDateTime, timeOfDay } from '../../serde/schemas/date-times.ts';
 
-const pattern = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?)?\s?(Z|[+-]\d\d:?\d\d)?$/i;
+/** An IANA time zone name, or undefined for the zone of this machine. */
+export type TimeZone = string | undefined;
+
+/** A half-open interval [from, to) in nanoseconds. */
+type Span = { readonly from: bigint; readonly to: bigint };
 
 /**
- * Returns the interval that a date covers at its precision (day, minute, second or millisecond), or null if the text is
- * not a date.
+ * The interval that a literal covers at its precision: a day, a minute, a second or a fraction of it. There is one for
+ * each kind of value that the literal can be compared with.
  */
-export function parseTimeSpan(text: string): TimeSpan | null {
-  const match = pattern.exec(text.trim());
-  if (match === null) return null;
-  const [, year, month, day, hour, minute, second, fraction, zone] = match;
-  const local = new Date(Number(year), Number(month) - 1, Number(day), Number(hour ?? 0), Number(minute ?? 0));
-  if (local.getDate() !== Number(day) || local.getMonth() !== Number(month) - 1) return null;
-  const inMinute = Number(second ?? 0) * 1000 + Number((fraction ?? '').padEnd(3, '0'));
-  const whole = `${year}-${month}-${day}T${hour ?? '00'}:${minute ?? '00'}`;
-  const from =
-    (zone === undefined
-      ? local.getTime()
-      : Date.parse(`${whole}${zone.toUpperCase().replace(/^(.\d\d)(\d\d)$/, '$1:$2')}`)) + inMinute;
-  if (Number.isNaN(from)) return null;
-  // A day with a daylight saving change has 23 or 25 hours.
-  if (hour === undefined && zone === undefined) {
-    return { from, to: new Date(Number(year), Number(month) - 1, Number(day) + 1).getTime() };
+export type TimeLiteral = Readonly<Partial<Record<TimePoint['kind'], Span>>>;
+
+type TimePoint = { readonly kind: 'instant' | 'wallClock' | 'timeOfDay'; readonly nanoseconds: bigint };
+
+const perMillisecond = 1_000_000n;
+const dayMs = 86_400_000;
+
+/** Returns null if the text is neither a date nor a time of day. A date without a zone is in `timeZone`. */
+export function parseTimeLiteral(literal: string, timeZone: TimeZone): TimeLiteral | null {
+  const [, text = '', zone = ''] = /^(.*?)\s?(Z|[+-]\d\d:?\d\d)?$/is.exec(literal.trim()) ?? [];
+  const length = precisionOf(text);
+  const spanFrom = (from: bigint): Span => ({ from, to: from + length });
+  const ofDay = timeOfDay(literal);
+  if (ofDay !== null) return { timeOfDay: spanFrom(ofDay) };
+  const written = parseDateTime(text);
+  if (written === null) return null;
+  const wallClock = spanFrom(written.nanoseconds);
+  if (zone !== '') {
+    const moment = parseDateTime(`${text}${written.hasTime ? '' : 'T00:00'}${zone}`);
+    return moment && { wallClock, instant: spanFrom(moment.nanoseconds) };
   }
-  const lasts = hour === undefined ? 86_400_000 : second === undefined ? 60_000 : fraction === undefined ? 1000 : 1;
-  return { from, to: from + lasts };
+  const from = instantOf(wallClock.from, timeZone);
+  // A day with a daylight saving change has 23 or 25 hours.
+  return { wallClock, instant: written.hasTime ? spanFrom(from) : { from, to: instantOf(wallClock.to, timeZone) } };
 }
 
-/** Compares a timestamp with an interval. `==` means that the timestamp is inside the interval. */
-export function compareWithSpan(operator: string, timestamp: number, { from, to }: TimeSpan): boolean {
-  const isWithin = timestamp >= from && timestamp < to;
-  switch (operator) {
-    case '==':
-      return isWithin;
-    case '!=':
-      return !isWithin;
-    case '<':
-      return timestamp < from;
-    case '<=':
-      return timestamp < to;
-    case '>':
-      return timestamp >= to;
-    default:
-      return timestamp >= from;
-  }
+function precisionOf(text: string): bigint {
+  const [time, seconds, fraction = ''] = /\d\d:\d\d(:\d\d)?(?:\.(\d{1,9}))?$/.exec(text) ?? [];
+  if (time === undefined) return dayNanoseconds;
+  if (seconds === undefined) return 60_000n * perMillisecond;
+  return 10n ** BigInt(fraction === '' ? 9 : 9 - Math.max(3, fraction.length));
+}
+
+/** Converts a wall-clock time. One that is repeated or skipped by daylight saving uses the earlier offset, like Date. */
+function instantOf(wallClock: bigint, timeZone: TimeZone): bigint {
+  const format = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
+  const offsetMsAt = (atMs: number): number => {
+    const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(atMs)) ?? [];
+    return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+  };
+  const wallMs = Number(wallClock / perMillisecond);
+  const [before, after] = [offsetMsAt(wallMs - dayMs), offsetMsAt(wallMs + dayMs)];
+  const offsetMs = [before, after].find((offset) => offsetMsAt(wallMs - offset) === offset) ?? before;
+  return wallClock - BigInt(offsetMs) * perMillisecond;
+}
+
+/** Parses an ISO 8601 date, time of day or both. Returns null for other text. */
+export function timePointOf(text: string): TimePoint | null {
+  const moment = parseDateTime(text);
+  if (moment !== null) return { kind: moment.zone === null ? 'wallClock' : 'instant', nanoseconds: moment.nanoseconds };
+  const nanoseconds = timeOfDay(text);
+  return nanoseconds === null ? null : { kind: 'timeOfDay', nanoseconds };
+}
+
+export function timePointOfMs(epochMs: number): TimePoint {
+  return { kind: 'instant', nanoseconds: BigInt(epochMs) * perMillisecond };
+}
+
+/** Returns −1, 0 or 1 if the point is before, inside or after the literal, and null if they cannot be compared. */
+export function compareWithLiteral(point: TimePoint | null, literal: TimeLiteral): number | null {
+  const span = point && literal[point.kind];
+  if (point === null || !span) return null;
+  return point.nanoseconds < span.from ? -1 : point.nanoseconds < span.to ? 0 : 1;
 }

@@ -1,7 +1,26 @@
-// Comparison operators and functions of filter expressions. Numbers are compared exactly, strings by character. Pure.
+// Comparison operators and functions of filter expressions. Numbers and decimals are compared exactly, times as points
+// in time, and strings by character. Pure.
 
 import { compareNumbers } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
+import { DecimalValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
+import { compareWithLiteral, type TimeLiteral, timePointOf, timePointOfMs } from './filter-moments.ts';
+
+/** A string literal that spells a date or time. It acts as a time when compared with one, and as text otherwise. */
+export class DateLiteral {
+  readonly text: string;
+  readonly literal: TimeLiteral;
+  readonly hasZone: boolean;
+
+  constructor(text: string, literal: TimeLiteral) {
+    this.text = text;
+    this.literal = literal;
+    this.hasZone = timePointOf(text)?.kind === 'instant';
+  }
+}
+
+/** The record's timestamp, as an operand of a comparison. It is a number that can also be compared with times. */
+export class RecordTime extends JsonNumber {}
 
 export const comparisons: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
   '==': equal,
@@ -24,23 +43,49 @@ export const functions: Readonly<Record<string, (value: unknown) => unknown>> = 
 
 /** A missing value equals only null or another missing value. A number or boolean equals a string that spells it. */
 export function equal(a: unknown, b: unknown): boolean {
+  if (typeof a === 'string' && typeof b === 'string') return a === b;
   if (!present(a) || !present(b)) return !present(a) && !present(b);
+  const timeSign = timeDifference(a, b);
+  if (timeSign !== null) return timeSign === 0;
   if (isNumber(a) || isNumber(b)) return difference(a, b) === 0;
-  if (typeof a === 'object' || typeof b === 'object') return typeof a === typeof b && textOf(a) === textOf(b);
-  return textOf(a) === textOf(b);
+  return isContainer(a) === isContainer(b) && textOf(a) === textOf(b);
 }
 
 function ordered(a: unknown, b: unknown, holds: (sign: number) => boolean): boolean {
   if (!present(a) || !present(b)) return false;
-  if (typeof a === 'string' && typeof b === 'string') return holds(a < b ? -1 : a > b ? 1 : 0);
-  const sign = difference(a, b);
+  const sign = timeDifference(a, b) ?? (isText(a) && isText(b) ? compare(textOf(a), textOf(b)) : difference(a, b));
   return sign !== null && holds(sign);
+}
+
+function compare<Value extends string | bigint>(a: Value, b: Value): number {
+  return a < b ? -1 : a > b ? 1 : 0;
 }
 
 /** Returns a number with the sign of `a - b`, or null if either value is not numeric. */
 function difference(a: unknown, b: unknown): number | null {
-  if (typeof a === 'number' && typeof b === 'number') return Number.isNaN(a - b) ? null : a - b;
+  if (typeof a === 'number' && typeof b === 'number') return a === b ? 0 : Number.isNaN(a - b) ? null : a - b;
   return compareNumbers(digitsOf(a), digitsOf(b));
+}
+
+/** Returns a number with the sign of `a - b`, or null unless both values are times of the same kind. */
+function timeDifference(a: unknown, b: unknown): number | null {
+  if (b instanceof DateLiteral) {
+    // Schemaless JSON has no time type. Its strings count as instants if both sides name their zone.
+    const point = typeof a === 'string' && b.hasZone ? timePointOf(a) : pointOf(a);
+    return typeof a === 'string' && point?.kind !== 'instant' ? null : compareWithLiteral(point, b.literal);
+  }
+  if (a instanceof DateLiteral) {
+    const sign = timeDifference(b, a);
+    return sign === null ? null : -sign;
+  }
+  if (!(a instanceof TimeValue || b instanceof TimeValue)) return null;
+  const [left, right] = [pointOf(a), pointOf(b)];
+  return left !== null && left.kind === right?.kind ? compare(left.nanoseconds, right.nanoseconds) : null;
+}
+
+function pointOf(value: unknown): ReturnType<typeof timePointOf> {
+  if (value instanceof RecordTime) return timePointOfMs(Number(value.text));
+  return value instanceof TimeValue ? timePointOf(value.text) : null;
 }
 
 function digitsOf(value: unknown): string {
@@ -48,7 +93,16 @@ function digitsOf(value: unknown): string {
 }
 
 function isNumber(value: unknown): boolean {
-  return typeof value === 'number' || value instanceof JsonNumber;
+  const type = typeof value;
+  return type === 'number' || type === 'bigint' || value instanceof JsonNumber || value instanceof DecimalValue;
+}
+
+export function isText(value: unknown): boolean {
+  return typeof value === 'string' || value instanceof TimeValue || value instanceof DateLiteral;
+}
+
+function isContainer(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !isNumber(value) && !isText(value);
 }
 
 export function present(value: unknown): boolean {
@@ -56,9 +110,11 @@ export function present(value: unknown): boolean {
 }
 
 export function memberOf(value: unknown, name: unknown): unknown {
-  if (Array.isArray(value)) return value[Number(name)];
-  if (typeof value !== 'object' || value === null || value instanceof JsonNumber) return undefined;
-  return Object.hasOwn(value, String(name)) ? (value as Record<string, unknown>)[String(name)] : undefined;
+  const key = textOf(name);
+  if (value instanceof MembersWithDefaults && !value.has(key)) return value.defaults.get(key);
+  if (value instanceof Map) return value.get(key);
+  if (Array.isArray(value)) return value[Number(key)];
+  return isContainer(value) && Object.hasOwn(value, key) ? (value as Record<string, unknown>)[key] : undefined;
 }
 
 export const arePresent = (a: unknown, b: unknown): boolean => present(a) && present(b);
@@ -70,8 +126,8 @@ export function toNumber(value: unknown): number {
 
 export function textOf(value: unknown): string {
   if (typeof value === 'string') return value;
-  if (value instanceof JsonNumber) return value.text;
-  if (typeof value !== 'object' || value === null) return String(value);
+  if (value instanceof JsonNumber || value instanceof DateLiteral) return value.text;
+  if (!isContainer(value)) return String(value);
   const text = texts.get(value) ?? serialize(value);
   texts.set(value, text);
   return text;
@@ -82,10 +138,10 @@ const texts = new WeakMap<object, string>();
 
 function serialize(value: object): string {
   if (Array.isArray(value)) return `[${value.map(jsonOf).join(',')}]`;
-  const members = Object.entries(value).map(([name, one]) => `${JSON.stringify(name)}:${jsonOf(one)}`);
-  return `{${members.join(',')}}`;
+  const entries: readonly (readonly [string, unknown])[] = value instanceof Map ? [...value] : Object.entries(value);
+  return `{${entries.map(([name, one]) => `${JSON.stringify(name)}:${jsonOf(one)}`).join(',')}}`;
 }
 
 function jsonOf(value: unknown): string {
-  return typeof value === 'string' ? JSON.stringify(value) : textOf(value);
+  return isText(value) || value instanceof DecimalValue ? JSON.stringify(textOf(value)) : textOf(value);
 }

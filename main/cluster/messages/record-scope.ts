@@ -105,12 +105,15 @@ export class SearchableRecord implements FilterScope {
   }
 
   #value(part: 'key' | 'value'): unknown {
-    if (!this.#values.has(part)) this.#values.set(part, parsed(this.#read(part)?.text ?? null));
+    if (!this.#values.has(part)) {
+      const read = this.#read(part);
+      this.#values.set(part, read?.value === undefined ? parsed(read?.text ?? null) : read.value);
+    }
     return this.#values.get(part);
   }
 }
 
-type ReadText = Pick<Decoded, 'text' | 'typed'>;
+type ReadText = Pick<Decoded, 'text' | 'typed' | 'value'>;
 
 const plain = (text: string | null): ReadText | null => (text === null ? null : { text });
 

@@ -41,13 +41,20 @@ export type Decoded = {
   readonly kind: DecoderName;
   /** Why the chosen decoder failed. `text` then holds the raw content, usually as hex. */
   readonly problem: string | null;
+  /** Set if the format was inferred from weak evidence, such as the length. Says what was assumed. */
+  readonly guess?: string;
+  /**
+   * The value that filters compare: Maps, arrays, scalars, bigints and the classes of `schemas/typed-values.ts`. If it
+   * is absent, filters parse `text`.
+   */
+  readonly value?: unknown;
   /** Extra information found in the bytes, such as the schema id. */
   readonly note?: string | null;
   /**
    * Returns the text for display, with union values labeled by type where they would otherwise be ambiguous. Filters,
    * copying and export use `text`. Absent if the schema has no ambiguous union.
    */
-  readonly typed?: () => string;
+  readonly typed?: (() => string) | undefined;
 };
 
 /** `isCut` means that the bytes are a truncated prefix of the value. */
@@ -87,8 +94,8 @@ function automatic(bytes: Uint8Array, isCut: boolean): Decoded {
   if (text !== null) return { text, kind: /^\s*[[{]/.test(text) && isJson(text) ? 'json' : 'text', problem: null };
   const framed = framedJson(bytes, isCut);
   if (framed !== null) return framed;
-  if (bytes.length === 4) return decode(bytes, 'int32');
-  if (bytes.length === 8) return decode(bytes, 'int64');
+  if (bytes.length === 4) return { ...decode(bytes, 'int32'), guess: 'read as an integer because it has 4 bytes' };
+  if (bytes.length === 8) return { ...decode(bytes, 'int64'), guess: 'read as a long because it has 8 bytes' };
   return decode(bytes, 'hex');
 }
 

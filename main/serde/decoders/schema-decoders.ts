@@ -211,8 +211,17 @@ function schemaId(bytes: Uint8Array): number {
 function attempt(bytes: Uint8Array, isCut: boolean | undefined, read: () => DecodedValue): Decoded {
   try {
     const { value, note, typed } = read();
-    const decoded: Decoded = { text: jsonOfValue(value), kind: 'json', problem: null, note };
-    return typed === undefined ? decoded : { ...decoded, typed: () => jsonOfValue(typed()) };
+    return {
+      // Printing costs more than decoding, and an expression needs only the value.
+      get text() {
+        return jsonOfValue(value);
+      },
+      kind: 'json',
+      problem: null,
+      note,
+      value,
+      typed: typed && (() => jsonOfValue(typed())),
+    };
   } catch (error) {
     if (!(error instanceof SchemaProblem || error instanceof InvalidSchema)) throw error;
     const problem = isCut ? `only its first ${bytes.length} bytes are loaded` : error.message;

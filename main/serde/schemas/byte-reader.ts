@@ -8,9 +8,12 @@ export class SchemaProblem extends Error {
   override readonly name = 'SchemaProblem';
 }
 
+const shortTextBytes = 48;
+/** Shared by all readers, because creating a DataView costs more than decoding a small record. */
+const scratch = new DataView(new ArrayBuffer(8));
+
 export class ByteReader {
   readonly #bytes: Uint8Array;
-  readonly #view: DataView;
   readonly #end: number;
   /** The path of the field being read. */
   readonly path: string[] = [];
@@ -18,7 +21,6 @@ export class ByteReader {
 
   constructor(bytes: Uint8Array, from = 0, to = bytes.length) {
     this.#bytes = bytes;
-    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.at = from;
     this.#end = to;
   }
@@ -46,27 +48,19 @@ export class ByteReader {
   }
 
   float(): number {
-    this.#need(4, 'a float');
-    this.at += 4;
-    return shortestFloat(this.#view.getFloat32(this.at - 4, true));
+    return shortestFloat(this.#fixed(4, 'a float').getFloat32(0, true));
   }
 
   double(): number {
-    this.#need(8, 'a double');
-    this.at += 8;
-    return this.#view.getFloat64(this.at - 8, true);
+    return this.#fixed(8, 'a double').getFloat64(0, true);
   }
 
   fixed32(): number {
-    this.#need(4, '4 bytes');
-    this.at += 4;
-    return this.#view.getUint32(this.at - 4, true);
+    return this.#fixed(4, '4 bytes').getUint32(0, true);
   }
 
   fixed64(): bigint {
-    this.#need(8, '8 bytes');
-    this.at += 8;
-    return this.#view.getBigUint64(this.at - 8, true);
+    return this.#fixed(8, '8 bytes').getBigUint64(0, true);
   }
 
   /** Reads a 64-bit base-128 varint, least significant group first. */
@@ -79,6 +73,34 @@ export class ByteReader {
     return (value >> 1n) ^ -(value & 1n);
   }
 
+  /** Reads a zigzag varint like `zigzag`, but avoids bigints for values of up to seven bytes. */
+  long(what: string): number | bigint {
+    const end = Math.min(this.#end, this.at + 7);
+    for (let at = this.at, value = 0, scale = 1; at < end; scale *= 128) {
+      const byte = this.#bytes[at++] ?? 0;
+      value += (byte & 0x7f) * scale;
+      if (byte >= 0x80) continue;
+      const isNegative = ((this.#bytes[this.at] ?? 0) & 1) === 1;
+      this.at = at;
+      return isNegative ? -(value + 1) / 2 : value / 2;
+    }
+    return toNumberIfSafe(this.zigzag(what));
+  }
+
+  /** Reads `length` bytes like `text(take())`, but avoids the cost of calling TextDecoder for short ASCII strings. */
+  string(length: number, what: string): string {
+    if (length >= 0 && length <= shortTextBytes && length <= this.left) {
+      const codes = new Array<number>(length);
+      let bits = 0;
+      for (let index = 0; index < length; index++) bits |= codes[index] = this.#bytes[this.at + index] ?? 0;
+      if (bits < 0x80) {
+        this.at += length;
+        return String.fromCharCode(...codes);
+      }
+    }
+    return this.text(this.take(length, 'a string or bytes'), what);
+  }
+
   text(bytes: Uint8Array, what: string): string {
     return utf8Of(bytes) ?? this.fail(`${what} is not UTF-8 text`);
   }
@@ -89,6 +111,12 @@ export class ByteReader {
     // Deliberately not in `finally`, so that the path still points at the field that failed.
     this.path.pop();
     return result;
+  }
+
+  #fixed(count: number, what: string): DataView {
+    this.#need(count, what);
+    for (let index = 0; index < count; index++) scratch.setUint8(index, this.#bytes[this.at++] ?? 0);
+    return scratch;
   }
 
   #need(count: number, what: string): void {

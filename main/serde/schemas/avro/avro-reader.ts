@@ -4,6 +4,7 @@
 import { ByteReader, toNumberIfSafe, hexText } from '../byte-reader.ts';
 import { decimalText, integerOfBytes } from '../decimals.ts';
 import { isoOfNanoseconds } from '../date-times.ts';
+import { DecimalValue, TimeValue } from '../typed-values.ts';
 import { fullName, type AvroType, type EnumType, type FixedType, type Primitive } from './avro-types.ts';
 import { logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { branchName, isAmbiguousBranch } from './union-branches.ts';
@@ -48,18 +49,20 @@ const primitives: Readonly<Record<Primitive['kind'], Read>> = {
     return value > 1 ? reader.fail(`a boolean is 0 or 1, not ${value}`) : value === 1;
   },
   int: (reader) => {
-    const value = reader.zigzag('an int');
-    return BigInt.asIntN(32, value) === value ? Number(value) : reader.fail(`${value} does not fit into an int`);
+    const value = reader.long('an int');
+    return typeof value === 'number' && value === (value | 0)
+      ? value
+      : reader.fail(`${value} does not fit into an int`);
   },
-  long: (reader) => toNumberIfSafe(reader.zigzag('a long')),
+  long: (reader) => reader.long('a long'),
   float: (reader) => reader.float(),
   double: (reader) => reader.double(),
   bytes: (reader) => hexText(bytesOf(reader)),
-  string: (reader) => reader.text(bytesOf(reader), 'a string'),
+  string: (reader) => reader.string(Number(reader.long('a length')), 'a string'),
 };
 
 function bytesOf(reader: ByteReader): Uint8Array {
-  return reader.take(Number(reader.zigzag('a length')), 'a string or bytes');
+  return reader.take(Number(reader.long('a length')), 'a string or bytes');
 }
 
 class Compiler {
@@ -81,10 +84,16 @@ class Compiler {
         if (known !== undefined) return (reader) => (known.read ?? primitives.null)(reader);
         const entry: { read: Read | null } = { read: null };
         this.#records.set(type, entry);
-        const reads = type.fields.map((field) => [field.name, this.compile(field.type)] as const);
+        const fields = type.fields.map((field) => ({ name: field.name, read: this.compile(field.type) }));
         return (entry.read = (reader) => {
           if (reader.path.length > depthMax) reader.fail('the value is nested too deeply');
-          return new Map(reads.map(([field, read]) => [field, reader.within(field, () => read(reader))] as const));
+          const members = new Map<string, unknown>();
+          for (const { name, read } of fields) {
+            reader.path.push(name);
+            members.set(name, read(reader));
+            reader.path.pop();
+          }
+          return members;
         });
       }
       case 'enum':
@@ -114,7 +123,7 @@ class Compiler {
 
 function enumReader({ name, symbols }: EnumType): Read {
   return (reader) => {
-    const index = Number(reader.zigzag('an enum'));
+    const index = Number(reader.long('an enum'));
     return symbols[index] ?? reader.fail(`${name.name} has ${symbols.length} symbols, no number ${index}`);
   };
 }
@@ -149,7 +158,7 @@ function mapReader(read: Read): Read {
 
 function unionReader(reads: readonly Read[]): Read {
   return (reader) => {
-    const index = Number(reader.zigzag('a union'));
+    const index = Number(reader.long('a union'));
     const read = reads[index];
     return read ? read(reader) : reader.fail(`the union has ${reads.length} branches, no number ${index}`);
   };
@@ -169,15 +178,15 @@ function momentText(count: bigint, logical: Exclude<LogicalType, { kind: 'decima
   const text = isoOfNanoseconds(count * logical.unitNanoseconds, isLocal);
   if (text === null) return toNumberIfSafe(count);
   const time = text.indexOf('T');
-  if (logical.kind === 'timestamp') return text;
-  return logical.kind === 'date' ? text.slice(0, time) : text.slice(time + 1);
+  if (logical.kind === 'timestamp') return new TimeValue(text);
+  return new TimeValue(logical.kind === 'date' ? text.slice(0, time) : text.slice(time + 1));
 }
 
 /** Reads counted blocks up to the empty one. A negative count is followed by the block's size in bytes. */
 function forEachInBlocks(reader: ByteReader, take: () => void): void {
   let total = 0;
   for (;;) {
-    let count = Number(reader.zigzag('a block'));
+    let count = Number(reader.long('a block'));
     if (count === 0) return;
     if (count < 0) {
       count = -count;
@@ -189,8 +198,8 @@ function forEachInBlocks(reader: ByteReader, take: () => void): void {
   }
 }
 
-function decimal(bytes: Uint8Array, scale: number): string {
-  return decimalText({ unscaled: integerOfBytes(bytes), scale });
+function decimal(bytes: Uint8Array, scale: number): DecimalValue {
+  return new DecimalValue(decimalText({ unscaled: integerOfBytes(bytes), scale }));
 }
 
 function uuidText(bytes: Uint8Array): string {

@@ -3,6 +3,7 @@
 import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
 import { protobufBytes } from '../byte-text.ts';
 import { durationText, isoOfNanoseconds } from '../date-times.ts';
+import { MembersWithDefaults, TimeValue } from '../typed-values.ts';
 import type { Members } from '../value-json.ts';
 import {
   scalarWireTypes,
@@ -37,6 +38,7 @@ const scalars: Readonly<Record<ScalarName, (reader: ByteReader) => unknown>> = {
 
 export class ProtoReader {
   readonly #types: MessageTypes;
+  readonly #defaults = new Map<MessageType, Members>();
 
   constructor(types: MessageTypes) {
     this.#types = types;
@@ -50,7 +52,7 @@ export class ProtoReader {
   /** `group` is the field number if the message is a group, which ends at a tag instead of at the end of the input. */
   #message(reader: ByteReader, type: MessageType, group: number | null = null): unknown {
     if (reader.path.length > depthMax) reader.fail('the message is nested too deeply');
-    const result: Members = new Map();
+    const result = new MembersWithDefaults(this.#defaultsOf(type));
     while (group !== null || reader.left > 0) {
       const [number, wire] = readTag(reader);
       if (wire === groupWireTypes.end && number === group) break;
@@ -127,9 +129,23 @@ export class ProtoReader {
     }
   }
 
+  /** The values of absent fields. A field that tracks presence has none. */
+  #defaultsOf(type: MessageType): Members {
+    const known = this.#defaults.get(type);
+    if (known !== undefined) return known;
+    const defaults: Members = new Map();
+    for (const field of type.fields.values()) {
+      if (field.mapKey !== null) defaults.set(field.name, new Map());
+      else if (field.isRepeated) defaults.set(field.name, []);
+      else if (!field.hasPresence) defaults.set(field.name, this.#defaultOf(field.type));
+    }
+    this.#defaults.set(type, defaults);
+    return defaults;
+  }
+
   #defaultOf(type: ValueType): unknown {
     if (type.kind === 'enum') return type.names.get(0) ?? 0;
-    if (type.kind === 'message') return this.#plain(type.fullName, new Map());
+    if (type.kind === 'message') return this.#plain(type.fullName, new MembersWithDefaults(this.#defaultsOf(type)));
     return scalarDefault(type.name);
   }
 
@@ -142,8 +158,10 @@ export class ProtoReader {
     // A wrapper of a default value is an empty message, which means false, 0 or "".
     if (wrapped !== null) return fields.get('value') ?? scalarDefault(wrapped);
     switch (name) {
-      case 'google.protobuf.Timestamp':
-        return isoOfNanoseconds(nanoseconds()) ?? fields;
+      case 'google.protobuf.Timestamp': {
+        const text = isoOfNanoseconds(nanoseconds());
+        return text === null ? fields : new TimeValue(text);
+      }
       case 'google.protobuf.Duration':
         return durationText(nanoseconds());
       case 'google.protobuf.Struct':

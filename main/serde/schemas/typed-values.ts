@@ -1,0 +1,40 @@
+// Decoded values that JSON has no type for. They are displayed and exported as strings, but filters compare them by
+// their type. A decoder returns them in `Decoded.value`, at any depth. Pure.
+
+abstract class TypedText {
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+
+  toJSON(): string {
+    return this.text;
+  }
+
+  toString(): string {
+    return this.text;
+  }
+}
+
+/** A decimal such as "19.90". Filters compare it as an exact number. */
+export class DecimalValue extends TypedText {}
+
+/**
+ * A date, a time of day or both, in ISO 8601. Filters compare it as an instant if it has a time zone, and as a
+ * wall-clock time otherwise.
+ */
+export class TimeValue extends TypedText {}
+
+/**
+ * A record whose absent fields have default values, as in proto3. Only the fields that were written are displayed, and
+ * filters see the defaults too.
+ */
+export class MembersWithDefaults extends Map<string, unknown> {
+  readonly defaults: ReadonlyMap<string, unknown>;
+
+  constructor(defaults: ReadonlyMap<string, unknown>) {
+    super();
+    this.defaults = defaults;
+  }
+}
