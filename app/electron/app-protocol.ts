@@ -14,18 +14,18 @@ export function registerAppScheme(): void {
 }
 
 /** Whether the URL of a page, frame or request belongs to the app's origin. */
-export function isOurs(url: string): boolean {
+export function isAppUrl(url: string): boolean {
   return url === pageOrigin || url.startsWith(`${pageOrigin}/`);
 }
 
 export function serveApp(rendererDir: string): void {
   const headers = pageHeaders([]);
   protocol.handle('app', async (request) => {
-    const answer = (status: number, text: string) => new Response(text, { status, headers });
-    if (!isOurs(request.url)) return answer(404, 'Not found.');
-    if (request.method !== 'GET' && request.method !== 'HEAD') return answer(405, 'GET only.');
+    const textResponse = (status: number, text: string) => new Response(text, { status, headers });
+    if (!isAppUrl(request.url)) return textResponse(404, 'Not found.');
+    if (request.method !== 'GET' && request.method !== 'HEAD') return textResponse(405, 'GET only.');
     const file = await rendererFile(rendererDir, request.url);
-    if (file === null) return answer(404, 'Not found.');
+    if (file === null) return textResponse(404, 'Not found.');
     return new Response(request.method === 'HEAD' ? null : file.body, {
       headers: { ...headers, 'content-type': file.contentType },
     });

@@ -3,7 +3,13 @@
 
 import { BrowserWindow, dialog, screen } from 'electron';
 import { pageOrigin } from './app-protocol.ts';
-import { closingPlace, firstWindow, restoredBounds, smallestWindow, type WindowPlace } from './window-bounds.ts';
+import {
+  placementOnClose,
+  defaultWindowSize,
+  restoredBounds,
+  minWindowSize,
+  type WindowPlacement,
+} from './window-bounds.ts';
 
 /**
  * A second crash within this interval suggests a crash loop, so the user is asked before the page is reloaded again.
@@ -15,8 +21,8 @@ export type AppWindowOptions = {
   /** The page's URL hash, for example `#/@orders-dev/topics`. */
   readonly address: string;
   /** The saved bounds, or null to let the system position the window. */
-  readonly place: WindowPlace | null;
-  onClose(place: WindowPlace): void;
+  readonly place: WindowPlacement | null;
+  onClose(place: WindowPlacement): void;
   onClosed(): void;
   onSessionEnd(): void;
 };
@@ -32,10 +38,10 @@ export class AppWindow {
       screen.getAllDisplays().map((display) => display.workArea),
     );
     const window = new BrowserWindow({
-      ...firstWindow,
+      ...defaultWindowSize,
       ...bounds,
-      minWidth: smallestWindow.width,
-      minHeight: smallestWindow.height,
+      minWidth: minWindowSize.width,
+      minHeight: minWindowSize.height,
       show: false,
       title: 'Highwater',
       backgroundColor: '#0d1117',
@@ -59,7 +65,7 @@ export class AppWindow {
     });
     // The window title shows the cluster's status. Do not let the page's title overwrite it.
     window.on('page-title-updated', (event) => event.preventDefault());
-    window.on('close', () => onClose(closingPlace(window, bounds)));
+    window.on('close', () => onClose(placementOnClose(window, bounds)));
     window.on('closed', onClosed);
     // Do not block the end of the session: Windows would ask the user whether to wait. Acknowledged records are safe
     // either way.

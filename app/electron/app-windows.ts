@@ -66,8 +66,8 @@ export class AppWindows {
     const window = new AppWindow({
       preload,
       address,
-      place: settings.placeOf(workspaceId),
-      onClose: (each) => settings.rememberPlace(this.#workspaceOf(window), each),
+      place: settings.placementOf(workspaceId),
+      onClose: (each) => settings.rememberPlacement(this.#workspaceOf(window), each),
       onClosed: () => this.#windows.delete(window),
       onSessionEnd,
     });

@@ -13,7 +13,7 @@ export function clusterActions(
 ): ClusterActions {
   const open = (folder: string): void => {
     const { workspace } = shown();
-    if (workspace === null) return sayGone();
+    if (workspace === null) return showClusterNotFound();
     const { name, dataDir } = workspace;
     if (dataDir === null) return dialog.showErrorBox(`${name} has no folder on this machine`, 'It runs elsewhere.');
     // join() also converts the slashes to backslashes, which Windows Explorer requires.
@@ -25,7 +25,7 @@ export function clusterActions(
   return {
     copyBootstrap: () => {
       const { workspace, lastBootstrap } = shown();
-      if (workspace === null) return sayGone();
+      if (workspace === null) return showClusterNotFound();
       const { name, settings, figures } = workspace;
       const address = figures?.bootstrap ?? (settings.kind === 'external' ? settings.bootstrap : lastBootstrap);
       if (address === null) dialog.showErrorBox(`${name} is not running`, 'Start it to copy its address.');
@@ -36,6 +36,6 @@ export function clusterActions(
   };
 }
 
-function sayGone(): void {
+function showClusterNotFound(): void {
   dialog.showErrorBox('This cluster can’t be found', 'Choose another one on the Clusters screen.');
 }

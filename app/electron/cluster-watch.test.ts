@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { BrokerView, ClusterView, JournalEntry, JournalEvent } from '../../main/contract/views.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { alertsOf, brokersToStop, ClusterWatch, drillAlert, standingText } from './cluster-watch.ts';
+import { alertsOf, brokersToStop, ClusterWatch, drillAlert, statusText } from './cluster-watch.ts';
 
 const broker = (id: number, process: BrokerView['process']) => ({ id, process }) as BrokerView;
 const event = (entry: JournalEntry) => ({ entry }) as JournalEvent;
@@ -16,7 +16,7 @@ function watch(): ClusterWatch {
 
 test('updates the status from cluster deltas', () => {
   const cluster = watch();
-  expect(standingText(cluster.standing())).toBe('ready, 2 of 2 brokers up');
+  expect(statusText(cluster.standing())).toBe('ready, 2 of 2 brokers up');
   cluster.apply({ number: 1, cluster: { state: 'degraded' }, brokers: [broker(2, 'killed')] });
   expect(cluster.standing()).toEqual({ state: 'degraded', brokersUp: 1, brokerCount: 2, bootstrap: 'a:1' });
 });

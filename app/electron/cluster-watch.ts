@@ -5,7 +5,7 @@ import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { ClusterDelta, ClusterView, JournalEvent } from '../../main/contract/views.ts';
 import type { WorkspaceList } from '../../main/contract/workspace-views.ts';
 
-export type Standing = {
+export type ClusterStatus = {
   readonly state: ClusterView['state'];
   readonly brokersUp: number;
   readonly brokerCount: number;
@@ -26,7 +26,7 @@ export class ClusterWatch {
     for (const { id, process } of view.brokers) this.#brokerUp.set(id, process === 'running');
   }
 
-  standing(): Standing {
+  standing(): ClusterStatus {
     const brokersUp = [...this.#brokerUp.values()].filter(Boolean).length;
     return { state: this.#state, brokersUp, brokerCount: this.#brokerUp.size, bootstrap: this.#bootstrap };
   }
@@ -68,7 +68,7 @@ export function drillAlert({ isOver, state, title, runId }: DrillProgress): Aler
 }
 
 /** Formats the status as one line for the tray and the window title. */
-export function standingText({ state, brokersUp, brokerCount }: Standing): string {
+export function statusText({ state, brokersUp, brokerCount }: ClusterStatus): string {
   const words = { starting: 'starting', ready: 'ready', degraded: 'degraded', stopping: 'stopping', failed: 'failed' };
   return `${words[state]}, ${brokersUp} of ${brokerCount} brokers up`;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isDrillFile } from '../../main/contract/drill-source.ts';
 import { readRoute } from '../../renderer/state/route.ts';
-import { deepLinkOf, drillFileHash, parseDeepLink } from './deep-links.ts';
+import { findDeepLink, drillFileHash, parseDeepLink } from './deep-links.ts';
 
 test.each([
   ['highwater://cluster', null, '#/cluster'],
@@ -30,11 +30,11 @@ test.each([
 });
 
 test('finds a link among other command-line arguments', () => {
-  expect(deepLinkOf(['/usr/bin/highwater', '--flag', 'highwater://cluster/events'])).toEqual({
+  expect(findDeepLink(['/usr/bin/highwater', '--flag', 'highwater://cluster/events'])).toEqual({
     cluster: null,
     hash: '#/events',
   });
-  expect(deepLinkOf(['/usr/bin/highwater'])).toBeNull();
+  expect(findDeepLink(['/usr/bin/highwater'])).toBeNull();
 });
 
 test("puts a drill file's name and text into the route, and accepts only YAML files as drills", () => {

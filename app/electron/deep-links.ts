@@ -35,7 +35,7 @@ export function parseDeepLink(link: string): DeepLink | null {
 }
 
 /** Finds a deep link among command-line arguments, which is how Windows and Linux deliver it. */
-export function deepLinkOf(args: readonly string[]): DeepLink | null {
+export function findDeepLink(args: readonly string[]): DeepLink | null {
   for (const arg of args) {
     const link = parseDeepLink(arg);
     if (link !== null) return link;

@@ -8,19 +8,19 @@ import { openSession, type AppApi, type HostSession } from '../../main/contract/
 export const ipcChannel = 'highwater';
 
 /** Starts serving `app`. Messages from a page whose URL fails `isAppUrl` are ignored. */
-export function hostContract(app: AppApi, isOurs: (url: string) => boolean): void {
+export function hostContract(app: AppApi, isAppUrl: (url: string) => boolean): void {
   const sessions = new Map<number, HostSession>();
   ipcMain.on(ipcChannel, (event: IpcMainEvent, message: unknown) => {
     const { sender, senderFrame } = event;
     // Ignore destroyed frames, subframes and foreign pages. Even an error response would reveal information.
-    if (senderFrame === null || senderFrame.parent !== null || !isOurs(senderFrame.url)) return;
+    if (senderFrame === null || senderFrame.parent !== null || !isAppUrl(senderFrame.url)) return;
     const session = sessions.get(sender.id) ?? open(sender);
     session.receive(message);
   });
 
   function open(sender: WebContents): HostSession {
-    const session = openSession(app, (answer) => {
-      if (!sender.isDestroyed()) sender.send(ipcChannel, answer);
+    const session = openSession(app, (response) => {
+      if (!sender.isDestroyed()) sender.send(ipcChannel, response);
     });
     sessions.set(sender.id, session);
     const close = () => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { app } from 'electron';
 
 /** Must be called before the app is ready, because Chromium opens its session directory at that point. */
-export function machineData(): string {
+export function prepareLocalDataDir(): string {
   const userData = app.getPath('userData');
   const local = process.env['LOCALAPPDATA'];
   if (process.platform !== 'win32' || local === undefined || existsSync(join(userData, 'clusters'))) return userData;

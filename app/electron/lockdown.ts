@@ -2,7 +2,7 @@
 // access devices.
 
 import { app, session, shell, type Session, type WebContents } from 'electron';
-import { isOurs } from './app-protocol.ts';
+import { isAppUrl } from './app-protocol.ts';
 
 /** The copy buttons need to write to the clipboard. Reading the clipboard remains forbidden. */
 const grantedPermissions: readonly string[] = ['clipboard-sanitized-write'];
@@ -20,17 +20,19 @@ export function lockDown(options: LockdownOptions): void {
   app.on('web-contents-created', (_event, contents) => lockDownContents(contents, options));
 }
 
-function lockDownSession(own: Session): void {
-  const isGranted = (permission: string, url: string) => grantedPermissions.includes(permission) && isOurs(url);
-  own.setPermissionRequestHandler((contents, permission, answer) => {
-    answer(isGranted(permission, contents.getURL()));
+function lockDownSession(appSession: Session): void {
+  const isGranted = (permission: string, url: string) => grantedPermissions.includes(permission) && isAppUrl(url);
+  appSession.setPermissionRequestHandler((contents, permission, callback) => {
+    callback(isGranted(permission, contents.getURL()));
   });
-  own.setPermissionCheckHandler(
+  appSession.setPermissionCheckHandler(
     (contents, permission) => contents !== null && isGranted(permission, contents.getURL()),
   );
-  own.setDevicePermissionHandler(() => false);
+  appSession.setDevicePermissionHandler(() => false);
   // Defense in depth: the content security policy forbids the same requests, but this also covers foreign pages.
-  own.webRequest.onBeforeRequest(({ url }, answer) => answer({ cancel: !isOurs(url) && !isInternal(url) }));
+  appSession.webRequest.onBeforeRequest(({ url }, callback) =>
+    callback({ cancel: !isAppUrl(url) && !isInternal(url) }),
+  );
 }
 
 function lockDownContents(contents: WebContents, { onFileDropped }: LockdownOptions): void {
@@ -41,12 +43,12 @@ function lockDownContents(contents: WebContents, { onFileDropped }: LockdownOpti
   });
   // This event fires for the main frame and for subframes, so a will-navigate handler would be redundant.
   contents.on('will-frame-navigate', (event) => {
-    if (isOurs(event.url)) return;
+    if (isAppUrl(event.url)) return;
     event.preventDefault();
     if (event.isMainFrame && event.url.startsWith('file:')) onFileDropped(event.url);
   });
   contents.on('will-redirect', (event) => {
-    if (!isOurs(event.url)) event.preventDefault();
+    if (!isAppUrl(event.url)) event.preventDefault();
   });
   contents.on('will-attach-webview', (event) => event.preventDefault());
 }

@@ -9,11 +9,11 @@ import type { Engine } from '../../main/host/engine.ts';
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
 import { workspacesDir } from '../cli/options.ts';
 import { silenceLibraryWarnings } from '../library-warnings.ts';
-import { isOurs, registerAppScheme, serveApp } from './app-protocol.ts';
-import { deepLinkOf, deepLinkScheme } from './deep-links.ts';
+import { isAppUrl, registerAppScheme, serveApp } from './app-protocol.ts';
+import { findDeepLink, deepLinkScheme } from './deep-links.ts';
 import { hostContract } from './ipc-host.ts';
-import { machineData } from './local-data-dir.ts';
-import { prepareAsking } from './port-prompt.ts';
+import { prepareLocalDataDir } from './local-data-dir.ts';
+import { prepareAppWithPortPrompt } from './port-prompt.ts';
 import { Shell } from './shell.ts';
 import { startOptions } from './start-options.ts';
 
@@ -44,11 +44,11 @@ async function start(): Promise<void> {
     if (shell === null) early.push(open);
     else open(shell);
   };
-  app.on('open-url', (event, url) => openWith(event, (ready) => ready.openLink(deepLinkOf([url]))));
+  app.on('open-url', (event, url) => openWith(event, (ready) => ready.openLink(findDeepLink([url]))));
   app.on('open-file', (event, path) => openWith(event, (ready) => ready.openDrill(path)));
   // Windows shows an installed app's notifications only if this ID matches the one of its shortcut.
   if (process.platform === 'win32') app.setAppUserModelId(appId);
-  const localData = machineData();
+  const localData = prepareLocalDataDir();
   if (app.isPackaged) app.setAsDefaultProtocolClient(deepLinkScheme);
   await app.whenReady();
   const args = process.argv.slice(app.isPackaged ? 1 : 2);
@@ -57,41 +57,45 @@ async function start(): Promise<void> {
   const root = isRootEphemeral
     ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`)
     : workspacesDir(join(localData, 'clusters'));
-  const prepared = await prepareAsking({ engine: { ...options.engine, brokerScript }, root, isRootEphemeral });
+  const prepared = await prepareAppWithPortPrompt({
+    engine: { ...options.engine, brokerScript },
+    root,
+    isRootEphemeral,
+  });
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
   serveApp(join(distDir, 'renderer'));
-  hostContract(workspaces, isOurs);
+  hostContract(workspaces, isAppUrl);
   shell = new Shell({ engine, workspaces, distDir });
   for (const open of early) open(shell);
   // Also open a window if the app was launched with a file that is not a drill, which showed only an error box.
   if (BrowserWindow.getAllWindows().length === 0) shell.openArguments(args, process.cwd());
-  await run(workspaces, engine, options.demo);
+  await startHomeCluster(workspaces, engine, options.demo);
 }
 
 /**
  * Starts the home cluster and the demo workload. A failure does not exit the app: the page shows it, and quitting stops
  * the brokers that did start.
  */
-async function run(workspaces: Workspaces, engine: Engine, demo: boolean): Promise<void> {
+async function startHomeCluster(workspaces: Workspaces, engine: Engine, demo: boolean): Promise<void> {
   try {
     await workspaces.startHome();
   } catch (error) {
-    await dialog.showMessageBox({ type: 'error', ...words(error) });
+    await dialog.showMessageBox({ type: 'error', ...describeStartFailure(error) });
     return;
   }
   if (!demo) return;
   await engine.startWorkload(demoMessagesPerSecond).catch((error: unknown) => console.error('demo workload:', error));
 }
 
-function words(error: unknown): { message: string; detail: string } {
+function describeStartFailure(error: unknown): { message: string; detail: string } {
   const { message, advice } = error as { message?: string; advice?: string | null };
   const detail = [message ?? String(error), advice ?? ''].join('\n\n').trim();
   return { message: 'Highwater could not start the cluster', detail };
 }
 
 start().catch((error: unknown) => {
-  const { message, detail } = words(error);
+  const { message, detail } = describeStartFailure(error);
   dialog.showErrorBox(message, detail);
   app.exit(1);
 });

@@ -14,7 +14,7 @@ export type MenuActions = {
   showWindow(): void;
   openWorkspace(id: string): void;
   setNotifies(notifies: boolean): void;
-  lookForUpdates(): void;
+  checkForUpdates(): void;
   setUpdates(updates: boolean): void;
 };
 
@@ -117,7 +117,7 @@ export function menuTemplate(
 
 function updateItems(actions: MenuActions, updates: boolean): MenuItemConstructorOptions[] {
   return [
-    { id: 'look-for-updates', label: 'Check for Updates', click: () => actions.lookForUpdates() },
+    { id: 'look-for-updates', label: 'Check for Updates', click: () => actions.checkForUpdates() },
     {
       id: 'updates',
       type: 'checkbox',

@@ -9,7 +9,9 @@ import { freePortRange } from '../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 
 /** Returns null if the user chooses to quit. */
-export async function prepareAsking(options: AppOptions): Promise<Awaited<ReturnType<typeof prepareApp>> | null> {
+export async function prepareAppWithPortPrompt(
+  options: AppOptions,
+): Promise<Awaited<ReturnType<typeof prepareApp>> | null> {
   try {
     return await prepareApp(options);
   } catch (error) {

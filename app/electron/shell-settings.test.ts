@@ -17,25 +17,25 @@ afterEach(() => rmSync(directory, { recursive: true }));
 test('restores the bounds of each workspace’s window, also from a file that has only the home window', () => {
   writeFileSync(path, JSON.stringify({ window: place(1) }));
   const settings = new ShellSettings(path, 'default');
-  expect(settings.placeOf('default')).toEqual(place(1));
-  expect(settings.placeOf('orders')).toBeNull();
-  settings.rememberPlace('orders', place(2));
+  expect(settings.placementOf('default')).toEqual(place(1));
+  expect(settings.placementOf('orders')).toBeNull();
+  settings.rememberPlacement('orders', place(2));
   const again = new ShellSettings(path, 'default');
-  expect([again.placeOf('default'), again.placeOf('orders')]).toEqual([place(1), place(2)]);
+  expect([again.placementOf('default'), again.placementOf('orders')]).toEqual([place(1), place(2)]);
 });
 
 test('keeps only the 100 most recently saved windows', () => {
   const settings = new ShellSettings(path, 'default');
-  for (let number = 0; number < 120; number++) settings.rememberPlace(`workspace-${number}`, place(number));
+  for (let number = 0; number < 120; number++) settings.rememberPlacement(`workspace-${number}`, place(number));
   const { windows } = JSON.parse(readFileSync(path, 'utf8')) as { windows: object };
   expect(Object.keys(windows)).toHaveLength(100);
-  expect(new ShellSettings(path, 'default').placeOf('workspace-119')).toEqual(place(119));
+  expect(new ShellSettings(path, 'default').placementOf('workspace-119')).toEqual(place(119));
 });
 
 test('uses the defaults when the file has invalid values', () => {
   writeFileSync(path, '{"window": 7, "windows": [1, "two"], "quit": "perhaps"}');
   const settings = new ShellSettings(path, 'default');
-  expect([settings.placeOf('default'), settings.quit]).toEqual([null, 'ask']);
+  expect([settings.placementOf('default'), settings.quit]).toEqual([null, 'ask']);
 });
 
 test('enables notifications by default and remembers that they were disabled', () => {

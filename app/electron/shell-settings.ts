@@ -4,7 +4,7 @@
 
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { readPlace, type WindowPlace } from './window-bounds.ts';
+import { parsePlacement, type WindowPlacement } from './window-bounds.ts';
 
 type Stored = {
   window?: unknown;
@@ -14,14 +14,14 @@ type Stored = {
   updates?: unknown;
 };
 /** The maximum number of windows whose bounds are saved, in addition to the home window. */
-const placesMax = 100;
+const placementsMax = 100;
 
 export type QuitChoice = 'ask' | 'stop' | 'keep';
 
 export class ShellSettings {
   readonly #path: string;
   readonly #homeId: string;
-  readonly #places = new Map<string, WindowPlace>();
+  readonly #placements = new Map<string, WindowPlacement>();
   #quit: QuitChoice = 'ask';
   #notifies = true;
   #updates = true;
@@ -33,7 +33,7 @@ export class ShellSettings {
     try {
       const stored = JSON.parse(readFileSync(path, 'utf8')) as Stored | null;
       this.#remember(homeId, stored?.window);
-      for (const [id, place] of Object.entries(stored?.windows ?? {}).slice(-placesMax)) this.#remember(id, place);
+      for (const [id, place] of Object.entries(stored?.windows ?? {}).slice(-placementsMax)) this.#remember(id, place);
       if (stored?.quit === 'stop' || stored?.quit === 'keep') this.#quit = stored.quit;
       this.#notifies = stored?.notifies !== false;
       this.#updates = stored?.updates !== false;
@@ -42,8 +42,8 @@ export class ShellSettings {
     }
   }
 
-  placeOf(workspaceId: string): WindowPlace | null {
-    return this.#places.get(workspaceId) ?? null;
+  placementOf(workspaceId: string): WindowPlacement | null {
+    return this.#placements.get(workspaceId) ?? null;
   }
 
   get quit(): QuitChoice {
@@ -60,10 +60,10 @@ export class ShellSettings {
     return this.#updates;
   }
 
-  rememberPlace(workspaceId: string, place: WindowPlace): void {
+  rememberPlacement(workspaceId: string, place: WindowPlacement): void {
     // Move the entry to the end of the map, because the oldest entries are dropped first.
-    this.#places.delete(workspaceId);
-    this.#places.set(workspaceId, place);
+    this.#placements.delete(workspaceId);
+    this.#placements.set(workspaceId, place);
     this.#write();
   }
 
@@ -83,15 +83,15 @@ export class ShellSettings {
   }
 
   #remember(workspaceId: string, stored: unknown): void {
-    const place = readPlace(stored);
-    if (place !== null) this.#places.set(workspaceId, place);
+    const place = parsePlacement(stored);
+    if (place !== null) this.#placements.set(workspaceId, place);
   }
 
   #write(): void {
     const next = `${this.#path}.new`;
-    const others = [...this.#places].filter(([id]) => id !== this.#homeId).slice(-placesMax);
+    const others = [...this.#placements].filter(([id]) => id !== this.#homeId).slice(-placementsMax);
     const stored = {
-      window: this.placeOf(this.#homeId),
+      window: this.placementOf(this.#homeId),
       windows: Object.fromEntries(others),
       quit: this.#quit,
       notifies: this.#notifies,

@@ -11,8 +11,8 @@ import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-sourc
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
 import { AppWindows } from './app-windows.ts';
 import { clusterActions } from './cluster-actions.ts';
-import { brokersToStop, ClusterWatch, standingText } from './cluster-watch.ts';
-import { deepLinkOf, drillFileHash, type DeepLink } from './deep-links.ts';
+import { brokersToStop, ClusterWatch, statusText } from './cluster-watch.ts';
+import { findDeepLink, drillFileHash, type DeepLink } from './deep-links.ts';
 import { lockDown } from './lockdown.ts';
 import { menuTemplate, type MenuActions } from './menu.ts';
 import { QuitGuard } from './quit-guard.ts';
@@ -30,7 +30,7 @@ export class Shell {
   readonly #watch: ClusterWatch;
   readonly #tray: ClusterTray;
   readonly #guard: QuitGuard;
-  readonly #updates = new Updates((news) => this.#tell({ ...news, hash: '', workspaceId: this.#windows.currentId }));
+  readonly #updates = new Updates((news) => this.#notify({ ...news, hash: '', workspaceId: this.#windows.currentId }));
   #menuNames = '';
   /** Keeps references to visible notifications, because a garbage-collected notification no longer emits clicks. */
   readonly #notifications = new Set<Notification>();
@@ -65,13 +65,13 @@ export class Shell {
     lockDown({ onFileDropped: (url) => this.openDrill(fileURLToPath(url)) });
     this.#setMenu(actions);
     this.#listen(actions);
-    if (settings.updates) void this.#updates.look(false);
+    if (settings.updates) void this.#updates.check(false);
   }
 
   /** Opens the drill file or deep link in the command-line arguments. Without either, it only shows the window. */
   openArguments(args: readonly string[], directory: string): void {
     const drill = args.find((arg) => !arg.startsWith('-') && isDrillFile(arg));
-    if (drill === undefined) this.openLink(deepLinkOf(args));
+    if (drill === undefined) this.openLink(findDeepLink(args));
     else this.openDrill(resolve(directory, drill));
   }
 
@@ -81,7 +81,7 @@ export class Shell {
     const named = this.#workspaceNamed(link.cluster);
     if (named !== null) return this.#windows.show(named.id, link.hash);
     this.#windows.showCurrent();
-    this.#tell({
+    this.#notify({
       title: 'Another cluster',
       body: `The link is for ${link.cluster}, which is not a cluster of this app.`,
       hash: '',
@@ -113,7 +113,7 @@ export class Shell {
     if (names === this.#menuNames) return;
     this.#menuNames = names;
     const { notifies, updates } = this.#settings;
-    const choices = { notifies, updates: this.#updates.isPossible ? updates : null };
+    const choices = { notifies, updates: this.#updates.hasSource ? updates : null };
     Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(process.platform, actions, workspaces, choices)));
   }
 
@@ -131,7 +131,7 @@ export class Shell {
       event?.preventDefault();
       this.#guard.quitUnattended();
     });
-    new WorkspaceAlerts(this.#workspaces, (alert) => this.#tellIfAway(alert));
+    new WorkspaceAlerts(this.#workspaces, (alert) => this.#notifyIfUnfocused(alert));
     this.#workspaces.subscribe('cluster.delta', null, (delta) => {
       this.#watch.apply(delta);
       const standing = this.#watch.standing();
@@ -146,7 +146,7 @@ export class Shell {
 
   #setTitles(): void {
     const { workspaces } = this.#workspaces.list();
-    const home = `Highwater: cluster ${standingText(this.#watch.standing())}`;
+    const home = `Highwater: cluster ${statusText(this.#watch.standing())}`;
     this.#windows.setTitles((id) => {
       const workspace = workspaces.find((each) => each.id === id);
       return workspace === undefined || workspace.isHome ? home : workspaceTitle(workspace);
@@ -161,7 +161,7 @@ export class Shell {
       chooseDrillFile: () => void this.#chooseDrill(),
       ...this.#clusterActions(() => this.#windows.currentId),
       setNotifies: (notifies) => this.#settings.rememberNotifies(notifies),
-      lookForUpdates: () => void this.#updates.look(true),
+      checkForUpdates: () => void this.#updates.check(true),
       setUpdates: (updates) => this.#settings.rememberUpdates(updates),
       openKafkaDocumentation: () => void shell.openExternal(kafkaDocumentation),
     };
@@ -190,11 +190,11 @@ export class Shell {
   }
 
   /** Skips the notification if the cluster's window is focused, because the user already sees the event there. */
-  #tellIfAway(alert: WorkspaceAlert): void {
-    if (this.#settings.notifies && this.#windows.focusedId !== alert.workspaceId) this.#tell(alert);
+  #notifyIfUnfocused(alert: WorkspaceAlert): void {
+    if (this.#settings.notifies && this.#windows.focusedId !== alert.workspaceId) this.#notify(alert);
   }
 
-  #tell({ title, body, hash, workspaceId }: WorkspaceAlert): void {
+  #notify({ title, body, hash, workspaceId }: WorkspaceAlert): void {
     if (!Notification.isSupported()) return;
     const notification = new Notification({ title, body });
     const forget = () => this.#notifications.delete(notification);

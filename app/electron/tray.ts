@@ -3,10 +3,10 @@
 
 import { join } from 'node:path';
 import { Menu, nativeImage, Tray } from 'electron';
-import { standingText, type Standing } from './cluster-watch.ts';
+import { statusText, type ClusterStatus } from './cluster-watch.ts';
 import { trayTemplate, type MenuActions } from './menu.ts';
 
-const pictures: Readonly<Record<Standing['state'], string>> = {
+const iconNames: Readonly<Record<ClusterStatus['state'], string>> = {
   starting: 'busy',
   stopping: 'busy',
   ready: 'ready',
@@ -20,7 +20,7 @@ export class ClusterTray {
   readonly #actions: MenuActions;
   #shown: string;
 
-  constructor(options: { iconDir: string; actions: MenuActions; standing: Standing }) {
+  constructor(options: { iconDir: string; actions: MenuActions; standing: ClusterStatus }) {
     this.#iconDir = options.iconDir;
     this.#actions = options.actions;
     this.#tray = new Tray(this.#image(options.standing.state));
@@ -29,8 +29,8 @@ export class ClusterTray {
     this.update(options.standing);
   }
 
-  update(standing: Standing): void {
-    const text = standingText(standing);
+  update(standing: ClusterStatus): void {
+    const text = statusText(standing);
     // Rebuilding a native menu is expensive, so do it only when the text has changed.
     if (text === this.#shown) return;
     this.#shown = text;
@@ -43,9 +43,9 @@ export class ClusterTray {
     this.#tray.destroy();
   }
 
-  #image(state: Standing['state']) {
+  #image(state: ClusterStatus['state']) {
     // macOS recolors template images to suit its menu bar.
     const suffix = process.platform === 'darwin' ? 'Template' : '';
-    return nativeImage.createFromPath(join(this.#iconDir, `${pictures[state]}${suffix}.png`));
+    return nativeImage.createFromPath(join(this.#iconDir, `${iconNames[state]}${suffix}.png`));
   }
 }

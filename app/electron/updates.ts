@@ -10,30 +10,30 @@ import { errorMessage } from '../../main/core/error-message.ts';
 export type UpdateNews = { readonly title: string; readonly body: string };
 
 export class Updates {
-  readonly #tell: (news: UpdateNews) => void;
+  readonly #notify: (news: UpdateNews) => void;
   #isLooking = false;
   /** Whether the user requested a check, possibly while an automatic one was already in progress. */
   #isPersonWaiting = false;
 
   constructor(tell: (news: UpdateNews) => void) {
-    this.#tell = tell;
+    this.#notify = tell;
   }
 
-  get isPossible(): boolean {
+  get hasSource(): boolean {
     return app.isPackaged && existsSync(join(process.resourcesPath, 'app-update.yml'));
   }
 
   /** If `isManual` is true, the user requested the check and is shown every outcome, including failures. */
-  async look(isAsked: boolean): Promise<void> {
+  async check(isAsked: boolean): Promise<void> {
     this.#isPersonWaiting ||= isAsked;
-    if (!this.isPossible || this.#isLooking) return;
+    if (!this.hasSource || this.#isLooking) return;
     this.#isLooking = true;
     try {
       const updater = await loadUpdater();
       const found = await updater.checkForUpdates();
       if (found?.isUpdateAvailable !== true) {
         if (this.#isPersonWaiting)
-          this.#tell({ title: 'Highwater is up to date', body: `Version ${app.getVersion()} is the latest.` });
+          this.#notify({ title: 'Highwater is up to date', body: `Version ${app.getVersion()} is the latest.` });
         return;
       }
       const { version } = found.updateInfo;
@@ -41,7 +41,7 @@ export class Updates {
       const body = updater.autoDownload
         ? 'It is installed when you quit.'
         : 'Install its package as you installed this one.';
-      this.#tell({ title: `Highwater ${version} is ${updater.autoDownload ? 'ready' : 'available'}`, body });
+      this.#notify({ title: `Highwater ${version} is ${updater.autoDownload ? 'ready' : 'available'}`, body });
     } catch (error) {
       const reason = errorMessage(error);
       if (this.#isPersonWaiting) dialog.showErrorBox('Highwater could not check for updates', reason);

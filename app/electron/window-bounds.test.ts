@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readPlace, restoredBounds } from './window-bounds.ts';
+import { parsePlacement, restoredBounds } from './window-bounds.ts';
 
 const laptop = { x: 0, y: 0, width: 1440, height: 900 };
 const external = { x: 1440, y: -200, width: 2560, height: 1440 };
@@ -32,10 +32,10 @@ test('enforces the minimum window size', () => {
 });
 
 test('rejects malformed stored bounds', () => {
-  expect(readPlace({ bounds: { x: 1, y: 2, width: 3, height: 4 }, maximized: true })).toEqual({
+  expect(parsePlacement({ bounds: { x: 1, y: 2, width: 3, height: 4 }, maximized: true })).toEqual({
     bounds: { x: 1, y: 2, width: 3, height: 4 },
     maximized: true,
   });
   for (const wrong of [null, 1, {}, { bounds: null }, { bounds: { x: 'a', y: 0, width: 1, height: 1 } }])
-    expect(readPlace(wrong)).toBeNull();
+    expect(parsePlacement(wrong)).toBeNull();
 });

@@ -9,33 +9,33 @@ export type Rectangle = {
   readonly height: number;
 };
 
-export type WindowPlace = { readonly bounds: Rectangle; readonly maximized: boolean };
+export type WindowPlacement = { readonly bounds: Rectangle; readonly maximized: boolean };
 
-export const smallestWindow = { width: 900, height: 600 } as const;
-export const firstWindow = { width: 1280, height: 800 } as const;
+export const minWindowSize = { width: 900, height: 600 } as const;
+export const defaultWindowSize = { width: 1280, height: 800 } as const;
 /** The part of the title bar that must be on a screen for the user to be able to drag the window. */
-const graspable = { width: 100, height: 30 } as const;
+const minVisibleTitleBar = { width: 100, height: 30 } as const;
 
 /**
  * Returns the bounds to open a window with, or null to let the system choose if the window would be off screen. A
  * window that is larger than all screens together is shrunk, because its buttons would be out of reach.
  */
-export function restoredBounds(place: WindowPlace | null, screens: readonly Rectangle[]): Rectangle | null {
+export function restoredBounds(place: WindowPlacement | null, screens: readonly Rectangle[]): Rectangle | null {
   if (place === null) return null;
   const { x, y } = place.bounds;
-  const width = Math.max(place.bounds.width, smallestWindow.width);
-  const height = Math.max(place.bounds.height, smallestWindow.height);
+  const width = Math.max(place.bounds.width, minWindowSize.width);
+  const height = Math.max(place.bounds.height, minWindowSize.height);
   const seen = screens.some((screen) => {
     const right = Math.min(x + width, screen.x + screen.width);
-    const isWide = right - Math.max(x, screen.x) >= graspable.width;
-    return isWide && y >= screen.y && y <= screen.y + screen.height - graspable.height;
+    const isWide = right - Math.max(x, screen.x) >= minVisibleTitleBar.width;
+    return isWide && y >= screen.y && y <= screen.y + screen.height - minVisibleTitleBar.height;
   });
   if (!seen) return null;
-  const across = within(
+  const across = shrinkToFit(
     { start: x, length: width },
     screens.map((each) => ({ start: each.x, length: each.width })),
   );
-  const down = within(
+  const down = shrinkToFit(
     { start: y, length: height },
     screens.map((each) => ({ start: each.y, length: each.height })),
   );
@@ -44,7 +44,7 @@ export function restoredBounds(place: WindowPlace | null, screens: readonly Rect
 
 type Span = { readonly start: number; readonly length: number };
 
-function within(span: Span, screens: readonly Span[]): Span {
+function shrinkToFit(span: Span, screens: readonly Span[]): Span {
   const start = Math.min(...screens.map((each) => each.start));
   const length = Math.max(...screens.map((each) => each.start + each.length)) - start;
   return span.length > length ? { start, length } : span;
@@ -54,10 +54,10 @@ function within(span: Span, screens: readonly Span[]): Span {
  * Returns the bounds to save for a closing window. X11 may report the maximized size as the normal size too. In that
  * case, the bounds that the window was opened with are saved.
  */
-export function closingPlace(
+export function placementOnClose(
   window: { isMaximized(): boolean; getBounds(): Rectangle; getNormalBounds(): Rectangle },
   opened: Rectangle | null,
-): WindowPlace {
+): WindowPlacement {
   const bounds = window.getNormalBounds();
   const maximized = window.isMaximized();
   const isUnknown = maximized && isDeepStrictEqual(bounds, window.getBounds());
@@ -65,7 +65,7 @@ export function closingPlace(
 }
 
 /** Parses stored window bounds. Returns null if they are malformed. */
-export function readPlace(stored: unknown): WindowPlace | null {
+export function parsePlacement(stored: unknown): WindowPlacement | null {
   if (typeof stored !== 'object' || stored === null || !('bounds' in stored)) return null;
   const { bounds } = stored;
   if (typeof bounds !== 'object' || bounds === null) return null;

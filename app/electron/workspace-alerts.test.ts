@@ -44,16 +44,16 @@ const died: JournalEntry = {
 function following(...workspaces: [string, WorkspaceView['state']][]): { app: FakeApp; told: WorkspaceAlert[] } {
   const app = new FakeApp();
   app.become(...workspaces);
-  const told: WorkspaceAlert[] = [];
-  new WorkspaceAlerts(app as never, (alert) => told.push(alert));
-  return { app, told };
+  const alerts: WorkspaceAlert[] = [];
+  new WorkspaceAlerts(app as never, (alert) => alerts.push(alert));
+  return { app, told: alerts };
 }
 
 test('reports dead brokers and finished drills of any cluster, with the cluster name and a link', () => {
-  const { app, told } = following(['home', 'running'], ['dev', 'running']);
+  const { app, told: alerts } = following(['home', 'running'], ['dev', 'running']);
   app.push('cluster.delta', 'dev', { number: 1, events: [{ entry: died }] });
   app.push('drill.progress', 'dev', { isOver: true, state: 'passed', title: 'A leader dies', runId: 'r' });
-  expect(told).toEqual([
+  expect(alerts).toEqual([
     { title: 'DEV: Broker 2 died', body: 'Its process ended by SIGSEGV.', hash: '#/events', workspaceId: 'dev' },
     {
       title: 'DEV: Drill over: A leader dies',
@@ -65,27 +65,27 @@ test('reports dead brokers and finished drills of any cluster, with the cluster 
 });
 
 test('omits the cluster name when there is only one cluster', () => {
-  const { app, told } = following(['home', 'running']);
+  const { app, told: alerts } = following(['home', 'running']);
   app.push('cluster.delta', 'home', { number: 1, events: [{ entry: died }] });
-  expect(told.map(({ title }) => title)).toEqual(['Broker 2 died']);
+  expect(alerts.map(({ title }) => title)).toEqual(['Broker 2 died']);
 });
 
 test('subscribes once to a new cluster and unsubscribes from a deleted one', () => {
-  const { app, told } = following(['home', 'running']);
+  const { app, told: alerts } = following(['home', 'running']);
   app.become(['home', 'running'], ['dev', 'stopped']);
   app.become(['home', 'running'], ['dev', 'running']);
   app.push('cluster.delta', 'dev', { number: 1, events: [{ entry: died }] });
-  expect(told.map(({ workspaceId }) => workspaceId)).toEqual(['dev']);
+  expect(alerts.map(({ workspaceId }) => workspaceId)).toEqual(['dev']);
   app.become(['home', 'running']);
   app.push('cluster.delta', 'dev', { number: 2, events: [{ entry: died }] });
-  expect(told).toHaveLength(1);
+  expect(alerts).toHaveLength(1);
 });
 
 test('reports a cluster failure once with its reason, and ignores clusters that had already failed', () => {
-  const { app, told } = following(['home', 'starting'], ['old', 'failed']);
+  const { app, told: alerts } = following(['home', 'starting'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);
-  expect(told).toEqual([
+  expect(alerts).toEqual([
     { title: 'HOME: The cluster failed', body: 'port 19093 is taken', hash: '#/cluster', workspaceId: 'home' },
   ]);
 });

@@ -18,12 +18,12 @@ type Source = {
 
 export class WorkspaceAlerts {
   readonly #source: Source;
-  readonly #tell: (alert: WorkspaceAlert) => void;
+  readonly #notify: (alert: WorkspaceAlert) => void;
   readonly #followed = new Map<string, { readonly end: () => void; state: WorkspaceView['state'] }>();
 
-  constructor(source: Source, tell: (alert: WorkspaceAlert) => void) {
+  constructor(source: Source, notify: (alert: WorkspaceAlert) => void) {
     this.#source = source;
-    this.#tell = tell;
+    this.#notify = notify;
     this.#follow(source.list().workspaces);
     source.subscribe('workspaces.changed', null, ({ workspaces }) => this.#follow(workspaces));
   }
@@ -75,7 +75,7 @@ export class WorkspaceAlerts {
     const name = workspaces.length > 1 ? workspaces.find(({ id }) => id === workspaceId)?.name : undefined;
     for (const alert of alerts) {
       const title = name === undefined ? alert.title : `${name}: ${alert.title}`;
-      this.#tell({ ...alert, title, workspaceId });
+      this.#notify({ ...alert, title, workspaceId });
     }
   }
 }

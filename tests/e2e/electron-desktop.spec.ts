@@ -146,7 +146,7 @@ test('notifies about a dead broker while the window is not focused, and a click 
 });
 
 test('notifies about one cluster while another cluster’s window is focused', async () => {
-  const told = () => app.evaluate(({ double }) => double.notifications.map(({ title }) => title));
+  const notificationTitles = () => app.evaluate(({ double }) => double.notifications.map(({ title }) => title));
   const request = (name: string, input: object = {}) =>
     page.evaluate(
       ([called, given]) => {
@@ -176,7 +176,7 @@ test('notifies about one cluster while another cluster’s window is focused', a
   await request('workspaces.start', { id: 'orders-dev' });
   await eventually('the other cluster runs', async () => (await other())?.state === 'running');
   kill();
-  await expect.poll(told).toEqual(['Orders dev: Broker 1 died']);
+  await expect.poll(notificationTitles).toEqual(['Orders dev: Broker 1 died']);
   await app.evaluate(({ double }) => double.notifications[0]?.emit('click') ?? null);
   await expect
     .poll(() =>

@@ -33,7 +33,7 @@ async function start(name: string, args: readonly string[], env: Readonly<Record
 }
 
 /** Asserts that the broker wrote its clean-shutdown marker and exited. */
-function expectOrderlyEnd(data: string, pid: number): void {
+function expectCleanShutdown(data: string, pid: number): void {
   expect(existsSync(join(data, 'node-1/.kafka_cleanshutdown'))).toBe(true);
   expect(isAlive(pid)).toBe(false);
 }
@@ -70,7 +70,7 @@ test('a system shutdown is delayed until the brokers have stopped cleanly', asyn
   });
   expect(isHeldUp).toBe(true);
   expect(await shell.exited).toBe(0);
-  expectOrderlyEnd(data, pid);
+  expectCleanShutdown(data, pid);
 });
 
 test('on Windows, clusters and caches are stored outside the roaming profile, and logging out quits the app', async () => {
@@ -88,7 +88,7 @@ test('on Windows, clusters and caches are stored outside the roaming profile, an
   expect(told).toEqual({ userModelId: 'io.highwater.app', sessionData: join(local, 'Highwater') });
   await shell.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.emit('query-session-end') ?? null);
   expect(await shell.exited).toBe(0);
-  expectOrderlyEnd(data, pid);
+  expectCleanShutdown(data, pid);
 });
 
 /** Starts the app as if it were installed, with `releases` as its update server. */

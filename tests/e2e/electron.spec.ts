@@ -16,8 +16,8 @@ const data = join(temporary.path, 'cluster');
 let app: ShellApp;
 let page: Page;
 /** A server on another origin that would accept the page's requests. */
-const elsewhere = createServer((_, response) => response.setHeader('access-control-allow-origin', '*').end());
-const elsewhereUrl = (): string => `http://127.0.0.1:${(elsewhere.address() as AddressInfo).port}/`;
+const otherOrigin = createServer((_, response) => response.setHeader('access-control-allow-origin', '*').end());
+const otherOriginUrl = (): string => `http://127.0.0.1:${(otherOrigin.address() as AddressInfo).port}/`;
 
 // All tests share one app, because starting it takes most of the time.
 test.describe.configure({ mode: 'serial' });
@@ -29,12 +29,12 @@ test.beforeAll(async ({}, testInfo) => {
     args: [`--user-data-dir=${userData}`, `--data=${data}`, '--cluster-port=0'],
   });
   page = await app.window();
-  await new Promise<void>((resolve) => elsewhere.listen(0, '127.0.0.1', resolve));
+  await new Promise<void>((resolve) => otherOrigin.listen(0, '127.0.0.1', resolve));
 });
 
 test.afterAll(async () => {
   await app.dispose();
-  elsewhere.close();
+  otherOrigin.close();
   temporary.remove();
 });
 
@@ -106,7 +106,7 @@ test('the page is sandboxed: it has no Node, only two API functions, and no acce
       above: await status('/%2e%2e/electron/main.cjs'),
       notifications: scope.Notification.permission,
     };
-  }, elsewhereUrl());
+  }, otherOriginUrl());
   expect(seen).toMatchObject({
     api: ['request', 'subscribe'],
     node: ['undefined', 'undefined', 'undefined'],
@@ -133,8 +133,8 @@ test('the page cannot navigate to another origin or open windows', async () => {
 
   await page.evaluate((address) => {
     (globalThis as unknown as { location: { href: string } }).location.href = address;
-  }, elsewhereUrl());
-  await expect.poll(() => record('asked')).toEqual([`${elsewhereUrl()} refused`]);
+  }, otherOriginUrl());
+  await expect.poll(() => record('asked')).toEqual([`${otherOriginUrl()} refused`]);
   const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
   expect(await place()).toMatch(/^app:\/\/highwater\//);
   // On real Electron, Playwright keeps waiting for the blocked navigation until another one starts. On the double, the

@@ -22,8 +22,8 @@ type Evaluation = { readonly id: number; readonly source: string; readonly argum
 const [mainBundle, ...rest] = process.argv.slice(2);
 if (mainBundle === undefined) throw new Error('usage: host.js MAIN_BUNDLE [--packaged] [ARGS]');
 const isPackaged = rest.includes('--packaged');
-const ofDouble = /^--(packaged$|as=|open-file=|resources=)/;
-const args = rest.filter((each) => !ofDouble.test(each));
+const doubleOption = /^--(packaged$|as=|open-file=|resources=)/;
+const args = rest.filter((each) => !doubleOption.test(each));
 const valueOf = (name: string): string | undefined =>
   rest.find((each) => each.startsWith(`--${name}=`))?.slice(name.length + 3);
 // Mimic Electron's argv: the executable, the app's path unless it is packaged, and then the arguments.
