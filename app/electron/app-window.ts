@@ -21,8 +21,8 @@ export type AppWindowOptions = {
   /** The page's URL hash, for example `#/@orders-dev/topics`. */
   readonly address: string;
   /** The saved bounds, or null to let the system position the window. */
-  readonly place: WindowPlacement | null;
-  onClose(place: WindowPlacement): void;
+  readonly placement: WindowPlacement | null;
+  onClose(placement: WindowPlacement): void;
   onClosed(): void;
   onSessionEnd(): void;
 };
@@ -32,9 +32,9 @@ export class AppWindow {
   #address: string;
   #crashedAtMs = -Infinity;
 
-  constructor({ preload, address, place, onClose, onClosed, onSessionEnd }: AppWindowOptions) {
+  constructor({ preload, address, placement, onClose, onClosed, onSessionEnd }: AppWindowOptions) {
     const bounds = restoredBounds(
-      place,
+      placement,
       screen.getAllDisplays().map((display) => display.workArea),
     );
     const window = new BrowserWindow({
@@ -60,7 +60,7 @@ export class AppWindow {
     this.#address = address;
     window.once('ready-to-show', () => {
       // maximize() also shows the window, so it must wait until the page has rendered.
-      if (place?.maximized === true) window.maximize();
+      if (placement?.maximized === true) window.maximize();
       window.show();
     });
     // The window title shows the cluster's status. Do not let the page's title overwrite it.

@@ -66,7 +66,7 @@ export class AppWindows {
     const window = new AppWindow({
       preload,
       address,
-      place: settings.placementOf(workspaceId),
+      placement: settings.placementOf(workspaceId),
       onClose: (each) => settings.rememberPlacement(this.#workspaceOf(window), each),
       onClosed: () => this.#windows.delete(window),
       onSessionEnd,

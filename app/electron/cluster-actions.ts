@@ -15,7 +15,7 @@ export function clusterActions(
     const { workspace } = shown();
     if (workspace === null) return showClusterNotFound();
     const { name, dataDir } = workspace;
-    if (dataDir === null) return dialog.showErrorBox(`${name} has no folder on this machine`, 'It runs elsewhere.');
+    if (dataDir === null) return dialog.showErrorBox(`${name} has no local directory`, 'It is an external cluster.');
     // join() also converts the slashes to backslashes, which Windows Explorer requires.
     const path = join(dataDir, folder);
     void shell.openPath(path).then((problem) => {

@@ -16,14 +16,14 @@ function watch(): ClusterWatch {
 
 test('updates the status from cluster deltas', () => {
   const cluster = watch();
-  expect(statusText(cluster.standing())).toBe('ready, 2 of 2 brokers up');
+  expect(statusText(cluster.status())).toBe('ready, 2 of 2 brokers up');
   cluster.apply({ number: 1, cluster: { state: 'degraded' }, brokers: [broker(2, 'killed')] });
-  expect(cluster.standing()).toEqual({ state: 'degraded', brokersUp: 1, brokerCount: 2, bootstrap: 'a:1' });
+  expect(cluster.status()).toEqual({ state: 'degraded', brokersUp: 1, brokerCount: 2, bootstrap: 'a:1' });
 });
 
 test('raises an alert for a broker that exits unexpectedly, but not for one that the user killed', () => {
   expect(alertsOf(died(false))).toEqual([
-    { title: 'Broker 2 died', body: 'Its process ended by SIGSEGV.', hash: '#/events' },
+    { title: 'Broker 2 died', body: 'Its process was terminated by SIGSEGV.', hash: '#/events' },
   ]);
   expect(alertsOf(died(true))).toEqual([]);
 });
@@ -32,7 +32,7 @@ test('raises an alert with the verdict and a link to the run only when a drill h
   const progress = { runId: 'r-1', title: 'A leader crashes', state: 'running', isOver: false } as DrillProgress;
   expect(drillAlert(progress)).toBeNull();
   expect(drillAlert({ ...progress, state: 'failed', isOver: true })).toEqual({
-    title: 'Drill over: A leader crashes',
+    title: 'Drill finished: A leader crashes',
     body: 'An expectation was not met.',
     hash: '#/drills/runs/r-1',
   });

@@ -26,7 +26,7 @@ export class ClusterWatch {
     for (const { id, process } of view.brokers) this.#brokerUp.set(id, process === 'running');
   }
 
-  standing(): ClusterStatus {
+  status(): ClusterStatus {
     const brokersUp = [...this.#brokerUp.values()].filter(Boolean).length;
     return { state: this.#state, brokersUp, brokerCount: this.#brokerUp.size, bootstrap: this.#bootstrap };
   }
@@ -47,8 +47,8 @@ export function brokersToStop({ workspaces }: Pick<WorkspaceList, 'workspaces'>)
 /** Returns the alerts for a journal event. A broker exit that was requested raises none. */
 export function alertsOf({ entry }: JournalEvent): Alert[] {
   if (entry.kind === 'process.exited' && !entry.wanted) {
-    const how = entry.signal === null ? `with code ${entry.code}` : `by ${entry.signal}`;
-    return [{ title: `Broker ${entry.brokerId} died`, body: `Its process ended ${how}.`, hash: '#/events' }];
+    const how = entry.signal === null ? `exited with code ${entry.code}` : `was terminated by ${entry.signal}`;
+    return [{ title: `Broker ${entry.brokerId} died`, body: `Its process ${how}.`, hash: '#/events' }];
   }
   if (entry.kind === 'log.directoryFailed') {
     return [{ title: 'A log directory failed', body: `${entry.directory}: ${entry.reason}`, hash: '#/events' }];
@@ -62,9 +62,13 @@ export function drillAlert({ isOver, state, title, runId }: DrillProgress): Aler
   const verdicts: Partial<Record<DrillProgress['state'], string>> = {
     passed: 'All expectations were met.',
     failed: 'An expectation was not met.',
-    aborted: 'It was stopped before its verdict.',
+    aborted: 'It was stopped before it reached a verdict.',
   };
-  return { title: `Drill over: ${title}`, body: verdicts[state] ?? 'It has ended.', hash: `#/drills/runs/${runId}` };
+  return {
+    title: `Drill finished: ${title}`,
+    body: verdicts[state] ?? 'It has ended.',
+    hash: `#/drills/runs/${runId}`,
+  };
 }
 
 /** Formats the status as one line for the tray and the window title. */

@@ -28,9 +28,9 @@ export function parseDeepLink(link: string): DeepLink | null {
   if (first === undefined) return { cluster: null, hash: '#/cluster' };
   const named = !isScreen(first) || isScreen(rest[0]);
   if (named && !clusterPattern.test(first)) return null;
-  const place = named ? rest : segments;
-  if (place.length > 0 && !isScreen(place[0])) return null;
-  const path = place.length === 0 ? ['cluster'] : place;
+  const route = named ? rest : segments;
+  if (route.length > 0 && !isScreen(route[0])) return null;
+  const path = route.length === 0 ? ['cluster'] : route;
   return { cluster: named ? first : null, hash: `#/${path.map(encodeURIComponent).join('/')}${url.search}` };
 }
 

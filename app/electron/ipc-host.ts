@@ -5,7 +5,7 @@ import { ipcMain, type IpcMainEvent, type WebContents } from 'electron';
 import { openSession, type AppApi, type HostSession } from '../../main/contract/host.ts';
 
 /** The only IPC channel, used in both directions. */
-export const ipcChannel = 'highwater';
+const ipcChannel = 'highwater';
 
 /** Starts serving `app`. Messages from a page whose URL fails `isAppUrl` are ignored. */
 export function hostContract(app: AppApi, isAppUrl: (url: string) => boolean): void {

@@ -16,6 +16,7 @@ import { prepareLocalDataDir } from './local-data-dir.ts';
 import { prepareAppWithPortPrompt } from './port-prompt.ts';
 import { Shell } from './shell.ts';
 import { startOptions } from './start-options.ts';
+import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
 
 const distDir = join(__dirname, '..');
 /** The broker script is outside the asar archive, because brokers run as plain Node processes that cannot read it. */
@@ -32,7 +33,7 @@ async function start(): Promise<void> {
   registerAppScheme();
   if (!app.requestSingleInstanceLock()) {
     console.error(
-      'Highwater is open already: its window is in front now. To start it with other options, quit it first.',
+      'Highwater is already running, and its window was brought to the front. To start it with other options, quit it first.',
     );
     return app.quit();
   }
@@ -65,7 +66,8 @@ async function start(): Promise<void> {
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
   serveApp(join(distDir, 'renderer'));
-  hostContract(workspaces, isAppUrl);
+  // Load the shell's variables only after the data directories are chosen, so that they never depend on its timing.
+  hostContract(withUserEnvironment(workspaces, loadUserEnvironment()), isAppUrl);
   shell = new Shell({ engine, workspaces, distDir });
   for (const open of early) open(shell);
   // Also open a window if the app was launched with a file that is not a drill, which showed only an error box.

@@ -117,11 +117,11 @@ export function menuTemplate(
 
 function updateItems(actions: MenuActions, updates: boolean): MenuItemConstructorOptions[] {
   return [
-    { id: 'look-for-updates', label: 'Check for Updates', click: () => actions.checkForUpdates() },
+    { id: 'check-for-updates', label: 'Check for Updates', click: () => actions.checkForUpdates() },
     {
       id: 'updates',
       type: 'checkbox',
-      label: 'Update Automatically',
+      label: 'Check for Updates at Startup',
       checked: updates,
       click: ({ checked }) => actions.setUpdates(checked),
     },
@@ -149,9 +149,9 @@ function macAppMenu(settings: MenuItemConstructorOptions): MenuItemConstructorOp
 }
 
 /** The tray's menu. Its first item shows the cluster's status. */
-export function trayTemplate(standing: string, actions: MenuActions): MenuItemConstructorOptions[] {
+export function trayTemplate(status: string, actions: MenuActions): MenuItemConstructorOptions[] {
   return [
-    { id: 'standing', label: `Cluster ${standing}`, enabled: false },
+    { id: 'status', label: `Cluster ${status}`, enabled: false },
     { type: 'separator' },
     { id: 'show', label: 'Show Highwater', click: () => actions.showWindow() },
     { id: 'copy-bootstrap', label: 'Copy Bootstrap Address', click: () => actions.copyBootstrap() },

@@ -19,8 +19,8 @@ export async function prepareAppWithPortPrompt(
     const port = await freePortRange(nodeRuntime().network, brokersMax, new Set());
     const { response } = await dialog.showMessageBox({
       type: 'question',
-      message: 'The ports of the cluster are taken',
-      detail: `${error.message}.\n\nIt can start on other ports. Its clients then find it at 127.0.0.1:${port}.`,
+      message: 'The cluster’s ports are in use',
+      detail: `${error.message}.\n\nThe cluster can start on other ports. Its bootstrap address will then be 127.0.0.1:${port}.`,
       buttons: [`Start on port ${port}`, 'Quit'],
       defaultId: 0,
       cancelId: 1,

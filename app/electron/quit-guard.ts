@@ -1,8 +1,8 @@
 // Intercepts quitting: asks what to do with the running brokers, shuts them down cleanly, and then lets the app exit.
 // "Keep running" closes the windows and leaves the app in the tray, because brokers never outlive their supervisor.
 //
-// running ─→ asking ─→ running (cancelled, or kept in the tray)
-// └─────────┴────→ stopping ─→ stopped
+// The phases are running, asking, stopping and stopped. Asking returns to running if the user cancels or keeps the app
+// in the tray, and is skipped when there is nothing to ask or no user to respond.
 
 import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
 import type { ShellSettings } from './shell-settings.ts';
@@ -87,7 +87,7 @@ function question(brokersUp: number): MessageBoxOptions {
   return {
     type: 'question',
     message: `${brokersUp} broker${brokersUp === 1 ? ' is' : 's are'} running`,
-    detail: 'Stopping is a controlled shutdown: leaders move first, data is kept. Clients lose their cluster.',
+    detail: 'The brokers shut down cleanly and keep their data. Connected clients will be disconnected.',
     buttons: [...choices],
     defaultId: 0,
     cancelId: 2,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ShellSettings } from './shell-settings.ts';
 
-const place = (x: number) => ({ bounds: { x, y: 20, width: 1000, height: 700 }, maximized: false });
+const placement = (x: number) => ({ bounds: { x, y: 20, width: 1000, height: 700 }, maximized: false });
 let directory: string;
 let path: string;
 
@@ -15,21 +15,21 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true }));
 
 test('restores the bounds of each workspace’s window, also from a file that has only the home window', () => {
-  writeFileSync(path, JSON.stringify({ window: place(1) }));
+  writeFileSync(path, JSON.stringify({ window: placement(1) }));
   const settings = new ShellSettings(path, 'default');
-  expect(settings.placementOf('default')).toEqual(place(1));
+  expect(settings.placementOf('default')).toEqual(placement(1));
   expect(settings.placementOf('orders')).toBeNull();
-  settings.rememberPlacement('orders', place(2));
+  settings.rememberPlacement('orders', placement(2));
   const again = new ShellSettings(path, 'default');
-  expect([again.placementOf('default'), again.placementOf('orders')]).toEqual([place(1), place(2)]);
+  expect([again.placementOf('default'), again.placementOf('orders')]).toEqual([placement(1), placement(2)]);
 });
 
 test('keeps only the 100 most recently saved windows', () => {
   const settings = new ShellSettings(path, 'default');
-  for (let number = 0; number < 120; number++) settings.rememberPlacement(`workspace-${number}`, place(number));
+  for (let number = 0; number < 120; number++) settings.rememberPlacement(`workspace-${number}`, placement(number));
   const { windows } = JSON.parse(readFileSync(path, 'utf8')) as { windows: object };
   expect(Object.keys(windows)).toHaveLength(100);
-  expect(new ShellSettings(path, 'default').placementOf('workspace-119')).toEqual(place(119));
+  expect(new ShellSettings(path, 'default').placementOf('workspace-119')).toEqual(placement(119));
 });
 
 test('uses the defaults when the file has invalid values', () => {

@@ -33,7 +33,8 @@ export class ShellSettings {
     try {
       const stored = JSON.parse(readFileSync(path, 'utf8')) as Stored | null;
       this.#remember(homeId, stored?.window);
-      for (const [id, place] of Object.entries(stored?.windows ?? {}).slice(-placementsMax)) this.#remember(id, place);
+      for (const [id, placement] of Object.entries(stored?.windows ?? {}).slice(-placementsMax))
+        this.#remember(id, placement);
       if (stored?.quit === 'stop' || stored?.quit === 'keep') this.#quit = stored.quit;
       this.#notifies = stored?.notifies !== false;
       this.#updates = stored?.updates !== false;
@@ -60,10 +61,10 @@ export class ShellSettings {
     return this.#updates;
   }
 
-  rememberPlacement(workspaceId: string, place: WindowPlacement): void {
+  rememberPlacement(workspaceId: string, placement: WindowPlacement): void {
     // Move the entry to the end of the map, because the oldest entries are dropped first.
     this.#placements.delete(workspaceId);
-    this.#placements.set(workspaceId, place);
+    this.#placements.set(workspaceId, placement);
     this.#write();
   }
 
@@ -83,8 +84,8 @@ export class ShellSettings {
   }
 
   #remember(workspaceId: string, stored: unknown): void {
-    const place = parsePlacement(stored);
-    if (place !== null) this.#placements.set(workspaceId, place);
+    const placement = parsePlacement(stored);
+    if (placement !== null) this.#placements.set(workspaceId, placement);
   }
 
   #write(): void {
@@ -102,7 +103,7 @@ export class ShellSettings {
       writeFileSync(next, `${JSON.stringify(stored, null, 2)}\n`);
       renameSync(next, this.#path);
     } catch (error) {
-      console.error(`what the window remembers was not written to ${this.#path}:`, error);
+      console.error(`could not save the desktop settings to ${this.#path}:`, error);
     }
   }
 }

@@ -30,7 +30,9 @@ export class Shell {
   readonly #watch: ClusterWatch;
   readonly #tray: ClusterTray;
   readonly #guard: QuitGuard;
-  readonly #updates = new Updates((news) => this.#notify({ ...news, hash: '', workspaceId: this.#windows.currentId }));
+  readonly #updates = new Updates(({ url, ...content }) =>
+    this.#notify(content, () => (url === null ? this.#windows.showCurrent() : void shell.openExternal(url))),
+  );
   #menuNames = '';
   /** Keeps references to visible notifications, because a garbage-collected notification no longer emits clicks. */
   readonly #notifications = new Set<Notification>();
@@ -53,7 +55,7 @@ export class Shell {
       iconDir: join(distDir, 'electron', 'tray'),
       // The tray shows the home cluster's status, so its actions apply to that cluster.
       actions: { ...actions, ...this.#clusterActions(() => homeId) },
-      standing: this.#watch.standing(),
+      status: this.#watch.status(),
     });
     this.#guard = new QuitGuard({
       settings,
@@ -81,12 +83,8 @@ export class Shell {
     const named = this.#workspaceNamed(link.cluster);
     if (named !== null) return this.#windows.show(named.id, link.hash);
     this.#windows.showCurrent();
-    this.#notify({
-      title: 'Another cluster',
-      body: `The link is for ${link.cluster}, which is not a cluster of this app.`,
-      hash: '',
-      workspaceId: this.#windows.currentId,
-    });
+    const body = `The link refers to the cluster "${link.cluster}", which does not exist in this app.`;
+    this.#notify({ title: 'Cluster not found', body }, () => this.#windows.showCurrent());
   }
 
   /** Finds a workspace by its ID, name, directory name or cluster ID. */
@@ -101,7 +99,7 @@ export class Shell {
   #clusterActions(shownId: () => string): ReturnType<typeof clusterActions> {
     return clusterActions(() => {
       const workspace = this.#workspaces.list().workspaces.find(({ id }) => id === shownId()) ?? null;
-      return { workspace, lastBootstrap: workspace?.isHome === true ? this.#watch.standing().bootstrap : null };
+      return { workspace, lastBootstrap: workspace?.isHome === true ? this.#watch.status().bootstrap : null };
     });
   }
 
@@ -122,7 +120,7 @@ export class Shell {
     app.on('activate', () => this.#windows.showCurrent());
     app.on('second-instance', (_event, args, directory) => this.openArguments(args.slice(1), directory));
     app.on('will-quit', () => this.#tray.remove());
-    // These replace Electron's own signal handlers, which would quit normally and so prompt an absent user.
+    // These override Electron's own signal handlers, which would show the quit dialog when no user is there to respond.
     for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
       process.on(signal, () => this.#guard.quitUnattended());
     // preventDefault() makes the system wait until the app has exited. Windows sends query-session-end to the windows
@@ -134,8 +132,8 @@ export class Shell {
     new WorkspaceAlerts(this.#workspaces, (alert) => this.#notifyIfUnfocused(alert));
     this.#workspaces.subscribe('cluster.delta', null, (delta) => {
       this.#watch.apply(delta);
-      const standing = this.#watch.standing();
-      this.#tray.update(standing);
+      const status = this.#watch.status();
+      this.#tray.update(status);
       this.#setTitles();
     });
     this.#workspaces.subscribe('workspaces.changed', null, () => {
@@ -146,7 +144,7 @@ export class Shell {
 
   #setTitles(): void {
     const { workspaces } = this.#workspaces.list();
-    const home = `Highwater: cluster ${statusText(this.#watch.standing())}`;
+    const home = `Highwater: cluster ${statusText(this.#watch.status())}`;
     this.#windows.setTitles((id) => {
       const workspace = workspaces.find((each) => each.id === id);
       return workspace === undefined || workspace.isHome ? home : workspaceTitle(workspace);
@@ -182,7 +180,8 @@ export class Shell {
     if (!isDrillFile(path)) return dialog.showErrorBox('Not a drill file', `${path} does not end in .yaml or .yml`);
     try {
       const { size } = statSync(path);
-      if (size > drillCharactersMax) throw new Error(`it has ${size} bytes, a drill has at most ${drillCharactersMax}`);
+      if (size > drillCharactersMax)
+        throw new Error(`the file has ${size} bytes, and the limit is ${drillCharactersMax}`);
       this.#windows.showCurrent(drillFileHash(basename(path), textOfFile(readFileSync(path))));
     } catch (error) {
       dialog.showErrorBox('The drill file can’t be opened', `${path}: ${(error as Error).message}`);
@@ -191,18 +190,18 @@ export class Shell {
 
   /** Skips the notification if the cluster's window is focused, because the user already sees the event there. */
   #notifyIfUnfocused(alert: WorkspaceAlert): void {
-    if (this.#settings.notifies && this.#windows.focusedId !== alert.workspaceId) this.#notify(alert);
+    if (this.#settings.notifies && this.#windows.focusedId !== alert.workspaceId)
+      this.#notify(alert, () => this.#windows.show(alert.workspaceId, alert.hash));
   }
 
-  #notify({ title, body, hash, workspaceId }: WorkspaceAlert): void {
+  #notify({ title, body }: { readonly title: string; readonly body: string }, onClick: () => void): void {
     if (!Notification.isSupported()) return;
     const notification = new Notification({ title, body });
     const forget = () => this.#notifications.delete(notification);
     this.#notifications.add(notification);
     notification.on('click', () => {
       forget();
-      if (hash === '') this.#windows.showCurrent();
-      else this.#windows.show(workspaceId, hash);
+      onClick();
     });
     notification.on('close', forget);
     notification.show();

@@ -20,21 +20,21 @@ export class ClusterTray {
   readonly #actions: MenuActions;
   #shown: string;
 
-  constructor(options: { iconDir: string; actions: MenuActions; standing: ClusterStatus }) {
+  constructor(options: { iconDir: string; actions: MenuActions; status: ClusterStatus }) {
     this.#iconDir = options.iconDir;
     this.#actions = options.actions;
-    this.#tray = new Tray(this.#image(options.standing.state));
+    this.#tray = new Tray(this.#image(options.status.state));
     this.#tray.on('click', () => this.#actions.showWindow());
     this.#shown = '';
-    this.update(options.standing);
+    this.update(options.status);
   }
 
-  update(standing: ClusterStatus): void {
-    const text = statusText(standing);
+  update(status: ClusterStatus): void {
+    const text = statusText(status);
     // Rebuilding a native menu is expensive, so do it only when the text has changed.
     if (text === this.#shown) return;
     this.#shown = text;
-    this.#tray.setImage(this.#image(standing.state));
+    this.#tray.setImage(this.#image(status.state));
     this.#tray.setToolTip(`Highwater: cluster ${text}`);
     this.#tray.setContextMenu(Menu.buildFromTemplate(trayTemplate(text, this.#actions)));
   }

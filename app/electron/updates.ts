@@ -1,66 +1,81 @@
 // Updates an installed app from the release source in its `app-update.yml`. A new version is downloaded in the
-// background and installed when the app quits, after its brokers have stopped. A build without that file never checks.
+// background and installed when the app quits, after its brokers have stopped. An app that cannot install updates only
+// links to the download page. A build without that file never checks.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { app, dialog } from 'electron';
 import type { AppUpdater } from 'electron-updater';
 import { errorMessage } from '../../main/core/error-message.ts';
+import { canInstallUpdates, downloadPageUrl } from './installation.ts';
 
-export type UpdateNews = { readonly title: string; readonly body: string };
+/** The content of a notification. `url` is the web page to open when it is clicked. */
+export type UpdateNotice = { readonly title: string; readonly body: string; readonly url: string | null };
 
 export class Updates {
-  readonly #notify: (news: UpdateNews) => void;
-  #isLooking = false;
+  readonly #notify: (notice: UpdateNotice) => void;
+  readonly #configPath = join(process.resourcesPath, 'app-update.yml');
+  #isChecking = false;
   /** Whether the user requested a check, possibly while an automatic one was already in progress. */
-  #isPersonWaiting = false;
+  #isUserWaiting = false;
 
-  constructor(tell: (news: UpdateNews) => void) {
-    this.#notify = tell;
+  constructor(notify: (notice: UpdateNotice) => void) {
+    this.#notify = notify;
   }
 
   get hasSource(): boolean {
-    return app.isPackaged && existsSync(join(process.resourcesPath, 'app-update.yml'));
+    return app.isPackaged && existsSync(this.#configPath);
   }
 
   /** If `isManual` is true, the user requested the check and is shown every outcome, including failures. */
-  async check(isAsked: boolean): Promise<void> {
-    this.#isPersonWaiting ||= isAsked;
-    if (!this.hasSource || this.#isLooking) return;
-    this.#isLooking = true;
+  async check(isManual: boolean): Promise<void> {
+    this.#isUserWaiting ||= isManual;
+    if (!this.hasSource || this.#isChecking) return;
+    this.#isChecking = true;
     try {
       const updater = await loadUpdater();
-      const found = await updater.checkForUpdates();
-      if (found?.isUpdateAvailable !== true) {
-        if (this.#isPersonWaiting)
-          this.#notify({ title: 'Highwater is up to date', body: `Version ${app.getVersion()} is the latest.` });
-        return;
+      const result = await updater.checkForUpdates();
+      if (result?.isUpdateAvailable === true) {
+        await result.downloadPromise;
+        this.#announce(result.updateInfo.version, updater.autoDownload);
+      } else if (this.#isUserWaiting) {
+        this.#notify({
+          title: 'Highwater is up to date',
+          body: `Version ${app.getVersion()} is the latest.`,
+          url: null,
+        });
       }
-      const { version } = found.updateInfo;
-      await found.downloadPromise;
-      const body = updater.autoDownload
-        ? 'It is installed when you quit.'
-        : 'Install its package as you installed this one.';
-      this.#notify({ title: `Highwater ${version} is ${updater.autoDownload ? 'ready' : 'available'}`, body });
     } catch (error) {
       const reason = errorMessage(error);
-      if (this.#isPersonWaiting) dialog.showErrorBox('Highwater could not check for updates', reason);
+      if (this.#isUserWaiting) dialog.showErrorBox('Highwater could not check for updates', reason);
       else console.error('updates:', reason);
     } finally {
-      this.#isLooking = false;
-      this.#isPersonWaiting = false;
+      this.#isChecking = false;
+      this.#isUserWaiting = false;
     }
+  }
+
+  #announce(version: string, isDownloaded: boolean): void {
+    if (isDownloaded) {
+      this.#notify({ title: `Highwater ${version} is ready`, body: 'It will be installed when you quit.', url: null });
+      return;
+    }
+    const url = downloadPageUrl(readFileSync(this.#configPath, 'utf8'));
+    const advice = url === null ? 'Download and install the new version.' : 'Click to open the download page.';
+    this.#notify({
+      title: `Highwater ${version} is available`,
+      body: `This build cannot update itself. ${advice}`,
+      url,
+    });
   }
 }
 
 /** Loads electron-updater on first use. */
 async function loadUpdater(): Promise<AppUpdater> {
   const { autoUpdater } = await import('electron-updater');
-  // Installing a Debian package needs root, and quitting should not prompt for a password.
-  const kind = join(process.resourcesPath, 'package-type');
-  const isDebian = existsSync(kind) && readFileSync(kind, 'utf8').trim() === 'deb';
-  autoUpdater.autoDownload = !isDebian;
-  autoUpdater.autoInstallOnAppQuit = !isDebian;
+  const canInstall = await canInstallUpdates();
+  autoUpdater.autoDownload = canInstall;
+  autoUpdater.autoInstallOnAppQuit = canInstall;
   autoUpdater.logger = null;
   return autoUpdater;
 }

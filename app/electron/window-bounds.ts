@@ -20,11 +20,11 @@ const minVisibleTitleBar = { width: 100, height: 30 } as const;
  * Returns the bounds to open a window with, or null to let the system choose if the window would be off screen. A
  * window that is larger than all screens together is shrunk, because its buttons would be out of reach.
  */
-export function restoredBounds(place: WindowPlacement | null, screens: readonly Rectangle[]): Rectangle | null {
-  if (place === null) return null;
-  const { x, y } = place.bounds;
-  const width = Math.max(place.bounds.width, minWindowSize.width);
-  const height = Math.max(place.bounds.height, minWindowSize.height);
+export function restoredBounds(placement: WindowPlacement | null, screens: readonly Rectangle[]): Rectangle | null {
+  if (placement === null) return null;
+  const { x, y } = placement.bounds;
+  const width = Math.max(placement.bounds.width, minWindowSize.width);
+  const height = Math.max(placement.bounds.height, minWindowSize.height);
   const seen = screens.some((screen) => {
     const right = Math.min(x + width, screen.x + screen.width);
     const isWide = right - Math.max(x, screen.x) >= minVisibleTitleBar.width;

@@ -54,9 +54,14 @@ test('reports dead brokers and finished drills of any cluster, with the cluster 
   app.push('cluster.delta', 'dev', { number: 1, events: [{ entry: died }] });
   app.push('drill.progress', 'dev', { isOver: true, state: 'passed', title: 'A leader dies', runId: 'r' });
   expect(alerts).toEqual([
-    { title: 'DEV: Broker 2 died', body: 'Its process ended by SIGSEGV.', hash: '#/events', workspaceId: 'dev' },
     {
-      title: 'DEV: Drill over: A leader dies',
+      title: 'DEV: Broker 2 died',
+      body: 'Its process was terminated by SIGSEGV.',
+      hash: '#/events',
+      workspaceId: 'dev',
+    },
+    {
+      title: 'DEV: Drill finished: A leader dies',
       body: 'All expectations were met.',
       hash: '#/drills/runs/r',
       workspaceId: 'dev',

@@ -51,12 +51,12 @@ test('the tray shows the cluster status, and clicking it restores the window', a
         menu: menu?.items.map((item) => item.label),
       };
     });
-  const standing = 'ready, 1 of 1 brokers up';
+  const status = 'ready, 1 of 1 brokers up';
   await expect.poll(tray).toMatchObject({
-    toolTip: `Highwater: cluster ${standing}`,
+    toolTip: `Highwater: cluster ${status}`,
     picture: process.platform === 'darwin' ? 'readyTemplate.png' : 'ready.png',
     isDrawn: true,
-    menu: expect.arrayContaining([`Cluster ${standing}`, 'Show Highwater', 'Quit Highwater']),
+    menu: expect.arrayContaining([`Cluster ${status}`, 'Show Highwater', 'Quit Highwater']),
   });
   const isMinimized = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isMinimized());
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.minimize() ?? null);
@@ -94,7 +94,7 @@ test('a second instance passes its link or drill file to the first one and exits
   const start = async (...args: string[]) => {
     const second = await launchDouble({ args: [`--user-data-dir=${userData}`, ...args] });
     expect(await second.exited).toBe(0);
-    expect(second.output()).toContain('Highwater is open already');
+    expect(second.output()).toContain('Highwater is already running');
   };
   await start('highwater://cluster/rehearsal/groups/billing?tab=lag');
   await expect.poll(hash).toBe('#/groups/billing?tab=lag');
@@ -104,7 +104,7 @@ test('a second instance passes its link or drill file to the first one and exits
   await start('highwater://cluster/other/topics');
   await expect
     .poll(() => app.evaluate(({ double }) => double.notifications.map((each) => each.body)))
-    .toEqual(['The link is for other, which is not a cluster of this app.']);
+    .toEqual(['The link refers to the cluster "other", which does not exist in this app.']);
   expect(hash()).toContain('#/drills');
 });
 
@@ -140,7 +140,7 @@ test('notifies about a dead broker while the window is not focused, and a click 
   process.kill(brokers[0]?.pid ?? 0, 'SIGKILL');
   await expect
     .poll(() => app.evaluate(({ double }) => double.notifications.map(({ title, body }) => `${title}: ${body}`)))
-    .toEqual(['Broker 1 died: Its process ended by SIGKILL.']);
+    .toEqual(['Broker 1 died: Its process was terminated by SIGKILL.']);
   await app.evaluate(({ double }) => double.notifications[0]?.emit('click') ?? null);
   await expect.poll(hash).toBe('#/events');
 });

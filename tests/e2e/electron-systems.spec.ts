@@ -96,6 +96,7 @@ async function startInstalled(
   name: string,
   releases: Server,
   env: Readonly<Record<string, string>>,
+  args: readonly string[] = [],
 ): Promise<ShellApp> {
   const { port } = releases.address() as AddressInfo;
   const resources = join(temporary.path, `${name}-resources`);
@@ -109,8 +110,9 @@ async function startInstalled(
       `--data=${join(temporary.path, `${name}-data`)}`,
       `--resources=${resources}`,
       ...small,
+      ...args,
     ],
-    env: { XDG_CACHE_HOME: join(temporary.path, `${name}-cache`), ...env },
+    env: { TERM: 'xterm', XDG_CACHE_HOME: join(temporary.path, `${name}-cache`), ...env },
   });
   return app;
 }
@@ -132,7 +134,7 @@ test('an installed app downloads a new version, notifies the user, and installs 
     const shell = await startInstalled('updated', server, { APPIMAGE: appImage });
     await expect
       .poll(() => shell.evaluate(({ double }) => double.notifications.map(({ title, body }) => `${title}. ${body}`)))
-      .toEqual(['Highwater 9.0.0 is ready. It is installed when you quit.']);
+      .toEqual(['Highwater 9.0.0 is ready. It will be installed when you quit.']);
     expect(readFileSync(appImage, 'utf8')).toBe('the old version');
     shell.process.kill('SIGTERM');
     expect(await shell.exited).toBe(0);
@@ -149,13 +151,42 @@ test('a manual update check during an automatic one reports the outcome', async 
   try {
     const shell = await startInstalled('asked', server, { APPIMAGE: join(temporary.path, 'Asked.AppImage') });
     await expect.poll(() => waiting.length).toBe(1);
-    await shell.evaluate(({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('look-for-updates')?.click() ?? null);
+    await shell.evaluate(
+      ({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('check-for-updates')?.click() ?? null,
+    );
     waiting[0]?.writeHead(404).end();
     await expect
       .poll(() => shell.evaluate(({ double }) => double.errorBoxes.map(({ title }) => title)))
       .toEqual(['Highwater could not check for updates']);
   } finally {
     server.closeAllConnections();
+    server.close();
+  }
+});
+
+test('an ad-hoc signed macOS app links to the download page and downloads nothing', async () => {
+  const home = join(temporary.path, 'ad-hoc-home');
+  mkdirSync(home);
+  const codesign = `#!/bin/sh\nprintf 'Identifier=io.highwater.app\\nSignature=adhoc\\nTeamIdentifier=not set\\n' >&2\n`;
+  writeFileSync(join(home, 'codesign'), codesign, { mode: 0o755 });
+  const release = { version: '9.0.0', files: [{ url: 'Highwater-9.0.0.zip', sha512: 'unused' }] };
+  const requested: string[] = [];
+  const server = createServer((request, response) => {
+    requested.push(request.url ?? '');
+    response.end(JSON.stringify(release));
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  try {
+    const env = { PATH: `${home}:${process.env['PATH']}` };
+    const shell = await startInstalled('ad-hoc', server, env, ['--as=darwin']);
+    await expect
+      .poll(() => shell.evaluate(({ double }) => double.notifications.map(({ title, body }) => `${title}. ${body}`)))
+      .toEqual(['Highwater 9.0.0 is available. This build cannot update itself. Click to open the download page.']);
+    await shell.evaluate(({ double }) => double.notifications[0]?.emit('click') ?? null);
+    const { port } = server.address() as AddressInfo;
+    expect(await shell.evaluate(({ double }) => double.opened)).toEqual([`http://127.0.0.1:${port}/`]);
+    expect(requested).toEqual([expect.stringMatching(/^\/latest-mac\.yml/)]);
+  } finally {
     server.close();
   }
 });

@@ -30,7 +30,8 @@ export class DoubleApp extends EventEmitter {
     super();
     this.isPackaged = isPackaged;
     const given = process.argv.find((each) => each.startsWith('--user-data-dir='));
-    if (given === undefined) throw new Error('the double needs --user-data-dir: it must not touch a person’s own');
+    if (given === undefined)
+      throw new Error('the double needs --user-data-dir: it must not use the user’s real profile');
     this.#userData = given.slice('--user-data-dir='.length);
     mkdirSync(this.#userData, { recursive: true });
     this.#ready = new Promise((resolve) => (this.#markReady = resolve));

@@ -86,6 +86,8 @@ export function createNatives() {
     nativeImage: { createFromPath: (path: string): Image => ({ path, isEmpty: () => !existsSync(path) }) },
     screen: { getAllDisplays: () => [{ workArea: wholeScreen }] },
     powerMonitor: new EventEmitter(),
+    /** Squirrel.Mac's interface, to which electron-updater subscribes on macOS. */
+    autoUpdater: new EventEmitter(),
     /** The recorded calls. This is not part of Electron's API. */
     double: { errorBoxes, opened, trays, notifications, questions },
   };

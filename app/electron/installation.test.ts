@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { downloadPageUrl } from './installation.ts';
+
+test.each([
+  ['provider: github\nowner: acme\nrepo: hw\n', 'https://github.com/acme/hw/releases/latest'],
+  ['provider: github\nhost: git.example\nowner: acme\nrepo: hw\n', 'https://git.example/acme/hw/releases/latest'],
+  ['provider: generic\nurl: https://downloads.example/hw/\n', 'https://downloads.example/hw/'],
+  ['provider: s3\nbucket: releases\n', null],
+])('the download page for %j is %s', (config, url) => {
+  expect(downloadPageUrl(config)).toBe(url);
+});

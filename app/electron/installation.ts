@@ -1,0 +1,48 @@
+// Determines how this copy of the app gets updates: where its releases are, and whether it can install one itself.
+
+import { execFile } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import * as v from 'valibot';
+import { parse } from 'yaml';
+import { errorMessage } from '../../main/core/error-message.ts';
+
+const codesignTimeoutMs = 10_000;
+
+const updateSourceSchema = v.variant('provider', [
+  v.object({ provider: v.literal('github'), host: v.nullish(v.string()), owner: v.string(), repo: v.string() }),
+  v.object({ provider: v.literal('generic'), url: v.string() }),
+]);
+
+/** Returns the download page for the text of an `app-update.yml`, or null if its provider has none. */
+export function downloadPageUrl(updateConfig: string): string | null {
+  const { success, output: source } = v.safeParse(updateSourceSchema, parse(updateConfig));
+  if (!success) return null;
+  if (source.provider === 'generic') return source.url;
+  return `https://${source.host ?? 'github.com'}/${source.owner}/${source.repo}/releases/latest`;
+}
+
+export async function canInstallUpdates(): Promise<boolean> {
+  if (process.platform === 'darwin') return isSignedWithCertificate(process.execPath);
+  // Installing a Debian package needs root, and quitting should not prompt for a password.
+  const packageType = join(process.resourcesPath, 'package-type');
+  return !existsSync(packageType) || readFileSync(packageType, 'utf8').trim() !== 'deb';
+}
+
+/**
+ * Squirrel.Mac installs an update only if it satisfies the running app's code requirement. For an ad-hoc signature,
+ * that requirement is the hash of this exact build, so no update can satisfy it.
+ */
+async function isSignedWithCertificate(executable: string): Promise<boolean> {
+  try {
+    const args = ['--display', '--verbose=2', executable];
+    const { stderr } = await promisify(execFile)('codesign', args, { timeout: codesignTimeoutMs });
+    // codesign lists the certificate chain as Authority lines. An ad-hoc signature has none.
+    return /^Authority=/m.test(stderr);
+  } catch (error) {
+    // codesign also fails if the executable is not signed at all.
+    console.error('updates will not be installed, because the signature could not be read:', errorMessage(error));
+    return false;
+  }
+}

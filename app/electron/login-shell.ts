@@ -1,0 +1,101 @@
+// Reads the environment of the user's login shell. An app that is started from the Finder or a desktop launcher does
+// not inherit it, so the user's programs are not on its PATH and exported credentials are missing. Like VS Code, this
+// runs an interactive login shell that prints its environment as JSON between two random markers.
+
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { userInfo } from 'node:os';
+import { basename } from 'node:path';
+import * as v from 'valibot';
+import { errorMessage } from '../../main/core/error-message.ts';
+
+const defaultTimeoutMs = 10_000;
+const outputCharactersMax = 4_000_000;
+
+/**
+ * Runs this executable as plain Node. Going through /bin/sh, with the arguments in variables, keeps the command valid
+ * in shells with other quoting rules, and hides ELECTRON_RUN_AS_NODE from programs that the startup files run.
+ */
+const printCommand = `/bin/sh -c 'ELECTRON_RUN_AS_NODE=1 exec "$HIGHWATER_ENV_EXECUTABLE" -p "$HIGHWATER_ENV_SCRIPT"'`;
+
+/** Variables that describe the temporary shell or the desktop session, not the user's configuration. */
+const ignoredVariables = /^(HIGHWATER_ENV_\w+|ELECTRON_RUN_AS_NODE|XDG_RUNTIME_DIR|PWD|OLDPWD|SHLVL|_)$/;
+
+const environmentSchema = v.record(v.string(), v.string());
+
+/**
+ * Whether the app lacks the shell's environment. An app that was started from a terminal already has it, including
+ * changes made in that terminal, which must not be overwritten. Windows gives every program the user's variables.
+ */
+export function needsLoginShell(platform: NodeJS.Platform, env: NodeJS.ProcessEnv): boolean {
+  return platform !== 'win32' && ['', 'dumb'].includes(env['TERM'] ?? '');
+}
+
+/** Resolves with the shell's variables. Rejects if the shell cannot start, exits too early or exceeds the timeout. */
+export async function readLoginShellEnvironment(
+  env: NodeJS.ProcessEnv,
+  timeoutMs = defaultTimeoutMs,
+): Promise<Record<string, string>> {
+  const shell = env['SHELL'] || userInfo().shell || '/bin/sh';
+  const json = await printEnvironment(shell, env, timeoutMs);
+  const variables = v.parse(environmentSchema, JSON.parse(json));
+  return Object.fromEntries(Object.entries(variables).filter(([name]) => !ignoredVariables.test(name)));
+}
+
+function shellFlags(shell: string): string[] {
+  const name = basename(shell);
+  if (name.startsWith('pwsh')) return ['-Login', '-Command'];
+  // csh and tcsh accept -l only as their sole flag.
+  return name === 'csh' || name === 'tcsh' ? ['-i', '-c'] : ['-i', '-l', '-c'];
+}
+
+function printEnvironment(shell: string, env: NodeJS.ProcessEnv, timeoutMs: number): Promise<string> {
+  const marker = randomUUID();
+  const child = spawn(shell, [...shellFlags(shell), printCommand], {
+    env: {
+      ...env,
+      HIGHWATER_ENV_EXECUTABLE: process.execPath,
+      // The script removes itself from the environment, so that the JSON does not contain the marker.
+      HIGHWATER_ENV_SCRIPT: `delete process.env.HIGHWATER_ENV_SCRIPT; '${marker}' + JSON.stringify(process.env) + '${marker}'`,
+    },
+    // With no input and no controlling terminal, a prompt in a startup file fails instead of waiting.
+    stdio: ['ignore', 'pipe', 'ignore'],
+    detached: true,
+  });
+  // Interactive shells ignore SIGTERM. Killing the process group also ends the command that the shell is waiting for.
+  const kill = (): void => {
+    if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    try {
+      process.kill(-child.pid, 'SIGKILL');
+    } catch (error) {
+      console.error(`could not stop ${shell}:`, errorMessage(error));
+    }
+  };
+  process.once('exit', kill);
+  let timer: NodeJS.Timeout | undefined;
+  return new Promise<string>((resolve, reject) => {
+    const abort = (reason: string): void => {
+      kill();
+      reject(new Error(`${shell} ${reason}`));
+    };
+    timer = setTimeout(() => abort(`did not finish starting within ${timeoutMs / 1000} s`), timeoutMs);
+    let output = '';
+    // Do not wait for the end of the output: a background process, such as an SSH agent, may keep the pipe open.
+    child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      output += text;
+      const [, json, rest] = output.split(marker);
+      if (json !== undefined && rest !== undefined) resolve(json);
+      else if (output.length > outputCharactersMax) abort(`printed more than ${outputCharactersMax} characters`);
+    });
+    child.on('error', (error) =>
+      reject(new Error(`${shell} could not be started: ${error.message}`, { cause: error })),
+    );
+    child.on('close', (code, signal) =>
+      reject(new Error(`${shell} exited with ${signal ?? `code ${code}`} before it printed its environment`)),
+    );
+  }).finally(() => {
+    clearTimeout(timer);
+    process.off('exit', kill);
+    child.stdout.destroy();
+  });
+}

@@ -1,0 +1,77 @@
+// Adds the login shell's variables to the app's environment in the background. The window and the home cluster do not
+// wait for the shell. Only requests that run the user's programs or read credentials do.
+
+import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
+import type { AppApi } from '../../main/contract/host.ts';
+import { errorMessage } from '../../main/core/error-message.ts';
+import { needsLoginShell, readLoginShellEnvironment } from './login-shell.ts';
+
+/**
+ * Starts loading the environment, and returns a function that waits until loading has ended. A failure is logged at
+ * once, and shown to the user the first time that a request is affected. That request then runs without the variables.
+ */
+export function loadUserEnvironment(): () => Promise<void> {
+  // A checkout is started by `npm start`, so it already has a shell's environment.
+  if (!app.isPackaged || !needsLoginShell(process.platform, process.env)) return () => Promise.resolve();
+  let unreportedFailure: string | null = null;
+  const loaded = readLoginShellEnvironment(process.env).then(
+    (variables) => void Object.assign(process.env, variables),
+    (error: unknown) => {
+      unreportedFailure = errorMessage(error);
+      console.error('could not read the shell environment:', unreportedFailure);
+    },
+  );
+  return async () => {
+    await loaded;
+    if (unreportedFailure !== null) showFailure(unreportedFailure);
+    unreportedFailure = null;
+  };
+}
+
+/** Returns `api` with the endpoints that depend on environment variables delayed until `waitForEnvironment` resolves. */
+export function withUserEnvironment(api: AppApi, waitForEnvironment: () => Promise<void>): AppApi {
+  const delayed =
+    <Input, Output>(handle: (input: Input) => Promise<Output> | Output) =>
+    async (input: Input): Promise<Output> => {
+      await waitForEnvironment();
+      return handle(input);
+    };
+  const { handlers } = api;
+  return {
+    handlers: {
+      ...handlers,
+      'workspaces.create': delayed(handlers['workspaces.create']),
+      'workspaces.update': delayed(handlers['workspaces.update']),
+      'workspaces.import': delayed(handlers['workspaces.import']),
+      'workspaces.start': delayed(handlers['workspaces.start']),
+      'workspaces.testConnection': delayed(handlers['workspaces.testConnection']),
+    },
+    cluster(workspace) {
+      const cluster = api.cluster(workspace);
+      return {
+        handlers: {
+          ...cluster.handlers,
+          // Look the cluster up again, because it may have stopped during the wait.
+          'drill.run': delayed((input) => api.cluster(workspace).handlers['drill.run'](input)),
+          'probe.start': delayed((input) => api.cluster(workspace).handlers['probe.start'](input)),
+        },
+        subscribe: (channel, receive) => cluster.subscribe(channel, receive),
+      };
+    },
+    subscribe: (channel, workspace, receive) => api.subscribe(channel, workspace, receive),
+  };
+}
+
+function showFailure(reason: string): void {
+  const warning: MessageBoxOptions = {
+    type: 'warning',
+    message: 'Highwater could not read your shell environment',
+    detail:
+      `${reason}.\n\nPrograms on your shell’s PATH and credentials in its variables are not available. ` +
+      'Fix the shell’s startup files and restart Highwater, or start Highwater from a terminal.',
+  };
+  // On macOS, a message box without a parent window blocks the main process.
+  const window = BrowserWindow.getFocusedWindow() ?? BrowserWindow.getAllWindows()[0];
+  const shown = window === undefined ? dialog.showMessageBox(warning) : dialog.showMessageBox(window, warning);
+  shown.catch((error: unknown) => console.error(error));
+}

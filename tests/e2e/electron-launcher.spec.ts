@@ -1,0 +1,81 @@
+// Tests an installed app that is started from the Finder or a Linux launcher, without a shell's environment.
+
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test, type Page } from '@playwright/test';
+import { temporaryDirectory } from '../support/cluster.ts';
+import { launchDouble, type ShellApp } from '../support/electron-double/launch.ts';
+import { ClusterPage } from './pages/cluster-page.ts';
+
+const temporary = temporaryDirectory();
+const packagedMain = fileURLToPath(new URL('../../dist/electron/main.cjs', import.meta.url));
+const small = ['--cluster-port=0', '--brokers=1', '--no-demo'];
+let app: ShellApp | null = null;
+
+test.afterEach(async () => {
+  await app?.dispose();
+  app = null;
+});
+test.afterAll(() => temporary.remove());
+
+/** Starts the packaged app as a launcher would, for a user whose `.profile` is `profile`. */
+async function startFromLauncher(name: string, profile: string) {
+  const home = join(temporary.path, name);
+  mkdirSync(join(home, 'bin'), { recursive: true });
+  writeFileSync(join(home, '.profile'), profile);
+  // The double finds its Chromium under the real HOME, so only the shell gets this one.
+  writeFileSync(join(home, 'shell'), `#!/bin/sh\nHOME='${home}' exec /bin/sh "$@"\n`, { mode: 0o755 });
+  const started = await launchDouble({
+    packagedMain,
+    args: [`--user-data-dir=${join(home, 'user-data')}`, `--data=${join(home, 'data')}`, ...small],
+    env: { TERM: '', SHELL: join(home, 'shell') },
+  });
+  app = started;
+  return { app: started, page: await started.window(), home };
+}
+
+function request(page: Page, endpoint: string, input: object): Promise<unknown> {
+  return page.evaluate(
+    ([name, given]) => {
+      type Scope = { highwater: { request(name: string, input: object): Promise<unknown> } };
+      return (globalThis as unknown as Scope).highwater.request(name, given);
+    },
+    [endpoint, input] as const,
+  );
+}
+
+test('the window does not wait for the login shell, and a probed program gets its PATH and variables', async () => {
+  const { page, home } = await startFromLauncher(
+    'launcher',
+    'until [ -e "$HOME/proceed" ]; do sleep 0.1; done; export PATH="$HOME/bin:$PATH" SERVICE_TOKEN=secret',
+  );
+  const token = join(home, 'token');
+  const service = `#!/bin/sh\necho "$SERVICE_TOKEN" > '${token}'\nexec sleep 60\n`;
+  writeFileSync(join(home, 'bin/my-service'), service, { mode: 0o755 });
+  await expect(new ClusterPage(page).header()).toContainText('Ready');
+  const probe = {
+    command: ['my-service'],
+    from: 'orders',
+    to: 'invoices',
+    promise: 'at-least-once',
+    partitions: 1,
+    forMs: 60_000,
+  };
+  const started = request(page, 'probe.start', probe);
+  // Requests are handled in order, so this response shows that the probe request has arrived.
+  await request(page, 'workspaces.list', {});
+  writeFileSync(join(home, 'proceed'), '');
+  await started;
+  await expect.poll(() => existsSync(token) && readFileSync(token, 'utf8')).toBe('secret\n');
+});
+
+test('a login shell that fails is reported once, and requests continue without its variables', async () => {
+  const { app: shell, page } = await startFromLauncher('broken-shell', 'exit 3');
+  await expect(new ClusterPage(page).header()).toContainText('Ready');
+  const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} };
+  for (const name of ['One', 'Two']) await request(page, 'workspaces.create', { name, settings });
+  expect(await shell.evaluate(({ double }) => double.questions.map(({ box }) => box))).toMatchObject([
+    { message: 'Highwater could not read your shell environment', detail: expect.stringContaining('code 3') },
+  ]);
+});
