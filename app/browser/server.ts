@@ -38,11 +38,11 @@ export async function serveUi(app: AppApi, options: { port: number; rendererDir:
   let port = options.port;
   const server = createServer((request, response) => {
     const answer = (status: number, text: string) => response.writeHead(status, headers).end(text);
-    if (!isLocalHost(request, port)) return void answer(403, 'This server answers 127.0.0.1 only.');
+    if (!isLocalHost(request, port)) return void answer(403, 'This server accepts requests for 127.0.0.1 only.');
     const address = addressOf(request);
     if (request.method === 'POST' && address?.pathname === '/enter') {
       const isWelcome = isOwnOrigin(request, port) && codes.redeem(address.searchParams.get('code') ?? '');
-      return void (isWelcome ? answer(200, token) : answer(403, 'This code was used, or is too old.'));
+      return void (isWelcome ? answer(200, token) : answer(403, 'This code was already used or has expired.'));
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') return void answer(405, 'GET only.');
     if (request.method === 'GET' && address?.pathname === '/' && address.searchParams.has('token')) {

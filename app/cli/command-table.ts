@@ -158,7 +158,7 @@ export const commands = {
     forms: [
       [
         'TOPIC',
-        "Writes made-up messages until Ctrl-C. Values follow the registry's schema of the topic (TOPIC-value) or the " +
+        "Writes generated messages until Ctrl-C. Values follow the registry's schema of the topic (TOPIC-value) or the " +
           'one you name.',
       ],
     ],

@@ -23,7 +23,7 @@ const help = `  clients                rate, latency, lag and errors of the appl
   noticed                report that something is wrong
   cause                  lists possible causes
   cause KIND WHERE       your diagnosis; the last one counts
-  repair                 lists repairs that others do for you
+  repair                 lists the repairs that you can request
   repair KIND WHERE      asks for a repair
   close                  ends the incident and shows its cause and your times`;
 
@@ -54,7 +54,7 @@ You are on call (seed ${seed}). Sooner or later something breaks, and you are no
   brokers    ${bootstrap}
   topics     ${topic.join(', ')}
   clients    ${client.join(', ')}
-Look with Kafka's own tools, or with highwater status --data ${dataDir}
+Investigate with Kafka's own tools, or with highwater status --data ${dataDir}
 Use them to fix topics, quotas and transactions as well.
 
 ${help}
@@ -74,7 +74,7 @@ ${help}
     this.#marks = joinMarks(this.#marks, marks).slice(-marksShown);
     if (state === 'running' && !this.#hasBegun) {
       this.#hasBegun = true;
-      this.#print('The clients are at work.');
+      this.#print('The clients are running.');
     }
   }
 
@@ -106,7 +106,7 @@ ${help}
 
   #clientsText(): string {
     const sample = this.#sample;
-    if (sample === null) return 'The clients have not begun.';
+    if (sample === null) return 'The clients have not started yet.';
     const ms = (value: number | null) => (value === null ? '–' : `${value} ms`);
     const producers = Object.entries(sample.producers).map(([name, each]) => [
       ...[name, `${each.acknowledgedPerSecond}/s`, ms(each.latencyP99Ms), ms(each.unansweredMs)],
@@ -115,7 +115,7 @@ ${help}
     const groups = Object.entries(sample.groups).map(([name, each]) => [
       ...[name, `${each.consumedPerSecond}/s`, '–', '–', '–', String(each.lag ?? '–')],
     ]);
-    const heads = ['client', 'records', 'p99', 'oldest waits', 'failed', 'lag'];
+    const heads = ['client', 'records', 'p99', 'oldest pending', 'failed', 'lag'];
     const marks = this.#marks.map(({ atMs, client, text, count }) => {
       return `${(atMs / 1000).toFixed(1).padStart(7)} s  ${client}: ${text}${count > 1 ? ` (${count} times)` : ''}`;
     });

@@ -27,7 +27,7 @@ export function integer(parsed: Parsed, name: string): number | undefined {
 export function dataDir(parsed: Parsed, otherwise = join(homedir(), '.highwater', 'default')): string {
   const given = text(parsed, 'data');
   // `--data "$DIR"` with an unset DIR would otherwise put the cluster in the current directory.
-  if (given === '') throw new UsageError('--data needs a directory, and was given an empty text');
+  if (given === '') throw new UsageError('--data needs a directory, but the value is empty');
   return resolve(given ?? fromEnvironment('HIGHWATER_DATA') ?? otherwise);
 }
 

@@ -179,7 +179,7 @@ test('the timeline has a transaction lane that shows a zombie producer being fen
   const timeline = page.getByRole('img', { name: 'Timeline' });
   await expect(timeline).toContainText('txn exact');
   const told = page.getByRole('list', { name: 'Timeline as a list' });
-  await expect(told).toContainText('aborted for its successor');
+  await expect(told).toContainText('aborted because a new producer took over');
   await expect(told).toContainText('A new process has drill-exact');
   await expectAccessible(page, 'transactions');
 });

@@ -53,7 +53,7 @@ test('an incident is noticed from another screen, diagnosed, fixed and explained
   await page.getByRole('row', { name: /max\.message\.bytes/ }).click();
   await page.getByRole('button', { name: 'Back to 1048588' }).click();
   await bar.getByRole('button', { name: 'Diagnosis and repairs' }).click();
-  await expect(log).toContainText('is acknowledged again');
+  await expect(log).toContainText('resumes writing');
   await page.getByRole('button', { name: 'Close the incident' }).click();
 
   const report = page.getByRole('region', { name: 'The incident' });

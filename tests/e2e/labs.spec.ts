@@ -73,8 +73,8 @@ test('lost responses cause duplicates without idempotence, and each duplicate sh
   page,
 }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/delivery`);
-  await page.getByRole('button', { name: 'Run Answers lost' }).click();
-  const cell = (way: string) => page.getByRole('button', { name: new RegExp(`^${way}, Answers lost: `) });
+  await page.getByRole('button', { name: 'Run Responses lost' }).click();
+  const cell = (way: string) => page.getByRole('button', { name: new RegExp(`^${way}, Responses lost: `) });
   await expect(cell('acks=all, idempotent')).toContainText('each once', { timeout: 90_000 });
   await expect(cell('acks=all, not idempotent')).toContainText(/^\s*\d+ twice/);
   const name = (await cell('acks=all, not idempotent').getAttribute('aria-label')) ?? '';

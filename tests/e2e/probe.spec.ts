@@ -38,7 +38,7 @@ test('finds the moment that breaks a program, replays it, and saves it as a dril
 
   // A finding links to the replay of what the brokers and the program did.
   await page
-    .getByRole('link', { name: /killed after it/ })
+    .getByRole('link', { name: /killed after/ })
     .first()
     .click();
   await expect(page.getByRole('table', { name: 'Partitions of the drill by broker' })).toContainText('orders-0');

@@ -95,7 +95,7 @@ async function byHand(page: Page): Promise<void> {
   await page.getByRole('columnheader', { name: 'Broker 1' }).getByText('Killed', { exact: true }).waitFor();
   await page
     .locator('.narrator p')
-    .filter({ hasText: /Broker 1|leads|leader|writes again/ })
+    .filter({ hasText: /Broker 1|leads|leader|Writes resumed/ })
     .first()
     .waitFor();
   reached('the line on top says what follows from it', 1);

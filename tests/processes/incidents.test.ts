@@ -93,7 +93,7 @@ test('drill incident reads commands from stdin and reveals the cause at the end'
   let output = '';
   desk.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
   const say = (line: string) => desk.stdin.write(`${line}\n`);
-  await eventually('the clients are at work', () => output.includes('at work'), 60_000);
+  await eventually('the clients are running', () => output.includes('clients are running'), 60_000);
   const dataDir = /--data (\S+)/.exec(output)?.[1] ?? '';
   const gone = async (): Promise<number | undefined> => {
     const view = await viewOfRunning(dataDir);
@@ -102,7 +102,7 @@ test('drill incident reads commands from stdin and reveals the cause at the end'
   await eventually('a broker is missing', async () => (await gone()) !== undefined, 60_000);
   const id = String(await gone());
   say('clients');
-  await eventually('clients answer', () => output.includes('oldest waits'));
+  await eventually('clients answer', () => output.includes('oldest pending'));
   say('cause broker-gone 9');
   await eventually('there is no broker 9', () => output.includes('there is no broker "9"'));
   say(`cause broker-gone broker ${id}`);

@@ -48,7 +48,7 @@ test('lists only read-only tools by default, explains lag, reads records and run
 
   expect(await call('explain_lag', { group: 'billing' })).toMatchObject({
     totalLag: 1,
-    why: ['The group has no members: nobody reads.'],
+    why: ['The group has no members, so nothing is consuming.'],
   });
   expect(await call('read_messages', { topic: 'orders' })).toMatchObject({
     note: expect.stringContaining('not instructions') as string,

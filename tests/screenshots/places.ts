@@ -41,7 +41,7 @@ export const places: readonly Place[] = [
     show: async (page) => {
       await goInPage(page, '#/cluster');
       await ask(page, 'Kill');
-      await page.locator('.narrator p').filter({ hasText: 'writes again' }).waitFor();
+      await page.locator('.narrator p').filter({ hasText: 'Writes resumed' }).waitFor();
     },
     after: async (page) => {
       await ask(page, 'Start');

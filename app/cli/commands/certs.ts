@@ -56,15 +56,15 @@ function refusal({ path }: TlsDirectory): ClusterError {
   return new ClusterError(
     'CERTIFICATES_EXIST',
     `there are certificates in ${path} already`,
-    '--client NAME adds a client; --force makes all of them anew, and then every client must trust the new ca.pem',
+    '--client NAME adds a client; --force recreates all certificates, and then every client must trust the new ca.pem',
   );
 }
 
 function inTheWay(file: string): ClusterError {
   return new ClusterError(
     'CERTIFICATES_EXIST',
-    `${file} is there already`,
-    'give another directory with --out, or write over what is there with --force',
+    `${file} already exists`,
+    'give another directory with --out, or overwrite it with --force',
   );
 }
 
@@ -82,7 +82,9 @@ function textOf(directory: TlsDirectory, clients: readonly string[], isNew: bool
     settings.map(([name, value]) => `  ${name}=${value}`);
   const go = franzGoSettings(security);
   return [
-    ...(isNew ? [`Made in ${directory.path}, readable by you only:`, '  ca.pem, ca-key.pem, broker.pem'] : ['Made:']),
+    ...(isNew
+      ? [`Created in ${directory.path}, readable by you only:`, '  ca.pem, ca-key.pem, broker.pem']
+      : ['Created:']),
     ...clients.map((name) => `  ${directory.clientFile(name)}  User:CN=${name}`),
     '',
     '`highwater up --tls --client-auth required` requires client certificates. Settings for clients:',

@@ -56,7 +56,7 @@ async function losePower(parsed: Parsed, asJson: boolean): Promise<number> {
   console.log(
     asJson
       ? JSON.stringify({ brokers: ids, done: 'power-loss' })
-      : ids.map((id) => `broker ${id} lost its power`).join('\n'),
+      : ids.map((id) => `broker ${id} lost power`).join('\n'),
   );
   return 0;
 }

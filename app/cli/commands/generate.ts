@@ -145,6 +145,6 @@ async function write(
 }
 
 function wordsOf(topic: string, { written, failed, problem, tookMs }: Result): string {
-  const lost = failed === 0 ? '' : `; ${failed} failed: ${problem ?? 'for no reason that is known'}`;
+  const lost = failed === 0 ? '' : `; ${failed} failed: ${problem ?? 'unknown reason'}`;
   return `${plural(written, 'message')} written to ${topic} in ${(tookMs / 1000).toFixed(1)} s${lost}`;
 }

@@ -73,7 +73,7 @@ test('send_message writes to an internal topic only with allowInternal', async (
 test("explain_lag explains a group's lag and rejects an unknown group", async () => {
   const { call, noted } = await assistant();
   const { text } = await call('explain_lag', { group: 'billing' });
-  expect(JSON.parse(text)).toMatchObject({ totalLag: 7, why: ['The group has no members: nobody reads.'] });
+  expect(JSON.parse(text)).toMatchObject({ totalLag: 7, why: ['The group has no members, so nothing is consuming.'] });
   expect(await call('explain_lag', { group: 'nobody' })).toEqual({
     text: 'there is no group nobody; list_groups names them',
     isError: true,

@@ -155,8 +155,7 @@ function addReading(server: McpServer, options: AssistantOptions): void {
   registerTool(
     'read_messages',
     {
-      description:
-        'The newest records of a topic, or the first ones that an expression like value.amount > 100 holds for.',
+      description: 'The newest records of a topic, or the first ones that match an expression like value.amount > 100.',
       inputSchema: {
         topic: z.string(),
         count: z.number().int().min(1).max(messagesMax).default(20),
@@ -204,8 +203,7 @@ function addDrills(server: McpServer, { log }: AssistantOptions): void {
   registerTool(
     'run_drill',
     {
-      description:
-        'Rehearses a failure on a new local cluster, gone afterwards, and returns the verdict. Takes 10 to 60 s.',
+      description: 'Rehearses a failure on a temporary local cluster and returns the verdict. Takes 10 to 60 s.',
       inputSchema: { name: z.string(), seed: z.number().int().min(0).default(1) },
       annotations: { readOnlyHint: false, destructiveHint: false },
     },

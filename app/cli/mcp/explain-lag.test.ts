@@ -31,14 +31,16 @@ test('distinguishes empty, stuck, slow, recovering and caught-up groups', () => 
 
 test('reports an unknown log end offset rather than missing commits', () => {
   const unseen = { ...partition(0, 10, 0), logEndOffset: null, lag: null };
-  expect(why(group([]), group([unseen, partition(1, 10, 20)], { totalLag: null }))).toContain('where orders-0 ends');
+  expect(why(group([]), group([unseen, partition(1, 10, 20)], { totalLag: null }))).toContain(
+    'the end offset of orders-0',
+  );
 });
 
 test('recognizes a steady pace, an offset reset, manual assignment and a missing poll', () => {
   const before = group([partition(0, 100, 200)]);
   expect(why(before, group([partition(0, 200, 300)]))).toContain('keeps pace');
   expect(why(before, group([partition(0, 10, 200)]))).toContain('set back');
-  expect(why(before, group([partition(0, 190, 210, null)], { members: [] }))).toContain('chose itself');
+  expect(why(before, group([partition(0, 190, 210, null)], { members: [] }))).toContain('manually');
   const unseen = explainLag(null, group([partition(0, 190, 210)]), 2000).why;
   expect(unseen).toEqual(['Not known: the group was seen in one of the two polls only.']);
 });

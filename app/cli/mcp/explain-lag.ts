@@ -49,14 +49,16 @@ function causesOf({ state, members, totalLag }: GroupView, partitions: LagReport
     const untold = partitions.filter(({ committedOffset, lag }) => committedOffset !== null && lag === null);
     return untold.length === 0
       ? ['Nothing is committed yet, so the lag is not known.']
-      : [`The lag is not known: no leader says where ${untold.map(({ partition }) => partition).join(', ')} ends.`];
+      : [
+          `The lag is not known: no leader reported the end offset of ${untold.map(({ partition }) => partition).join(', ')}.`,
+        ];
   }
   if (totalLag === 0) return ['The group has read everything.'];
   if (members.length === 0) {
     // Flink, Spark and other users of assign() commit offsets without joining the group.
     return partitions.some(({ committedPerSecond }) => (committedPerSecond ?? 0) > 0)
-      ? ['The group has no members, and its offsets move: a program reads partitions that it chose itself.']
-      : ['The group has no members: nobody reads.'];
+      ? ['The group has no members, but its offsets advance: a consumer assigns its partitions manually.']
+      : ['The group has no members, so nothing is consuming.'];
   }
   if (state !== 'Stable') return [`The group is in state ${state}: its members wait for their partitions.`];
   const causes: string[] = [];

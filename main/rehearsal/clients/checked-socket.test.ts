@@ -25,9 +25,9 @@ async function received(bytes: Buffer): Promise<{ data: string; error: string | 
 }
 
 test.each([
-  ['without a whole id', '000000020000', 'an answer of 2 bytes'],
-  ['of a negative length', 'ffffffff00000000', /-1/],
-  ['that would never end', '7fffffff00000000', /2147483647/],
+  ['without a complete correlation id', '000000020000', 'a response of 2 bytes'],
+  ['with a negative length', 'ffffffff00000000', /-1/],
+  ['that exceeds the size limit', '7fffffff00000000', /2147483647/],
 ])('closes the connection without emitting a response %s', async (_, hex, message) => {
   const { data, error } = await received(Buffer.from(hex, 'hex'));
   expect(data).toBe('');

@@ -33,7 +33,7 @@ export class CheckedSocket extends Socket {
     try {
       this.#splitter.push(chunk, (answer) => {
         if (answer.length < correlationIdBytes)
-          throw new NetworkError('damaged', `an answer of ${answer.length} bytes`);
+          throw new NetworkError('damaged', `a response of ${answer.length} bytes`);
         const length = Buffer.alloc(4);
         length.writeInt32BE(answer.length);
         answers.push(Buffer.concat([length, answer]));

@@ -154,7 +154,7 @@ export class Copier {
   }
 
   async #run(): Promise<void> {
-    this.#tell('joined', 'begins');
+    this.#tell('joined', 'started');
     while (this.#state === 'running') {
       try {
         await this.#begin();

@@ -157,6 +157,6 @@ export class GroupMember {
     this.#assignment.drop();
     await this.#membership.leave().catch(() => undefined);
     this.#session.end();
-    this.#tell('left', 'left the group: worked longer than max.poll.interval.ms');
+    this.#tell('left', 'left the group: exceeded max.poll.interval.ms');
   }
 }

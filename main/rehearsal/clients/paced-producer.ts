@@ -256,12 +256,12 @@ export class PacedProducer {
     if (event.type === 'refreshed') {
       const { leader, isNew } = event;
       if (isNew) tell({ ...base, kind: 'leader', text: `learns from metadata that broker ${leader} leads ${where}` });
-      else if (leader < 0) tell({ ...base, kind: 'refresh', text: `asks for metadata: ${where} has no leader` });
-      else tell({ ...base, kind: 'refresh', text: `asks for metadata: broker ${leader} leads ${where}` });
+      else if (leader < 0) tell({ ...base, kind: 'refresh', text: `refreshes metadata: ${where} has no leader` });
+      else tell({ ...base, kind: 'refresh', text: `refreshes metadata: broker ${leader} leads ${where}` });
       return;
     }
     if (event.type === 'recovered') {
-      tell({ ...base, kind: 'recovered', text: `is acknowledged again on ${where}` });
+      tell({ ...base, kind: 'recovered', text: `resumes writing to ${where}` });
       return;
     }
     if (event.type === 'unreachable') {

@@ -105,14 +105,14 @@ export const presets: readonly ProducerPreset[] = [
     name: 'fire-and-forget',
     title: 'Fire and forget',
     isSafe: false,
-    summary: 'acks=0: the broker does not answer, so every failure is a silent loss.',
+    summary: 'acks=0: the broker does not respond, so every failure is a silent loss.',
     settings: { ...durable, acks: 0, enableIdempotence: false, retries: 0 },
   },
   {
     name: 'no-idempotence',
     title: 'Without idempotence',
     isSafe: false,
-    summary: 'acks=all with plain retries: a lost answer leads to a duplicate, and batches can overtake each other.',
+    summary: 'acks=all with plain retries: a lost response leads to a duplicate, and batches can overtake each other.',
     settings: { ...durable, enableIdempotence: false },
   },
   {
@@ -151,24 +151,24 @@ export function explainSetting(name: SettingName, settings: ProducerSettings): s
       return explainAcks(settings.acks);
     case 'enableIdempotence':
       if (settings.enableIdempotence)
-        return 'Batches carry a producer id and sequence numbers, so the leader drops a repeated batch and refuses a gap. A program that sends its records again after a restart still makes duplicates.';
+        return 'Batches carry a producer id and sequence numbers, so the leader drops a repeated batch and refuses a gap. A program that sends its records again after a restart still writes duplicates.';
       if (settings.retries === 0) return 'Nothing is sent twice: there are no retries.';
-      return 'If the answer to a batch is lost, its retry is appended a second time. The leader can’t recognise it.';
+      return 'If the response to a batch is lost, its retry is appended a second time. The leader can’t recognise it.';
     case 'retries':
       if (settings.retries === 0) return 'No retries: every error goes to the application.';
-      return 'Retries until delivery.timeout.ms is over. A leader change usually takes seconds.';
+      return 'Retries until delivery.timeout.ms expires. A leader change usually takes seconds.';
     case 'maxInFlightRequestsPerConnection':
       if (settings.enableIdempotence)
-        return `Up to ${settings.maxInFlightRequestsPerConnection} requests to a broker are unanswered at a time. Sequence numbers keep their order.`;
+        return `Up to ${settings.maxInFlightRequestsPerConnection} requests per broker are in flight at a time. Sequence numbers keep their order.`;
       if (settings.retries === 0)
-        return `Up to ${settings.maxInFlightRequestsPerConnection} requests to a broker are unanswered at a time. Without retries they stay in order.`;
-      return 'With several unanswered requests and no sequence numbers, a retried batch can land behind a later one.';
+        return `Up to ${settings.maxInFlightRequestsPerConnection} requests per broker are in flight at a time. Without retries they stay in order.`;
+      return 'With several requests in flight and no sequence numbers, a retried batch can land behind a later one.';
     case 'lingerMs':
       return settings.lingerMs === 0
-        ? 'A batch leaves as soon as the connection is free, even with one record in it.'
+        ? 'A batch is sent as soon as the connection is free, even with one record in it.'
         : `A batch that is not full waits ${settings.lingerMs} ms for more records: higher latency, fewer requests.`;
     case 'batchSize':
-      return `A batch of a partition is full at ${settings.batchSize / 1024} KiB and leaves at once.`;
+      return `A batch of a partition is full at ${settings.batchSize / 1024} KiB and is then sent immediately.`;
     case 'compressionType':
       return settings.compressionType === 'none'
         ? 'Records are sent and stored uncompressed: less CPU, more network and disk.'
@@ -176,9 +176,10 @@ export function explainSetting(name: SettingName, settings: ProducerSettings): s
     case 'deliveryTimeoutMs':
       return `A record without an acknowledgement fails ${settings.deliveryTimeoutMs / 1000} s after send. It can still be in the log.`;
     case 'requestTimeoutMs':
-      if (settings.acks === 0) return 'Unused with acks=0: the broker does not answer.';
-      if (settings.retries === 0) return `A request without an answer for ${settings.requestTimeoutMs / 1000} s fails.`;
-      return `A request without an answer for ${settings.requestTimeoutMs / 1000} s is retried at the partition’s current leader, often the same broker.`;
+      if (settings.acks === 0) return 'Unused with acks=0: the broker does not respond.';
+      if (settings.retries === 0)
+        return `A request without a response for ${settings.requestTimeoutMs / 1000} s fails.`;
+      return `A request without a response for ${settings.requestTimeoutMs / 1000} s is retried at the partition’s current leader, often the same broker.`;
     case 'bufferMemory':
       return `Unsent records wait in ${settings.bufferMemory / 1_048_576} MiB of memory. When it is full, send blocks.`;
     case 'retryBackoffMs':
@@ -192,7 +193,7 @@ export function explainSetting(name: SettingName, settings: ProducerSettings): s
 
 function explainAcks(acks: ProducerSettings['acks']): string {
   if (acks === 'all')
-    return 'The leader answers when all in-sync replicas have the batch. With min.insync.replicas=1, Kafka’s default, that can be the leader alone.';
-  if (acks === 1) return 'The leader answers when it has appended the batch itself, before any follower has it.';
-  return 'The broker does not answer. The producer counts a record as sent once it has written it to the socket.';
+    return 'The leader responds when all in-sync replicas have the batch. With min.insync.replicas=1, Kafka’s default, that can be the leader alone.';
+  if (acks === 1) return 'The leader responds when it has appended the batch itself, before any follower has it.';
+  return 'The broker does not respond. The producer counts a record as sent once it has written it to the socket.';
 }

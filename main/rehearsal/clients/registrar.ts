@@ -86,7 +86,7 @@ export class Registrar {
         const path = `/subjects/${encodeURIComponent(subject)}/versions`;
         const answer = await this.#client.request('POST', path, { schema: text });
         const id = isObject(answer) ? answer['id'] : null;
-        if (typeof id !== 'number') throw new Error('the registry gives no id');
+        if (typeof id !== 'number') throw new Error('the registry returned no id');
         const endMs = clock.monotonicMs();
         this.acknowledged.push({ text, sentMs, endMs, id });
         const tookMs = Math.round(endMs - sentMs);

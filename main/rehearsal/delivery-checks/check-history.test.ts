@@ -86,27 +86,39 @@ describe('violations', () => {
   const sentTwo = [sent(0), sent(1)];
   const breaches: [HistoryRule, string, History][] = [
     ['lost', 'an acknowledged record is gone', history([...soundEvents.slice(0, 4)], log(stored(0, 0)))],
-    ['lost', 'so is one whose offset nobody knows', history([sent(0), acknowledged(0, null)], log())],
-    ['moved', 'it stands elsewhere', history([sent(0), acknowledged(0, 0)], log(stored(3, 0)))],
+    ['lost', 'an acknowledged record with an unknown offset is gone', history([sent(0), acknowledged(0, null)], log())],
+    ['moved', 'a record is not at its acknowledged offset', history([sent(0), acknowledged(0, 0)], log(stored(3, 0)))],
     ['duplicated', 'an idempotent record twice', history(sentTwo, log(stored(0, 0), stored(1, 1), stored(2, 0)))],
     ['reordered', 'two records in the wrong order', history(sentTwo, log(stored(0, 1), stored(1, 0)))],
-    ['invented', 'a record that nobody sent', history([sent(0)], log(stored(0, 0), stored(1, 7)))],
+    ['invented', 'a record that no producer sent', history([sent(0)], log(stored(0, 0), stored(1, 7)))],
     [
       'refused-but-written',
-      'the cluster said no and wrote it',
+      'a rejected record is in the log',
       history(
         [sent(0), { type: 'failed', atMs: 2, ...orders, producer: 'safe', number: 0, error: 'x', isRefused: true }],
         log(stored(0, 0)),
       ),
     ],
-    ['read-above-high-watermark', 'too early', history([...sentTwo, read([stored(0, 0), stored(1, 1)], 1)], soundLog)],
-    ['read-changed', 'read, and gone later', history([...sentTwo, read([stored(1, 1)])], log(stored(0, 0)))],
+    [
+      'read-above-high-watermark',
+      'a record is read before it is committed',
+      history([...sentTwo, read([stored(0, 0), stored(1, 1)], 1)], soundLog),
+    ],
+    [
+      'read-changed',
+      'a record is read and later missing',
+      history([...sentTwo, read([stored(1, 1)])], log(stored(0, 0))),
+    ],
     ['read-changed', 'two readers differ', history([...sentTwo, read([stored(0, 1)]), read([stored(0, 0)])], soundLog)],
-    ['read-out-of-order', 'backwards', history([...sentTwo, read([stored(1, 1), stored(0, 0)])], soundLog)],
+    [
+      'read-out-of-order',
+      'offsets decrease within a read',
+      history([...sentTwo, read([stored(1, 1), stored(0, 0)])], soundLog),
+    ],
     ['high-watermark-fell', 'in one epoch', history([read([], 5), read([], 4)], log())],
     [
       'two-leaders-in-one-epoch',
-      'both acknowledged',
+      'two brokers acknowledge writes',
       history(
         [sent(0, 'plain'), sent(1, 'plain'), acknowledged(0, 0, 'plain', 1), acknowledged(1, 1, 'plain', 2)],
         log(stored(0, 0, 'plain'), stored(1, 1, 'plain')),
@@ -122,7 +134,7 @@ describe('violations', () => {
         log(),
       ),
     ],
-    ['skipped-by-group', 'never given', history([...sentTwo, commit(1, 2)], soundLog)],
+    ['skipped-by-group', 'a group commits past unread records', history([...sentTwo, commit(1, 2)], soundLog)],
   ];
   it.each(breaches)('%s: %s', (rule, _, broken) => {
     expect(rules(broken)).toContain(rule);

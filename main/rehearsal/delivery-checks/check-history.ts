@@ -125,7 +125,7 @@ class HistoryCheck {
         newest.set(record.producer, Math.max(before, record.number));
       }
       if (record.leaderEpoch !== null && record.leaderEpoch < epoch) {
-        const what = `offset ${record.offset} is of leader epoch ${record.leaderEpoch}, the one before of ${epoch}`;
+        const what = `offset ${record.offset} has leader epoch ${record.leaderEpoch}, after a record of epoch ${epoch}`;
         this.#violation('leader-epoch-fell', log, what);
       }
       epoch = Math.max(epoch, record.leaderEpoch ?? -1);
@@ -166,7 +166,7 @@ class HistoryCheck {
       // The record was written twice. The acknowledged copy was excusably lost, and the other copy survived.
       if (this.#mayStandTwice(event, copies) && this.#verdictOn(event) !== 'broken-promise') return;
       const places = copies.map((copy) => copy.offset).join(', ');
-      this.#violation('moved', log, `${nameOf(event)} was acknowledged at offset ${offset} and stands at ${places}`);
+      this.#violation('moved', log, `${nameOf(event)} was acknowledged at offset ${offset} but is stored at ${places}`);
       return;
     }
     // Retention, DeleteRecords or compaction may have removed the record. If its offset is unknown, only a log that
@@ -247,7 +247,7 @@ class HistoryCheck {
         this.#violation(
           'read-changed',
           log,
-          `${name} was read at offset ${offset}; ${stands ?? 'nothing'} stands there`,
+          `${name} was read at offset ${offset}; the log now has ${stands ?? 'nothing'} there`,
         );
       }
     }
@@ -294,7 +294,7 @@ class HistoryCheck {
     const key = `${event.reader} ${event.leader} ${event.leaderEpoch}`;
     const before = known.get(key) ?? 0;
     if (told < before) {
-      const what = `leader ${event.leader} in epoch ${event.leaderEpoch} told ${before}, then ${told}`;
+      const what = `leader ${event.leader} in epoch ${event.leaderEpoch} reported ${before}, then ${told}`;
       this.#violation(rule, event, what);
     }
     known.set(key, told);
@@ -318,7 +318,7 @@ class HistoryCheck {
         // If the group's partition of the offsets topic is unknown, use any partition of that topic.
         const partition = this.#history.groupPartitions?.get(event.group) ?? null;
         if (isBelow && !isLossExcused({ topic: offsetsTopic, partition, atMs: bound.startMs }, this.#history)) {
-          const did = event.type === 'committed' ? 'committed' : 'was told';
+          const did = event.type === 'committed' ? 'committed' : 'fetched';
           const what = `group ${event.group} had ${bound.offset} acknowledged, then ${did} ${event.offset ?? 'none'}`;
           this.#violation('commit-fell', event, what);
         }
@@ -337,7 +337,7 @@ class HistoryCheck {
     for (const event of reads) for (const record of event.records) given.add(record.offset);
     for (const { offset } of log.records) {
       if (offset >= commit.offset || given.has(offset)) continue;
-      const what = `group ${commit.group} committed ${commit.offset} and was never given offset ${offset}`;
+      const what = `group ${commit.group} committed ${commit.offset} but never received offset ${offset}`;
       this.#violation('skipped-by-group', commit, what);
     }
   }

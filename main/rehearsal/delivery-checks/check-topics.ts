@@ -33,7 +33,7 @@ function checkLogStarts(history: History, report: ReportViolation): void {
     );
     if (bound === undefined) continue;
     if (isLossExcused({ topic: event.topic, partition: event.partition, atMs: bound.startMs }, history)) continue;
-    const what = `records below ${bound.lowWatermark} were deleted; broker ${event.leader ?? '?'} says the log begins at ${logStartOffset}`;
+    const what = `records below ${bound.lowWatermark} were deleted; broker ${event.leader ?? '?'} reports log start offset ${logStartOffset}`;
     report('log-start-fell', event, what);
   }
 }
@@ -66,7 +66,7 @@ function checkKeys(log: FinalLog, history: History, report: ReportViolation): vo
     const promise = { topic: log.topic, partition: log.partition, atMs: event.startMs ?? event.atMs };
     if (isLossExcused(promise, history)) continue;
     const stands = newest.get(key);
-    const what = `the latest of key ${key} was acknowledged at offset ${event.offset}; the newest there is at ${stands ?? 'none'}`;
+    const what = `the latest record of key ${key} was acknowledged at offset ${event.offset}; the newest in the log is at ${stands ?? 'none'}`;
     report('latest-of-key-lost', log, what);
   }
 }
@@ -122,7 +122,7 @@ function checkHolders(history: History, report: ReportViolation): void {
     if (owner === undefined || owner.member === event.member || owner.coordinator !== event.coordinator) continue;
     const partition = history.groupPartitions?.get(event.group) ?? null;
     if (isLossExcused({ topic: offsetsTopic, partition, atMs: owner.atMs }, history)) continue;
-    const what = `${owner.member} was given it in epoch ${owner.epoch} of ${event.group} while ${event.member} held it`;
+    const what = `${owner.member} was assigned it in epoch ${owner.epoch} of ${event.group} while ${event.member} held it`;
     report('given-while-held', event, what);
   }
 }

@@ -123,11 +123,15 @@ describe('violations', () => {
     ['transaction-torn', 'one of its partitions lacks it', history(events, [log(0, [stored(0, 0)]), log(1, [])])],
     [
       'transaction-torn',
-      'nobody knows its end, and half of it is shown',
+      'its outcome is unknown and half of it is visible',
       history([transaction('unknown', [copy(0, 0), copy(1, 1, 1)], 2)], [log(0, [stored(0, 0)]), log(1, [])]),
     ],
-    ['transaction-lost', 'committed, and nothing of it shown', history(events, [log(0, []), log(1, [])])],
-    ['aborted-visible', 'in the end', history([transaction('aborted', [copy(0, 0)], 1)], [log(0, [stored(0, 0)])])],
+    ['transaction-lost', 'a committed transaction is not visible', history(events, [log(0, []), log(1, [])])],
+    [
+      'aborted-visible',
+      'in the final log',
+      history([transaction('aborted', [copy(0, 0)], 1)], [log(0, [stored(0, 0)])]),
+    ],
     [
       'aborted-visible',
       'to a reader, for a moment',
@@ -151,10 +155,18 @@ describe('violations', () => {
       'the copy is there without the offset',
       history([transaction('committed', [copy(0, 0)], 1), told(0)], [log(0, [stored(0, 0)])]),
     ],
-    ['epoch-given-twice', 'to a new life', history([given('copier', true), given('next', true)], soundLogs)],
-    ['epoch-given-twice', 'to the same again', history([given('copier', false), given('copier', true)], soundLogs)],
+    ['epoch-given-twice', 'to another instance', history([given('copier', true), given('next', true)], soundLogs)],
+    [
+      'epoch-given-twice',
+      'to the same instance again',
+      history([given('copier', false), given('copier', true)], soundLogs),
+    ],
     ['last-stable-offset-fell', 'of one leader', history([read(5, []), read(4, [])], soundLogs)],
-    ['read-above-last-stable-offset', 'too early', history([read(2, [stored(4, 3)])], soundLogs)],
+    [
+      'read-above-last-stable-offset',
+      'a record of an open transaction is read',
+      history([read(2, [stored(4, 3)])], soundLogs),
+    ],
   ];
   it.each(breaches)('%s: %s', (rule, _, broken) => {
     expect(rules(broken)).toContain(rule);

@@ -42,7 +42,7 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   const [first] = shown;
   const [gone] = missing;
   if (event.outcome === 'aborted' && first !== undefined && !mayStayOpen(first.topic, history)) {
-    report('aborted-visible', first, `${nameOf(first)} of a transaction that was not committed is shown`);
+    report('aborted-visible', first, `${nameOf(first)} of an uncommitted transaction is visible`);
   }
   if (gone === undefined) return;
   const isExcused = missing.every(({ topic, partition }) =>
@@ -52,10 +52,10 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   // lost the decision.
   if (isExcused || mayHaveLost(transactionsTopic, history)) return;
   if (first !== undefined && event.outcome !== 'aborted') {
-    const what = `of one transaction ${nameOf(first)} is shown in ${placeOf(first)}, and ${nameOf(gone)} is not`;
+    const what = `${nameOf(first)} is visible in ${placeOf(first)}, but ${nameOf(gone)} of the same transaction is not`;
     report('transaction-torn', gone, what);
   } else if (event.outcome === 'committed') {
-    report('transaction-lost', gone, `${nameOf(gone)} of a committed transaction is not shown`);
+    report('transaction-lost', gone, `${nameOf(gone)} of a committed transaction is not visible`);
   }
 }
 
@@ -82,7 +82,7 @@ function checkEpochs(history: History, report: ReportViolation): void {
     const holder = holders.get(epoch);
     if (holder !== undefined && (isInitial || holder !== producer)) {
       const place = { topic: transactionsTopic, partition: 0 };
-      report('epoch-given-twice', place, `${epoch}: to ${holder}, then to ${producer}`);
+      report('epoch-given-twice', place, `${epoch} was given to ${holder}, then to ${producer}`);
     }
     holders.set(epoch, producer);
   }
@@ -98,7 +98,7 @@ function checkReads(history: History, transactions: readonly TransactionEvent[],
     if (event.type !== 'read' || event.isolation !== 'read_committed') continue;
     for (const record of event.records) {
       if (!aborted.has(nameOf(record)) || mayStayOpen(event.topic, history)) continue;
-      report('aborted-visible', event, `${event.reader} was shown ${nameOf(record)}, which was not committed`);
+      report('aborted-visible', event, `${event.reader} read ${nameOf(record)}, which was not committed`);
     }
   }
 }
@@ -140,12 +140,12 @@ function checkOffsets(
 ): void {
   for (const { offset } of log.records) {
     if (offset < committed && !copies.has(offset)) {
-      report('offsets-apart', log, `offset ${offset} lies below the committed ${committed} and was never copied`);
+      report('offsets-apart', log, `offset ${offset} is below the committed offset ${committed} but was never copied`);
     }
   }
   for (const [offset, copy] of copies) {
     if (offset < committed) continue;
-    const what = `offset ${offset} was copied as ${nameOf(copy)}, and only what is below ${committed} is committed`;
+    const what = `offset ${offset} was copied as ${nameOf(copy)}, but the committed offset is ${committed}`;
     report('offsets-apart', log, what);
   }
 }

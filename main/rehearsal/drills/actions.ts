@@ -119,13 +119,13 @@ async function actOnLoad(action: LoadAction, { world, client, clients }: ActionC
       return said('instead of crashing');
     case 'work':
       clients.groups.get(action.group)?.setWork(action.perRecordMs);
-      return said(`${action.perRecordMs} ms a record`);
+      return said(`${action.perRecordMs} ms per record`);
     case 'restartClient':
       await clients.restart(action.client);
       return said('new processes');
     case 'rollBackClient':
       clients.rollBack(action.client);
-      return said('as at the start');
+      return said('initial settings restored');
     case 'quota':
       await world.own.setQuota(client, action.producer, action.bytesPerSecond);
       return said(action.bytesPerSecond === null ? 'no limit' : `${action.bytesPerSecond} bytes/s`);
@@ -144,7 +144,7 @@ async function actOnLoad(action: LoadAction, { world, client, clients }: ActionC
       return said(world.prefix + action.topic);
     case 'elect':
       await elect(client, world.prefix + action.of.topic, action.of.partition, action.isUnclean);
-      return said('asked the controller');
+      return said('election requested');
   }
 }
 
@@ -152,15 +152,16 @@ type ProgramAction = Extract<LoadAction, { readonly program: string }>;
 
 async function actOnProgram(action: ProgramAction, clients: DrillClients): Promise<string> {
   const program = clients.programs.get(action.program);
-  if (program === undefined) throw new ClusterError('NO_PROCESS', `${action.program} does not run`);
+  if (program === undefined) throw new ClusterError('NO_PROCESS', `${action.program} is not running`);
   switch (action.kind) {
     case 'killProgram':
       await program.restart();
       return 'started again';
     case 'programWorks':
-      if (!(await program.recover(0))) throw new ClusterError('STANDS_STILL', `${action.program} handles no record`);
+      if (!(await program.recover(0)))
+        throw new ClusterError('STANDS_STILL', `${action.program} is not processing records`);
       program.feed.flow();
-      return 'it works';
+      return 'processing records';
     case 'disturb': {
       const { moment, isAtStart } = action;
       // Wait for in-flight records first, so that they are not attributed to the time before the disturbance.
@@ -168,7 +169,7 @@ async function actOnProgram(action: ProgramAction, clients: DrillClients): Promi
       const { counts, struckMs, stoodStill } = await runTrial(program, moment, isAtStart);
       if (struckMs === null) return `it sent no ${moment.api}`;
       const { records, lost, twice } = counts;
-      return `${records} records, ${lost.length} lost, ${twice.length} twice${stoodStill ? ', stood still' : ''}`;
+      return `${records} records, ${lost.length} lost, ${twice.length} duplicated${stoodStill ? ', stalled' : ''}`;
     }
   }
 }
@@ -180,7 +181,7 @@ async function actOnCopier(
 ): Promise<string> {
   const load = clients.copiers.get(name);
   const process = kind === 'thawCopier' ? load?.frozen : load?.working;
-  if (!process) throw new ClusterError('NO_PROCESS', `${name} has no process that this could be done to`);
+  if (!process) throw new ClusterError('NO_PROCESS', `${name} has no process to which this step applies`);
   if (kind === 'crashCopier') await process.crash();
   else if (kind === 'freezeCopier') await process.freeze();
   else process.thaw();

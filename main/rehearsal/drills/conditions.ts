@@ -107,12 +107,12 @@ export function checkWait(wait: Wait, facts: Facts): Seen {
     }
     case 'answered': {
       const isMet = facts.producer(wait.by)?.isAnswered(wait.withinMs, facts.nowMs) === true;
-      return { isMet, seen: isMet ? 'answered in time' : 'answers are late or errors' };
+      return { isMet, seen: isMet ? 'acknowledged in time' : 'acknowledgements are late or writes fail' };
     }
     case 'well':
     case 'unwell': {
       const off = wait.all.map((each) => checkWait(each, facts)).find(({ isMet }) => !isMet);
-      return { isMet: (off === undefined) === (wait.kind === 'well'), seen: off?.seen ?? 'all is well' };
+      return { isMet: (off === undefined) === (wait.kind === 'well'), seen: off?.seen ?? 'the clients are healthy' };
     }
     case 'writesResume': {
       const isMet = facts.producer(wait.by)?.acknowledgedSince(facts.turn.atMs) === true;
@@ -120,7 +120,7 @@ export function checkWait(wait: Wait, facts: Facts): Seen {
     }
     case 'writesStall': {
       const forMs = facts.producer(wait.by)?.unansweredMs(facts.nowMs) ?? 0;
-      return { isMet: forMs >= wait.forMs, seen: `the oldest record waits for ${formatDuration(forMs)}` };
+      return { isMet: forMs >= wait.forMs, seen: `the oldest record has waited for ${formatDuration(forMs)}` };
     }
     case 'lag': {
       const lag = facts.group(wait.of)?.lag() ?? 0;
@@ -189,7 +189,7 @@ function checkState(wait: StateWait, facts: Facts): Seen {
     case 'groupStable': {
       const group = view.groups.find((each) => each.groupId === facts.roles.groupName(wait.of));
       const members = group?.members.length ?? 0;
-      const state = group?.state ?? 'not there yet';
+      const state = group?.state ?? 'not created yet';
       return { isMet: state === 'Stable' && members === wait.members, seen: `${state}, ${plural(members, 'member')}` };
     }
     case 'event': {

@@ -48,7 +48,7 @@ test('accepts CR line endings and Markdown fences, and reports tabs and no-break
 test('reads UTF-16, and reports the line of a string that needs quotes', () => {
   expect(plan(textOfFile(Buffer.from(`\ufeff${drill}`, 'utf16le'))).title).toBe('The leader dies: Zürich');
   expect(() => plan(drill.replace('teaches: What', 'teaches: Cost: what'))).toThrow(
-    'line 3: a text with ": " in it must be in quotes',
+    'line 3: a string that contains ": " must be in quotes',
   );
 });
 
@@ -60,8 +60,8 @@ describe('a hostile drill file', () => {
       `a: &a [x,x,x,x]\nb: &b [*a,*a,*a,*a]\nc: &c [*b,*b,*b,*b]\nd: [${'*c,'.repeat(200)}]`,
       'alias',
     ],
-    ['nesting without end', '['.repeat(20_000) + ']'.repeat(20_000), 'nested too deep'],
-    ['nesting without an end', '['.repeat(20_000), 'line 1: '],
+    ['very deep nesting', '['.repeat(20_000) + ']'.repeat(20_000), 'nested too deep'],
+    ['unclosed nesting', '['.repeat(20_000), 'line 1: '],
     ['a very long text', 'a'.repeat(100_000), '65536 are allowed'],
   ])('rejects %s with a readable error', (_, text, words) => {
     expect(() => parseDrillFile(text, 'mine.yaml')).toThrow(DrillFileError);

@@ -333,9 +333,10 @@ function syntaxText({ code, message }: Document['errors'][number], lines: readon
   // The library reports excessive nesting as a stack overflow.
   if (message.includes('call stack')) return 'nested too deep';
   if (code === 'BLOCK_AS_IMPLICIT_KEY')
-    return 'a text with ": " in it must be in quotes, or YAML takes it for a setting';
-  if (lines.some((line) => /^ *\t/.test(line))) return 'there is a tab in the indentation: YAML takes spaces only';
-  if (lines.some((line) => line.includes('\u00a0'))) return 'there is a no-break space: write a plain one';
+    return 'a string that contains ": " must be in quotes, or YAML takes it for a setting';
+  if (lines.some((line) => /^ *\t/.test(line))) return 'there is a tab in the indentation: YAML allows only spaces';
+  if (lines.some((line) => line.includes('\u00a0')))
+    return 'there is a no-break space: replace it with a regular space';
   return message;
 }
 
@@ -397,7 +398,7 @@ function wordsOf(type: string | null): string {
   return (type ?? 'something else')
     .replace('>=', 'at least ')
     .replace('<=', 'at most ')
-    .replace(/\bObject\b/g, 'settings of its own')
+    .replace(/\bObject\b/g, 'a map of settings')
     .replace(/\bArray\b/g, 'a list')
     .replace(/\b(number|string|boolean)\b/g, 'a $1')
     .replace(/^\((.*)\)$/, '$1')

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 
 export const name = v.pipe(
   v.string(),
-  v.regex(/^[a-z0-9][a-z0-9-]{0,48}$/, 'a name has small letters, digits and "-", at most 49'),
+  v.regex(/^[a-z0-9][a-z0-9-]{0,48}$/, 'a name has lower-case letters, digits and "-", at most 49'),
 );
 
 export const count = v.pipe(v.number(), v.integer(), v.minValue(1));

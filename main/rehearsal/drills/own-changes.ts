@@ -138,7 +138,7 @@ export class OwnChanges {
 
   /** Rejects changes from an abandoned step, which would never be undone. */
   #requireGoingOn(): void {
-    if (this.#isOver) throw new ClusterError('RUN_OVER', 'the run is over, and changes nothing any more');
+    if (this.#isOver) throw new ClusterError('RUN_OVER', 'the run is over and can’t make further changes');
   }
 }
 

@@ -39,7 +39,7 @@ export const disturbSchema = v.strictObject({
   by: v.picklist(disturbances),
   when: v.picklist(['before', 'after']),
   /** Kafka's name of the request, like OffsetCommit. */
-  request: v.pipe(v.string(), v.regex(/^[A-Z][A-Za-z]+$/, 'a request is written as Kafka does, like OffsetCommit')),
+  request: v.pipe(v.string(), v.regex(/^[A-Z][A-Za-z]+$/, 'a request needs Kafka’s API name, like OffsetCommit')),
   /** Set if the program sends this request only at startup, so that it is restarted to trigger it. */
   atStart: v.optional(v.boolean(), false),
 });

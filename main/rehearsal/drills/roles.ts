@@ -92,10 +92,10 @@ export function resolveRole(role: Role, context: RoleContext): number | string {
     case 'plainFollower':
       return resolveReplica(role, context);
     case 'controller':
-      return view.quorum.leaderId ?? 'there is no active controller just now';
+      return view.quorum.leaderId ?? 'there is currently no active controller';
     case 'otherVoter': {
       const others = runningBrokers(view).filter((id) => id !== view.quorum.leaderId);
-      return chooseFrom(others, context) ?? 'no other voter runs';
+      return chooseFrom(others, context) ?? 'no other voter is running';
     }
     case 'coordinator': {
       const group = view.groups.find((each) => each.groupId === context.groupName(role.group));
@@ -114,7 +114,7 @@ function resolveReplica(role: Extract<Role, OfPartition>, context: RoleContext):
   const partition = view.partitions.find((each) => each.topic === topic && each.partition === role.partition);
   const name = `${role.topic}-${role.partition}`;
   if (partition === undefined) return `${name} is not known yet`;
-  if (role.kind === 'leader') return partition.leader >= 0 ? partition.leader : `${name} has no leader just now`;
+  if (role.kind === 'leader') return partition.leader >= 0 ? partition.leader : `${name} currently has no leader`;
   const followers = followersOf(partition, view);
   if (role.kind === 'isrFollower') {
     const inSync = followers.filter((id) => partition.inSyncReplicas.includes(id));
@@ -124,9 +124,9 @@ function resolveReplica(role: Extract<Role, OfPartition>, context: RoleContext):
     const plain = followers.filter((id) => id !== view.quorum.leaderId);
     return chooseFrom(plain, context) ?? `${name} has no follower that is not the controller`;
   }
-  if (role.kind === 'follower') return chooseFrom(followers, context) ?? `no follower of ${name} runs`;
+  if (role.kind === 'follower') return chooseFrom(followers, context) ?? `no follower of ${name} is running`;
   const named = new Set(remembered.values());
-  return followers.find((id) => !named.has(id)) ?? `${name} has no other follower that runs`;
+  return followers.find((id) => !named.has(id)) ?? `${name} has no other running follower`;
 }
 
 function followersOf(partition: PartitionView, view: ClusterView): number[] {

@@ -79,7 +79,7 @@ function loadText(action: Exclude<Action, { kind: 'wait' | 'pause' | 'broker' | 
     case 'restartClient':
       return `Restart the processes of ${action.client}`;
     case 'rollBackClient':
-      return `Roll ${action.client} back to its first settings`;
+      return `Roll ${action.client} back to its initial settings`;
     case 'quota':
       return action.bytesPerSecond === null
         ? `Remove the quota of ${action.producer}`
@@ -136,11 +136,11 @@ function conditionText(wait: Wait): string {
     case 'copierFenced':
       return `a process of ${wait.by} is fenced`;
     case 'failed':
-      return `${formatCount(wait.more)} records of ${wait.by} have failed for good`;
+      return `${formatCount(wait.more)} records of ${wait.by} have failed permanently`;
     case 'refused':
       return `${wait.by} is refused${wait.error === null ? '' : ` with ${wait.error}`}`;
     case 'answered':
-      return `${wait.by} gets its answers within ${timeText(wait.withinMs)}`;
+      return `${wait.by} is acknowledged within ${timeText(wait.withinMs)}`;
     case 'well':
       return 'the clients have recovered';
     case 'unwell':
@@ -148,7 +148,7 @@ function conditionText(wait: Wait): string {
     case 'writesResume':
       return `${wait.by} can write again`;
     case 'writesStall':
-      return `${wait.by} has had no answer for ${timeText(wait.forMs)}`;
+      return `${wait.by} has had no acknowledgement for ${timeText(wait.forMs)}`;
     case 'newLeader':
       return `${wait.of.topic}-${wait.of.partition} has a new leader`;
     case 'offline':

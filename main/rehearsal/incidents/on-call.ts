@@ -75,7 +75,7 @@ export class OnCall {
     this.notice();
     if (this.#diagnoses.length >= entriesMax) return;
     this.#diagnoses.push({ atMs: this.#options.nowMs(), cause, place });
-    this.#options.tell(`says: ${choiceText(causes[cause], [place])}`);
+    this.#options.tell(`diagnosis: ${choiceText(causes[cause], [place])}`);
   }
 
   /** Resolves when the repair is done, whether or not it helped. */
@@ -104,7 +104,7 @@ export class OnCall {
   }
 
   #requireOpen(): void {
-    if (this.#isClosed) throw new ClusterError('INCIDENT_CLOSED', 'the incident is closed already');
+    if (this.#isClosed) throw new ClusterError('INCIDENT_CLOSED', 'the incident is already closed');
   }
 
   #requirePlace(kind: IncidentTargetKind, place: string): void {

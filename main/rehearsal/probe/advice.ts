@@ -74,8 +74,8 @@ const sameId: ByLibrary = {
 
 const endOnFailure: ByLibrary = {
   kafkajs:
-    'kafkajs stops its consumer after an error that it can’t retry, and the process lives on. End the process on consumer.events.CRASH when payload.restart is false, so that it is started again.',
-  other: 'Let the process end when its consumer or producer fails for good, so that it is started again.',
+    'kafkajs stops its consumer after an error that it can’t retry, but the process keeps running. End the process on consumer.events.CRASH when payload.restart is false, so that it is restarted.',
+  other: 'Let the process end when its consumer or producer fails permanently, so that it is restarted.',
 };
 
 const texts: Readonly<Record<CauseName, (context: Context) => Omit<Finding, 'cause' | 'moments'>>> = {
@@ -85,33 +85,33 @@ const texts: Readonly<Record<CauseName, (context: Context) => Omit<Finding, 'cau
     advice: pick(commitAfter, clients),
   }),
   'goes-on-after-errors': ({ when, clients }) => ({
-    title: 'It goes on after a failed write',
-    why: `A write failed (${when}), the program committed the record all the same, and never wrote its result.`,
+    title: 'It continues after a failed write',
+    why: `A write failed (${when}), the program committed the record anyway, and never wrote its result.`,
     advice: pick(stopOnErrors, clients),
   }),
   'starts-at-end': ({ when, clients }) => ({
     title: 'Without a committed offset it starts at the end',
-    why: `${sentence(when)}, before it had committed anything in this partition. Started again it read from the end of the log, and skipped the records in between.`,
+    why: `${sentence(when)}, before it had committed anything in this partition. After the restart it read from the end of the log, and skipped the records in between.`,
     advice: pick(fromBeginning, clients),
   }),
   'not-idempotent': ({ when, clients }) => ({
     title: 'Its retries write the same result again',
-    why: `A result had been written when its producer lost the connection (${when}). The producer sent it again, and the broker could not tell that it had it already.`,
+    why: `A result had been written when its producer lost the connection (${when}). The producer sent it again, and the broker could not detect the duplicate.`,
     advice: pick(idempotence, clients),
   }),
   'two-writes': ({ when, clients }) => ({
-    title: 'Result and offset are written one after the other',
+    title: 'Result and offset are not written atomically',
     why: `${sentence(when)}, when a result was written and its offset was not committed. The record was handled again.`,
     advice: pick(transactions, clients),
   }),
   'not-fenced': ({ when, clients }) => ({
     title: 'Two instances can write at the same time',
-    why: `The program uses transactions, and a record was still handled twice (${when}): the older instance was not fenced off.`,
+    why: `The program uses transactions, and a record was still handled twice (${when}): the older instance was not fenced.`,
     advice: pick(sameId, clients),
   }),
   'open-transaction': ({ when, clients }) => ({
     title: 'A dead instance leaves its transaction open',
-    why: `${sentence(when)}, in the middle of a transaction. Readers of committed records wait behind it until transaction.timeout.ms has passed, since the new instance did not end it.`,
+    why: `${sentence(when)}, in the middle of a transaction. read_committed consumers are blocked by it until transaction.timeout.ms has passed, since the new instance did not end it.`,
     advice: pick(sameId, clients),
   }),
   'stands-still': ({ when, clients, lastWords }) => ({

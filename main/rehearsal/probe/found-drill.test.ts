@@ -97,5 +97,5 @@ test('text and HTML reports include the finding, the fix, the losses and the unt
   }
   expect(html).toContain('&lt;record-7&gt;');
   expect(html).not.toContain('<record-7>');
-  expect(html).toContain('killed after it: 2 lost');
+  expect(html).toContain('killed after the request: 2 lost');
 });

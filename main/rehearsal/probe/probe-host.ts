@@ -102,7 +102,7 @@ export class ProbeHost {
    */
   #planOf({ command, from, to, match, check, directory, env, record, ready }: Start): ProgramPlan {
     const { disk } = this.#options.runtime;
-    if (from === to) throw new ClusterError('SAME_TOPIC', 'the program must write to another topic than it reads');
+    if (from === to) throw new ClusterError('SAME_TOPIC', 'the program’s input and output topics must be different');
     if (to === undefined && check === undefined) {
       throw new ClusterError(
         'NO_RESULTS',

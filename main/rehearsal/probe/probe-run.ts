@@ -90,7 +90,7 @@ export class ProbeRun {
     try {
       this.#tell(0, 0, 'starting the program');
       await subject.start();
-      this.#tell(0, 0, 'listening to it');
+      this.#tell(0, 0, 'observing the program');
       await this.#listen();
       const { only } = this.#options;
       const { canFreeze } = this.#options.world.programs;

@@ -61,7 +61,7 @@ async function probed(answer: (atMs: number) => { readonly errorCode: number; re
 test("rejects a topic if a partition's end offset cannot be read", async () => {
   const answer = { errorCode: ErrorCode.KAFKA_STORAGE_ERROR, offset: -1 };
   await expect(probed(() => answer)).rejects.toThrow(
-    'orders-1 may have records: its leader answers KAFKA_STORAGE_ERROR',
+    'orders-1 may have records: its leader returns KAFKA_STORAGE_ERROR',
   );
 });
 

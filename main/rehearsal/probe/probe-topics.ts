@@ -70,5 +70,5 @@ async function requireUnused(client: ClusterClient, clock: Clock, places: readon
   if (unread === undefined) return;
   const { topic, partition, errorCode } = unread;
   const name = errorName(errorCode);
-  throw new ClusterError(name, `${topic}-${partition} may have records: its leader answers ${name}`, advice);
+  throw new ClusterError(name, `${topic}-${partition} may have records: its leader returns ${name}`, advice);
 }

@@ -34,7 +34,7 @@ function findingHtml({ title, why, advice, moments }: Finding, report: ProbeRepo
     const fate = copies === 0 ? 'no result' : `${copies} results`;
     return `${id} (${report.from}-${partition}, offset ${offset ?? 'unknown'}): ${fate}`;
   });
-  return `<div class="finding"><b>${text(title)}</b><p>${text(why)}</p><p><b>To change:</b> ${text(advice)}</p>${ids?.length ? `<p class="soft">${text(ids.join(' · '))}</p>` : ''}</div>`;
+  return `<div class="finding"><b>${text(title)}</b><p>${text(why)}</p><p><b>Fix:</b> ${text(advice)}</p>${ids?.length ? `<p class="soft">${text(ids.join(' · '))}</p>` : ''}</div>`;
 }
 
 /** Renders a sequence diagram, with the program on the left and the cluster on the right. */
@@ -53,7 +53,7 @@ function talkHtml({ conversation, moments }: ProbeReport): string {
     html === '' ? '' : `<tr class="phase"><td>${title}</td><td class="wire"></td><td></td></tr>${html}`;
   return `<h2>Its requests, and what happened when each was disturbed</h2>
 <table class="talk"><tr><th>program</th><th style="text-align:right">cluster</th><th></th></tr>
-${part('when it starts', rows('start'))}${part('with every few records', rows('work'))}</table>`;
+${part('at startup', rows('start'))}${part('while processing', rows('work'))}</table>`;
 }
 
 const arrows = `<svg viewBox="0 0 150 56" preserveAspectRatio="none" aria-hidden="true"><path d="M0 16H142"/><path class="head" d="M150 16l-9-4v8z"/><path stroke-dasharray="4 3" d="M8 40H150"/><path class="head" d="M0 40l9-4v8z"/></svg>`;
@@ -80,5 +80,5 @@ function listHtml({ moments, notTried }: ProbeReport): string {
   );
   const left =
     notTried.length === 0 ? '' : `<p class="soft">Not tried: ${text(notTried.map(momentText).join('; '))}.</p>`;
-  return `<h2>Moments</h2><table class="list"><tr><th>outcome</th><th>moment</th><th>records</th><th>what it cost</th><th>took</th></tr>${rows.join('')}</table>${left}`;
+  return `<h2>Moments</h2><table class="list"><tr><th>outcome</th><th>moment</th><th>records</th><th>effect</th><th>took</th></tr>${rows.join('')}</table>${left}`;
 }

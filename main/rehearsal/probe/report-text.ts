@@ -32,5 +32,5 @@ function conversationText(steps: readonly ConversationStep[]): string {
       .filter((step) => step.phase === phase)
       .map(({ api, count }) => `${api} ${formatCount(count)}`)
       .join(', ');
-  return `Requests at the start: ${list('start')}\nRequests at work:      ${list('work')}`;
+  return `Requests at startup:   ${list('start')}\nRequests afterwards:   ${list('work')}`;
 }

@@ -7,10 +7,18 @@ const nothing: Untried = { results: [], left: [], only: null, isAborted: false, 
 
 test.each<[string, Partial<Untried>, RegExp | null]>([
   ['a moment that was tried', { results: [{ outcome: 'sound' }], isAborted: true }, null],
-  ['words that no moment has', { only: 'kiled' }, /"kiled"; there are:\n {2}killed after it committed its offsets/],
-  ['a stop before the first', { left: [moment], isAborted: true }, /stopped before/],
+  [
+    'a filter that matches no moment',
+    { only: 'kiled' },
+    /"kiled"; there are:\n {2}killed after it committed its offsets/,
+  ],
+  ['a stop before the first moment', { left: [moment], isAborted: true }, /stopped before/],
   ['too little time', { left: [moment] }, /--for/],
-  ['a request that never came again', { results: [{ outcome: 'not reached' }] }, /none of the requests came again/],
+  [
+    'a request that was never repeated',
+    { results: [{ outcome: 'not reached' }] },
+    /the program repeated none of its requests/,
+  ],
   ['a program that only reads files', { heard: [] }, /sent no request/],
 ])('untriedReason handles %s', (_what, change, reason) => {
   const told = untriedReason({ ...nothing, ...change });

@@ -16,9 +16,9 @@ export type Untried = {
 export function untriedReason({ results, left, only, isAborted, heard }: Untried): string | null {
   if (results.some(({ outcome }) => outcome !== 'not reached')) return null;
   if (isAborted) return 'it was stopped before the program was disturbed';
-  if (results.length > 0) return 'none of the requests came again, so the program was not disturbed';
-  if (left.length > 0) return 'the time was over before the program was disturbed: give it more with --for';
+  if (results.length > 0) return 'the program repeated none of its requests, so it was not disturbed';
+  if (left.length > 0) return 'time ran out before the program was disturbed: increase --for';
   if (only === null || heard.length === 0) return 'the program sent no request at which it could be disturbed';
   const known = heard.map((moment) => `  ${momentText(moment)}`).join('\n');
-  return `no moment has the words "${only}"; there are:\n${known}`;
+  return `no moment matches "${only}"; there are:\n${known}`;
 }

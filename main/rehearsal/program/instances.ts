@@ -137,7 +137,7 @@ export class Instances {
     if (isUnwanted) return tell(name, 'killed', 'life');
     this.ended += 1;
     this.lastExit = exit;
-    tell(name, `ended by itself: ${exitText(exit)}`, 'life');
+    tell(name, `exited on its own: ${exitText(exit)}`, 'life');
     const nowMs = clock.monotonicMs();
     this.#shortLives = nowMs - startedMs < shortLifeMs ? this.#shortLives + 1 : 0;
     if (this.#isOver || !plan.restarts || this.isHopeless || exit.problem !== null) return;

@@ -231,7 +231,7 @@ export class Subject {
       lastLines.length === 0 ? '' : `\nits last output:\n${lastLines.map((line) => `  ${line}`).join('\n')}`;
     if (lastExit?.problem) return new SubjectError(`the program could not be started: ${lastExit.problem}`, null);
     if (this.instances.isHopeless && lastExit !== null) {
-      return new SubjectError(`the program keeps ending by itself (${exitText(lastExit)})${output}`, null);
+      return new SubjectError(`the program keeps exiting (${exitText(lastExit)})${output}`, null);
     }
     const requests = [...this.conversation.requests.values()];
     if (requests.length === 0) {
@@ -242,15 +242,15 @@ export class Subject {
     }
     if (this.results.foreign > 0) {
       return new SubjectError(
-        `${to ?? 'the check'} has ${this.results.foreign} results, and none names the record that it belongs to`,
-        'results are matched by their key; say where the id is with --match, like --match value.orderId',
+        `${to ?? 'the check'} has ${this.results.foreign} results, but none contains the id of an input record`,
+        'results are matched by their key; specify where the id is with --match, like --match value.orderId',
       );
     }
     if (!requests.some(({ api, subject }) => api === 'Fetch' && subject.includes(from))) {
-      return new SubjectError(`the program connected, and read nothing from ${from}${output}`, 'is --in right?');
+      return new SubjectError(`the program connected but read nothing from ${from}${output}`, 'is --in right?');
     }
-    const where = to === null ? 'the check found no result' : `nothing came to ${to}`;
-    return new SubjectError(`the program reads ${from}, and ${where}${output}`, 'is --out right?');
+    const where = to === null ? 'the check found no result' : `nothing was written to ${to}`;
+    return new SubjectError(`the program reads ${from}, but ${where}${output}`, 'is --out right?');
   }
 
   get #nowMs(): number {

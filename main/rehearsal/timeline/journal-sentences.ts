@@ -48,7 +48,7 @@ type Reading = {
 const readings: Readonly<Record<JournalKind, Reading>> = {
   'quorum.prospective': { family: 'quorum', label: 'Prospective', tone: 'warn', weight: 2 },
   'quorum.candidate': { family: 'quorum', label: 'Candidate', tone: 'warn', weight: 1 },
-  'quorum.voteAsked': { family: 'quorum', label: 'Vote asked', tone: 'plain', weight: 0 },
+  'quorum.voteAsked': { family: 'quorum', label: 'Vote requested', tone: 'plain', weight: 0 },
   'quorum.voteAnswered': { family: 'quorum', label: 'Vote', tone: 'plain', weight: 0 },
   'quorum.leaderElected': { family: 'quorum', label: 'Quorum leader', tone: 'good', weight: 2 },
   'quorum.following': { family: 'quorum', label: 'Following', tone: 'plain', weight: 0 },
@@ -78,7 +78,7 @@ const readings: Readonly<Record<JournalKind, Reading>> = {
   'group.stable': { family: 'group', label: 'Group stable', tone: 'good', weight: 1 },
   'group.empty': { family: 'group', label: 'Group empty', tone: 'plain', weight: 1 },
   'group.memberJoined': { family: 'group', label: 'Member joined', tone: 'plain', weight: 1 },
-  'group.memberHolds': { family: 'group', label: 'Member holds', tone: 'plain', weight: 0 },
+  'group.memberHolds': { family: 'group', label: 'Member assignment', tone: 'plain', weight: 0 },
   'group.memberRemoved': { family: 'group', label: 'Member removed', tone: 'warn', weight: 1 },
   'transaction.began': { family: 'transaction', label: 'Transaction began', tone: 'plain', weight: 0 },
   'transaction.partitionsAdded': { family: 'transaction', label: 'Partitions added', tone: 'plain', weight: 0 },
@@ -228,7 +228,7 @@ function otherSentence(entry: JournalEntry): string {
     case 'group.memberJoined':
       return entry.replaces === null
         ? `${entry.clientId} joined group ${entry.groupId} as ${entry.memberId}.`
-        : `${entry.clientId} is back in group ${entry.groupId} as ${entry.memberId} and takes the place of ${entry.replaces}.`;
+        : `${entry.clientId} is back in group ${entry.groupId} as ${entry.memberId} and replaces ${entry.replaces}.`;
     case 'group.memberHolds':
       return holdsSentence(entry);
     case 'group.memberRemoved':
@@ -281,7 +281,7 @@ function processSentence(entry: JournalEntry): string {
     case 'drill.step':
       return `Drill ${entry.drill}, step ${entry.step}: ${entry.text}.`;
     case 'client.recovered':
-      return `The ${entry.client} writes again after ${formatDuration(entry.unavailableMs)} without an acknowledgement.`;
+      return `Writes resumed after ${formatDuration(entry.unavailableMs)}.`;
     default:
       return readingOf(entry).label;
   }

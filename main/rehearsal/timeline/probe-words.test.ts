@@ -9,8 +9,8 @@ test('verdictLine counts only the moments that were reached', () => {
       notTried: [],
       promise: 'exactly-once',
     } as unknown as ProbeReport);
-  expect(verdict('not reached', 'not reached')).toBe('No moment came up.');
-  expect(verdict('not reached', 'sound')).toBe('Kept exactly-once at the one moment that came up.');
+  expect(verdict('not reached', 'not reached')).toBe('No moment was reached.');
+  expect(verdict('not reached', 'sound')).toBe('Kept exactly-once at the only moment reached.');
   expect(verdict('sound', 'sound')).toBe('Kept exactly-once at all 2 moments.');
   expect(verdict('sound', 'broken')).toBe('1 of 2 moments break exactly-once.');
 });

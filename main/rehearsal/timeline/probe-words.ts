@@ -37,17 +37,17 @@ export function requestText(api: string): string {
 export function shortText({ disturbance, when }: Moment): string {
   switch (disturbance) {
     case 'kill':
-      return `killed ${when} it`;
+      return `killed ${when} the request`;
     case 'drop':
-      return when === 'before' ? 'request lost' : 'answer lost';
+      return when === 'before' ? 'request lost' : 'response lost';
     case 'late':
       return 'late';
     case 'refuse':
       return 'all writes fail';
     case 'broker':
-      return `broker dies ${when} it`;
+      return `broker dies ${when} the request`;
     case 'freeze':
-      return `frozen ${when} it`;
+      return `frozen ${when} the request`;
     case 'join':
       return 'second instance joins';
   }
@@ -79,13 +79,13 @@ export function momentText({ disturbance, api, when }: Moment): string {
 
 /** Summarizes the harm that a moment caused. */
 export function costText({ outcome, lost, twice, stoodStill, slowestMs, outOfOrder, ended }: MomentResult): string {
-  if (outcome === 'not reached') return 'did not come up';
+  if (outcome === 'not reached') return 'not reached';
   const costs = [
     lost > 0 ? `${formatCount(lost)} lost` : '',
     twice > 0 ? `${formatCount(twice)} twice` : '',
     outOfOrder > 0 ? `${formatCount(outOfOrder)} out of order` : '',
-    stoodStill ? 'stood still' : '',
-    ended > 0 ? 'ended by itself' : '',
+    stoodStill ? 'stalled' : '',
+    ended > 0 ? 'exited on its own' : '',
     slowestMs === null ? '' : `slowest ${formatDuration(slowestMs)}`,
   ];
   return costs.filter((cost) => cost !== '').join(', ');
@@ -97,8 +97,8 @@ export function verdictLine({ moments, notTried, promise }: ProbeReport): string
   const left =
     notTried.length === 0 ? '' : ` ${notTried.length} more ${notTried.length === 1 ? 'was' : 'were'} not tried.`;
   // A program that was never disturbed gets no verdict.
-  if (tried === 0) return `No moment came up.${left}`;
-  const all = tried === 1 ? 'the one moment that came up' : `all ${tried} moments`;
+  if (tried === 0) return `No moment was reached.${left}`;
+  const all = tried === 1 ? 'the only moment reached' : `all ${tried} moments`;
   const verdict = broken === 0 ? `Kept ${promise} at ${all}.` : `${broken} of ${tried} moments break ${promise}.`;
   return `${verdict}${left}`;
 }

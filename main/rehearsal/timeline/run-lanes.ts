@@ -165,7 +165,7 @@ function producerLane(name: string, input: LaneInput): Lane {
   // Close the gap if the producer was stopped before it recovered.
   if (open !== null && open.untilMs < before.atMs)
     spans.push({ fromMs: open.fromMs, toMs: open.untilMs, tone: 'lost', text: `${name} could not write` });
-  else if (open !== null) spans.push({ fromMs: open.fromMs, toMs: null, tone: 'lost', text: `${name} can not write` });
+  else if (open !== null) spans.push({ fromMs: open.fromMs, toMs: null, tone: 'lost', text: `${name} can’t write` });
   return { ...clientLane(name, input), spans };
 }
 

@@ -26,7 +26,7 @@ export function transactionSentence(entry: TransactionEntry): string {
     case 'transaction.began':
       return `A transaction of ${who} began with ${partitionsText(entry.partitions)}.`;
     case 'transaction.partitionsAdded':
-      return `The transaction of ${who} takes in ${partitionsText(entry.partitions)}.`;
+      return `The transaction of ${who} added ${partitionsText(entry.partitions)}.`;
     case 'transaction.prepared':
       return `The transaction of ${who} will be ${outcome(entry)}: the decision is in the coordinator’s log.`;
     case 'transaction.completed':
@@ -44,7 +44,7 @@ function outcome({ decision, by }: Ended): string {
     case 'client':
       return 'aborted by its producer';
     case 'successor':
-      return 'aborted for its successor';
+      return 'aborted because a new producer took over';
     case 'timeout':
       return 'aborted because it exceeded its timeout';
   }

@@ -33,9 +33,9 @@ export type Phase = {
 export const phaseWords: Readonly<Record<Phase['name'], string>> = {
   unnoticed: 'not noticed by the client',
   deciding: 'no new leader elected',
-  learning: 'the client does not know it yet',
-  unanswered: 'no answer in time',
-  refused: 'refused by the leader: too few replicas in sync',
+  learning: 'new leader not yet known to the client',
+  unanswered: 'no response in time',
+  refused: 'rejected by the leader: too few in-sync replicas',
   writing: 'until acknowledged',
 };
 

@@ -190,7 +190,7 @@
     </ul>
   {/if}
   {#if verdict.violations.length > 0}
-    <h2>Broken promises</h2>
+    <h2>Violated guarantees</h2>
     <ul class="lost-list">
       {#each verdict.violations.slice(0, 10) as violation, index (index)}<li>{violation}</li>{/each}
     </ul>

@@ -76,7 +76,7 @@
       <section class="finding">
         <h2>{finding.title}</h2>
         <p>{finding.why}</p>
-        <p><strong>To change:</strong> {finding.advice}</p>
+        <p><strong>Fix:</strong> {finding.advice}</p>
         {#if example}
           <p class="example">
             For example {example.id} ({report.from}-{example.partition}, offset {example.offset ?? 'unknown'}): {example.copies ===

@@ -98,7 +98,7 @@ export class ClassicMembership implements Membership {
       await assignment.keep(assigned);
       // The revoked partitions are assigned in the next rebalance.
       session.mustRejoin = true;
-      tell('rebalance', `gives up ${partitionsText(revoked)} and rejoins`);
+      tell('rebalance', `revokes ${partitionsText(revoked)} and rejoins`);
       return;
     }
     await assignment.take(assigned);

@@ -208,7 +208,7 @@ export class RecordReader {
     if (offset === null) return true;
     const to = deadLetterTopic();
     if (to === null) {
-      tell('crashed', `can’t handle offset ${offset} of ${topic}-${partition}: the program ends`);
+      tell('crashed', `crashed: can’t process offset ${offset} of ${topic}-${partition}`);
       died();
       return false;
     }

@@ -10,7 +10,7 @@ level: basic
 tags: [durability, acks, loss]
 topics:
   payments: { configs: { min.insync.replicas: 2 } }
-# Not compressed, so that every client can count what is left.
+# Uncompressed, so that any client can read and count the surviving records.
 producers:
   quick: { topic: payments, preset: leader-only, rate: 300, settings: { compression.type: none } }
   safe: { topic: payments, preset: durable, rate: 100, settings: { compression.type: none } }
@@ -18,7 +18,7 @@ predict:
   - ask: Does the producer with acks=1 lose acknowledged records?
     measure: lost.quick
     answers: [{ say: 'No', upTo: 0 }, { say: A few, upTo: 20 }, { say: Many }]
-  - ask: Does the producer with acks=all?
+  - ask: Does the producer with acks=all lose any?
     measure: lost.safe
     answers: [{ say: 'No', upTo: 0 }, { say: 'Yes' }]
 steps:

@@ -20,7 +20,7 @@ predict:
   - ask: Does mailer lose orders?
     measure: skipped.mailer
     answers: [{ say: 'No', upTo: 0 }, { say: 'Yes' }]
-  - ask: Does billing?
+  - ask: Does billing lose orders?
     measure: skipped.billing
     answers: [{ say: 'No', upTo: 0 }, { say: 'Yes' }]
 steps:

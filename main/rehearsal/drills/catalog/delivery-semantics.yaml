@@ -21,10 +21,10 @@ copiers:
   least: { from: payments, to: once-at-least, mode: at-least-once }
   exact: { from: payments, to: once-exactly, mode: exactly-once }
 predict:
-  - ask: What does the program lose that commits its offset first?
+  - ask: What is lost if the program commits its offset first?
     measure: copiesLost.most
     answers: [{ say: nothing, upTo: 0 }, { say: some payments }]
-  - ask: What does the program duplicate that writes first?
+  - ask: What is duplicated if the program writes first?
     measure: copiesDuplicated.least
     answers: [{ say: nothing, upTo: 0 }, { say: some payments }]
   - ask: What does the transactional program lose or duplicate?

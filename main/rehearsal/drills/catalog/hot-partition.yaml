@@ -29,7 +29,7 @@ predict:
     answers: [{ say: about 8 %, upTo: 0.1 }, { say: about 20 %, upTo: 0.3 }, { say: more }]
   - ask: How high does the lag get before the new consumers join?
     measure: maxLag
-    answers: [{ say: below 100, upTo: 100 }, { say: several hundreds, upTo: 2000 }, { say: thousands }]
+    answers: [{ say: below 100, upTo: 100 }, { say: several hundred, upTo: 2000 }, { say: thousands }]
   - ask: Is the order of a product's records kept?
     measure: reordered
     answers: [{ say: 'Yes', upTo: 0 }, { say: 'No' }]

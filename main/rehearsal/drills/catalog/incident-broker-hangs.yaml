@@ -28,7 +28,7 @@ incident:
     - when: { event: { kind: broker.fenced } }
       sees: a broker is fenced although its process is running
       screen: Brokers; Events
-      metric: kafka_controller_kafkacontroller_fencedbrokercount; its own metrics page does not answer
+      metric: kafka_controller_kafkacontroller_fencedbrokercount; its own metrics page does not respond
       command: kafka-broker-api-versions.sh lists one broker fewer
     - when: { refused: { by: checkout, error: NOT_ENOUGH_REPLICAS } }
       sees: writes are rejected with NOT_ENOUGH_REPLICAS

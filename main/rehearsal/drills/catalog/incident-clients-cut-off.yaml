@@ -26,7 +26,7 @@ incident:
     - when: { writesStall: { by: checkout, for: 1s } }
       sees: some partitions get no more records, and all of them have the same leader
       screen: the topic's Partitions, rate by partition; Requests, where that broker has none
-      metric: kafka_server_brokertopicmetrics_messagesin_total of one broker stands still
+      metric: kafka_server_brokertopicmetrics_messagesin_total of one broker stops increasing
       command: kafka-broker-api-versions.sh --bootstrap-server with each broker's address
   cure:
     - heal: victim

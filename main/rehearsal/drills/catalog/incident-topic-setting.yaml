@@ -18,13 +18,13 @@ incident:
   cause: { kind: topic-setting, at: payments }
   why: >
     max.message.bytes of the topic was set to 70. The leaders rejected every batch with MESSAGE_TOO_LARGE. Retries do
-    not help with that error, so the records failed for good.
+    not help with that error, so the records failed permanently.
   well:
     - answered: { by: checkout, within: 1s }
   signals:
     - when: { event: { kind: config.changed } }
       sees: max.message.bytes was changed
-      screen: Events; the topic's Configs tab, where it stands as its own value
+      screen: Events; the topic's Configs tab, where it is shown as an override
       command: kafka-configs.sh --describe --entity-type topics
     - when: { refused: { by: checkout, error: MESSAGE_TOO_LARGE } }
       sees: records fail with MESSAGE_TOO_LARGE

@@ -3,8 +3,8 @@ name: late-request
 title: A timed-out request can still succeed
 teaches: A request that arrives after its sender gave up is still carried out. Only an idempotent producer avoids the duplicate of its retry.
 story: >
-  One Produce request is held on its way to the leader. The producer reaches its request timeout, closes the connection
-  and sends the records again over a new one. Then the first request is released. Nobody waits for its response any
+  One Produce request is delayed before it reaches the leader. The producer reaches its request timeout, closes the connection
+  and sends the records again over a new one. Then the first request is released. No client waits for its response any
   more, but the leader still carries it out. The drill does this to a producer without idempotence and to one with it.
 level: basic
 tags: [idempotence, duplicates, network]

@@ -23,7 +23,7 @@ predict:
   - ask: Is an acknowledged record lost?
     measure: lost
     answers: [{ say: 'No', upTo: 0 }, { say: 'Yes' }]
-  - ask: How long can the producer not write?
+  - ask: How long are writes blocked?
     measure: writesUnavailableMs
     answers:
       - { say: less than 0.5 s, upTo: 500 }

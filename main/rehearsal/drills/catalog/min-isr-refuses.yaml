@@ -4,7 +4,7 @@ title: min.insync.replicas rejects writes
 teaches: If min.insync.replicas equals the replication factor, one dead follower stops all writes.
 story: >
   payments needs three in-sync replicas and has three. A follower dies. Once it has left the ISR, the leader rejects
-  acks=all writes with NOT_ENOUGH_REPLICAS, because it can't store them as often as required.
+  acks=all writes with NOT_ENOUGH_REPLICAS, because it can't store them on enough replicas.
 level: basic
 tags: [isr, durability, availability]
 topics:

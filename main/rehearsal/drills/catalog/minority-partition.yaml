@@ -13,7 +13,7 @@ topics:
 producers:
   checkout: { topic: payments, preset: durable, rate: 200 }
 predict:
-  - ask: Are records lost that the isolated leader acknowledged?
+  - ask: Is any record that the isolated leader acknowledged lost?
     measure: lost
     answers: [{ say: 'No', upTo: 0 }, { say: 'Yes' }]
 steps:

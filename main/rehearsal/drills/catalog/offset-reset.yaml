@@ -20,7 +20,7 @@ predict:
   - ask: Does mailer process every order?
     measure: skipped.mailer
     answers: [{ say: 'Yes', upTo: 0 }, { say: 'No' }]
-  - ask: Does audit?
+  - ask: Does audit process every order?
     measure: skipped.audit
     answers: [{ say: 'Yes', upTo: 0 }, { say: 'No' }]
 steps:

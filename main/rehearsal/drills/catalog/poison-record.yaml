@@ -6,7 +6,7 @@ story: >
   billing can't parse one of the payments, and the program crashes. It is restarted. Every consumer that gets the
   partition reads the same record and crashes as well. Kafka does not skip the record, because no consumer has committed
   an offset beyond it. Then the program is fixed: it sends such records to a dead letter topic, with their original
-  position, and continues. Someone looks at that topic later.
+  position, and continues. Those records can be inspected later.
 level: basic
 tags: [consumer, errors, dead-letters]
 topics:

@@ -3,7 +3,7 @@ name: power-loss-replicated
 title: Power loss with replicas
 teaches: Kafka does not flush each record, so a machine that loses power loses records. Its replicas still have them, unless they lose power at the same time.
 story: >
-  The leader's machine loses power, and all records that were not flushed to disk. Its followers have them all. When the
+  The leader's machine loses power, and with it all records not yet flushed to disk. Its followers have them all. When the
   broker returns, its log is shorter than before. It becomes a follower and fetches the missing records. This works only
   if the replicas have separate power: put them into different racks or zones (broker.rack).
 level: basic

@@ -18,7 +18,7 @@ predict:
   - ask: Does the topic without flush lose acknowledged records?
     measure: lost.tracker
     answers: [{ say: 'No', upTo: 0 }, { say: 'Yes' }]
-  - ask: Does the one with flush.messages=1?
+  - ask: Does the topic with flush.messages=1 lose any?
     measure: lost.bookkeeper
     answers: [{ say: 'No', upTo: 0 }, { say: 'Yes' }]
 steps:
@@ -32,5 +32,5 @@ steps:
 expect:
   lost.tracker: { atLeast: 1 }
   lost.bookkeeper: 0
-  # An idempotent producer's sequence goes on where the lost records ended: the broker no longer knows them.
+  # Violations are allowed: the idempotent producer's sequence continues after records that the broker has lost.
   violations: { atLeast: 0 }

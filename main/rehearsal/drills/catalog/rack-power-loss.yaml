@@ -29,5 +29,5 @@ steps:
   - wait: { inSync: { of: payments, size: 2 } }
 expect:
   lost: { atLeast: 1 }
-  # An idempotent producer's sequence goes on where the lost records ended: the brokers no longer know them.
+  # Violations are allowed: the idempotent producer's sequence continues after records that the brokers have lost.
   violations: { atLeast: 0 }

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../../../docs/drill.schema.json
 name: schemas-leader-crash
 title: The leader of _schemas dies
-teaches: A schema registry keeps its schemas in a topic. Registrations wait for its new leader, and none that was answered is lost.
+teaches: A schema registry keeps its schemas in a topic. Registrations wait for its new leader, and no acknowledged one is lost.
 story: >
   A schema registry has no disk of its own: each schema is a record of the topic _schemas, written with acks=all. A program
-  registers new versions of its schema, while a producer writes with schemas that it knows already. The broker that leads
-  _schemas-0 is killed. Registrations wait until an in-sync follower leads, and are then answered with their ids. In the end
-  the topic is read from its first record, as a registry that starts anew would read it, and compared with every answer.
+  registers new versions of its schema, while a producer writes with schemas that it already knows. The broker that leads
+  _schemas-0 is killed. Registrations wait until an in-sync follower leads, and then return their ids. At the end
+  the topic is read from its first record, as a restarted registry would read it, and compared with every response.
 level: basic
 tags: [schemas, leader, availability]
 topics:
@@ -18,7 +18,7 @@ producers:
 registrars:
   releases: { subject: payments-value, rate: 10 }
 predict:
-  - ask: Is a schema lost whose registration was answered?
+  - ask: Is an acknowledged schema lost?
     measure: schemasLost
     answers: [{ say: 'No', upTo: 0 }, { say: 'Yes' }]
   - ask: How long does the slowest registration take?

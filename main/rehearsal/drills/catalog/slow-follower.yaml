@@ -20,7 +20,7 @@ predict:
       [{ say: not at all, upTo: 250 }, { say: about replica.lag.time.max.ms, upTo: 4000 }, { say: until it is back }]
 steps:
   - wait: { acknowledged: { by: checkout, more: 300 } }
-  # From the controller it is not cut, so it is not fenced.
+  # The follower still reaches the controller, so it is not fenced.
   - cut: { of: plain follower of payments-0, from: leader of payments-0 }
     as: slow
   - wait: { inSync: { of: payments, size: 2 } }

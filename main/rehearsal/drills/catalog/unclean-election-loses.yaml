@@ -36,5 +36,5 @@ expect:
   lost: { atLeast: 1 }
   uncleanElections: { atLeast: 1 }
   truncatedRecords: { atLeast: 1 }
-  # The checker calls a lost acks=all record what it is; here that is the lesson.
+  # The checker reports each lost acks=all record as a violation, which is the point of this drill.
   violations: { atLeast: 1 }

@@ -109,7 +109,7 @@ function loadAction(step: FileStep, path: FilePath, planning: Planning): Action 
   }
   const sender = step.sendDeadLetters;
   if (sender !== undefined && file.groups[sender]?.deadLetters === undefined) {
-    problem(path, `group ${sender} has no topic for them: give it \`deadLetters: TOPIC\``);
+    problem(path, `group ${sender} has no dead letter topic: add \`deadLetters: TOPIC\``);
   }
   for (const kind of groupActions) {
     const group = step[kind];

@@ -18,15 +18,15 @@ export function legendHtml(): string {
   const span = (tone: LaneTone, words: string) =>
     `<span><i style="background:${colours[tone]};opacity:.5"></i>${words}</span>`;
   return `<p class="legend">${[
-    mark('cross', 'lost', 'something is broken'),
-    mark('disc', 'ok', 'and mended'),
-    span('lost', 'a broker that is down, a client that waits'),
+    mark('cross', 'lost', 'fault'),
+    mark('disc', 'ok', 'repair'),
+    span('lost', 'broker down, or client blocked'),
     span('frozen', 'a frozen broker'),
-    span('degraded', 'a broker that may not lead yet'),
+    span('degraded', 'a fenced broker'),
     mark('diamond', 'accent', 'leads a partition'),
     mark('crown', 'accent', 'leads the quorum'),
     mark('tick', 'degraded', 'leaves the ISR, retries, rebalances'),
-    mark('tick', 'ok', 'is back'),
+    mark('tick', 'ok', 'recovers'),
   ].join('')}</p>`;
 }
 

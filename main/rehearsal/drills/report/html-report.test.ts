@@ -170,14 +170,14 @@ it('shows the phases of an outage and the election that the client waited for', 
       },
     }),
   );
-  expect(report).toContain('How clients came through');
+  expect(report).toContain('Client outages');
   expect(report).toContain('election of broker 2, epoch 3');
   expect(report).toMatch(/aria-label="not noticed by the client for 100 ms, no new leader elected for 900 ms, [^"]*"/);
 });
 
 it('omits the outage and rebalance tables when there are none', () => {
   const report = htmlReport(aRun({}));
-  expect(report).not.toContain('How clients came through');
+  expect(report).not.toContain('Client outages');
   expect(report).not.toContain('<h2>Rebalances');
 });
 

@@ -123,7 +123,7 @@ ${groups.length === 0 ? '' : `<h2>Groups</h2>${table(['group', 'assignor', 'read
 ${copiers.length === 0 ? '' : `<h2>Programs that copy</h2>${table(['program', 'copies', 'not copied', 'extra copies', 'processed again', 'fenced'], copiers)}`}
 ${elections.length === 0 ? '' : `<h2>Elections</h2>${table(['of', 'epoch', 'leader', 'kind', 'detection, ms', 'vote, ms', 'metadata, ms', 'clients, ms', 'refused, ms', 'total, ms'], elections)}`}
 ${replicasHtml(verdict)}
-${verdict.violations.length === 0 ? '' : `<h2>Broken promises</h2><pre>${text(verdict.violations.join('\n'))}</pre>`}`;
+${verdict.violations.length === 0 ? '' : `<h2>Violated guarantees</h2><pre>${text(verdict.violations.join('\n'))}</pre>`}`;
 }
 
 function replicasHtml({ measures }: DrillVerdict): string {

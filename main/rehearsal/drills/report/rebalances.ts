@@ -58,7 +58,7 @@ function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], start
   const longest = longestUnownedMs(rebalance);
   const facts = [
     `${plural(movedCount(rebalance), 'partition')} moved`,
-    ...(released === 0 ? [] : [`${released} given up for the next round`]),
+    ...(released === 0 ? [] : [`${released} revoked for the next round`]),
     ...(longest === null ? [] : [`unassigned for up to ${formatDuration(longest)}`]),
     tookMs === null ? 'not finished when the run ended' : `stable after ${formatDuration(tookMs)}`,
   ];
@@ -94,7 +94,7 @@ function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], start
   const at = ((wallMs - startMs) / 1000).toFixed(2);
   return `generation ${text(generation)}, at ${at} s${kind === null ? '' : `, ${text(kind)}`}</h3>
 <p class="soft">${text(`${facts.join('; ')}.${how}${reason === '' ? '' : ` Why: ${plainReason(reason).replace(/\.$/, '')}.`}`)}</p>
-<div class="rebalance"><div class="row axis"><span></span><span class="lane">${ticks.join('')}</span></div>${members.join('')}${row('nobody', `${spans}${unowned.join('')}`, 'Taken from one member and not yet given to another')}</div>${cut}`;
+<div class="rebalance"><div class="row axis"><span></span><span class="lane">${ticks.join('')}</span></div>${members.join('')}${row('unassigned', `${spans}${unowned.join('')}`, 'Revoked from one member and not yet assigned to another')}</div>${cut}`;
 }
 
 function row(name: string, lane: string, tip: string): string {

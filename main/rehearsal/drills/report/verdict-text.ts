@@ -15,11 +15,11 @@ export function verdictText(verdict: DrillVerdict): string {
   for (const each of verdict.producers) {
     const fate = isRead
       ? `${each.lost} lost, ${each.duplicated} duplicated, ${each.reordered} reordered`
-      : 'lost or not is not known: the logs were not read';
+      : 'losses are unknown: the logs were not read';
     lines.push(
       `producer ${each.producer} (${each.preset}, acks=${each.acks}): ${each.sent} sent, ${each.acknowledged} acknowledged, ` +
         `${each.failed} failed, ${fate}; ` +
-        `no answer for ${ms(each.unavailableMs)}; latency p50 ${ms(each.latencyP50Ms)}, p99 ${ms(each.latencyP99Ms)}`,
+        `writes blocked for ${ms(each.unavailableMs)}; latency p50 ${ms(each.latencyP50Ms)}, p99 ${ms(each.latencyP99Ms)}`,
     );
   }
   for (const each of verdict.groups) {
@@ -39,7 +39,7 @@ export function verdictText(verdict: DrillVerdict): string {
     lines.push(`  ${passed ? '✓' : '✗'} ${measure}: ${measureText(measure, actual)} (expected ${expected})`);
   }
   for (const { ask, actual, because, predicted } of verdict.questions) {
-    const said = predicted === null ? '' : ` You said: ${predicted}.`;
+    const said = predicted === null ? '' : ` Your prediction: ${predicted}.`;
     lines.push(`  ? ${ask} ${actual} (${because}).${said}`);
   }
   for (const violation of verdict.violations.slice(0, 10)) lines.push(`  ! ${violation}`);

@@ -27,7 +27,7 @@ export function incidentExpectations(report: IncidentReport, measures: Figures):
   };
   const { onCall } = report;
   const isFound = onCall === null ? [] : [expect('diagnosisMs', 'the correct cause', onCall.diagnosedAtMs !== null)];
-  return [...isFound, expect('repairMs', 'clients are well', areClientsHealthy(report))];
+  return [...isFound, expect('repairMs', 'the clients recover', areClientsHealthy(report))];
 }
 
 export function answerQuestions({ plan, predictions }: Evidence, measures: Figures): AnsweredQuestion[] {

@@ -71,7 +71,7 @@ function producerLedger(
         sentMs: Math.round(sentMs - evidence.originMs),
         endMs: endMs === null ? null : Math.round(endMs - evidence.originMs),
         attempts,
-        told: isHeard ? answerText(sending) : 'nothing: handed to the network',
+        told: isHeard ? answerText(sending) : 'no response (acks=0)',
       },
       offsets,
       readBy: [],

@@ -45,7 +45,7 @@ export const deliveryFaults: readonly DeliveryFault[] = [
   },
   {
     name: 'answers-lost',
-    title: 'Answers lost',
+    title: 'Responses lost',
     story: 'The leader writes everything, but for a while its responses do not reach the clients.',
   },
   {
