@@ -304,6 +304,8 @@ export class FixtureData {
       failed: 0,
       atEnd: next.every((one) => one.offset >= endFor(one.partition)),
       problems: [],
+      gaps: [],
+      throttledMs: 0,
     };
   }
 

@@ -41,6 +41,10 @@ const anyNodeTimeoutMs = 3000;
 /** After this many brokers time out on a forwarded request, the controller is considered unreachable. */
 const controllerWaitsMax = 2;
 const coordinatorsMax = 1000;
+/** A throttle extends the timeout of the next request by at most this much. */
+const throttleWaitMsMax = 15_000;
+/** A longer throttle is checked again after this time, in case the quota has been raised. */
+const throttleMsMax = 60_000;
 const refusedLoginMs = 60_000;
 const loginAdvice = 'check user, password and mechanism; it is tried again after a minute';
 
@@ -52,6 +56,8 @@ export class ClusterClient {
   readonly #coordinators = new Map<string, number>();
   /** Brokers known to be unresponsive. Requests to them fail immediately. See {@link noteSilent}. */
   readonly #silent = new Set<number>();
+  /** The monotonic time until which each broker has throttled this client's connection. */
+  readonly #throttledUntilMs = new Map<number, number>();
   #clusterId: string | null = null;
   /**
    * Set while a cluster with a different id responds at this address. Only Metadata requests are then allowed, so the
@@ -164,7 +170,28 @@ export class ClusterClient {
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options?: SendOptions): Promise<P> {
     if (this.#silent.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} does not answer`);
     this.#requireSameClusterFor(api as Api);
-    return this.#connections.send(nodeId, api, body, options);
+    return this.#sendTo(nodeId, api, body, options);
+  }
+
+  /** Returns how much longer the broker throttles this client because of a quota, or 0 if it does not. */
+  throttleLeftMs(nodeId: number): number {
+    return Math.max(0, (this.#throttledUntilMs.get(nodeId) ?? 0) - this.#options.runtime.clock.monotonicMs());
+  }
+
+  /**
+   * A broker does not read from a throttled connection (KIP-219). That time is added to the timeout, so that a quota is
+   * not mistaken for an unreachable broker.
+   */
+  async #sendTo<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
+    const { runtime, requestTimeoutMs = defaultRequestTimeoutMs } = this.#options;
+    const timeoutMs =
+      (options.timeoutMs ?? requestTimeoutMs) + Math.min(throttleWaitMsMax, this.throttleLeftMs(nodeId));
+    const response = await this.#connections.send(nodeId, api, body, { ...options, timeoutMs });
+    const { throttleTimeMs = 0 } = response as { readonly throttleTimeMs?: number };
+    if (throttleTimeMs > 0) {
+      this.#throttledUntilMs.set(nodeId, runtime.clock.monotonicMs() + Math.min(throttleMsMax, throttleTimeMs));
+    }
+    return response;
   }
 
   /** Sends a request that has no response, such as Produce with acks=0. */
@@ -219,7 +246,7 @@ export class ClusterClient {
     let waits = 0;
     for (const nodeId of candidates) {
       try {
-        const answer = await this.#connections.send(nodeId, api, body, { timeoutMs });
+        const answer = await this.#sendTo(nodeId, api, body, { timeoutMs });
         this.#preferred = nodeId;
         return answer;
       } catch (error) {

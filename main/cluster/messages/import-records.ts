@@ -20,7 +20,7 @@ export async function importRecords(
   producer: MessageProducer,
   partitions: readonly number[],
 ): Promise<MessageOutputs['messages.import']> {
-  const results = await producer.many({ topic, acks: -1, compression: 'lz4' }, unpacked(records), partitions);
+  const results = await producer.many({ topic, acks: -1, compression: 'auto' }, unpacked(records), partitions);
   return summarizeImport(results, firstTold);
 }
 

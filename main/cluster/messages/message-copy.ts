@@ -8,6 +8,7 @@ import type { RecordHeader, StoredRecord } from '../../wire/records/record.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { MessageProducer, OutgoingRecord } from './message-producer.ts';
 import type { MessageReader } from './message-reader.ts';
+import type { RecordLookup } from './record-lookup.ts';
 
 type CopyInput = InputOf<'messages.copy'>;
 type Place = CopyInput['places'][number];
@@ -26,16 +27,17 @@ export async function copyMessages(
   const write = async (): Promise<void> => {
     const portion = waiting;
     [waiting, bytes] = [[], 0];
-    const how = { topic: input.target, acks: -1, compression: 'lz4' } as const;
+    const how = { topic: input.target, acks: -1, compression: 'auto' } as const;
     const records = portion.map(({ record }) => record);
     const written = portion.length === 0 ? [] : await producer.many(how, records, partitions);
     for (const [at, result] of written.entries()) results[portion[at]?.index ?? -1] = result;
   };
   /** Errors of unreadable partitions, cached so that each further record does not wait for the same failure. */
   const unread = new Map<number, UnwrittenRecord>();
+  const lookup = reader.lookup(input.topic, input.places);
   for (const [index, place] of input.places.entries()) {
     const known = unread.get(place.partition);
-    const stored = known ?? (await readStoredOrError(reader, input.topic, place));
+    const stored = known ?? (await readStoredOrError(lookup, place));
     if (stored !== null && 'code' in stored) {
       unread.set(place.partition, stored);
       results[index] = stored;
@@ -64,16 +66,13 @@ export async function copyMessages(
 }
 
 /** Returns a read failure as a value. Throwing would discard the results of records that were already copied. */
-async function readStoredOrError(
-  reader: MessageReader,
-  topic: string,
-  { partition, offset }: Place,
-): Promise<StoredRecord | UnwrittenRecord | null> {
+async function readStoredOrError(lookup: RecordLookup, place: Place): Promise<StoredRecord | UnwrittenRecord | null> {
   try {
-    return await reader.stored(topic, partition, offset);
+    const found = await lookup.find(place);
+    return found === null || found.batch.isControl ? null : found.record;
   } catch (error) {
     if (!(error instanceof ClusterError)) throw error;
-    return { partition, code: error.code, message: `${error.message}; nothing of it was sent` };
+    return { partition: place.partition, code: error.code, message: `${error.message}; nothing of it was sent` };
   }
 }
 

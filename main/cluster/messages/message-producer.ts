@@ -13,11 +13,13 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import { ambiguousProduceErrors, sequenceErrors } from '../../wire/protocol/produce-errors.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
+import type { SendOptions } from '../../wire/net/rpc-client.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
+import { topicAddress } from '../client/topic-address.ts';
 import { WatchedBody } from '../client/watched-body.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ProducerIdentities, type ProducerIdentity } from './producer-identities.ts';
@@ -29,8 +31,18 @@ const repeatMs = 15_000;
 /** Stays below the default max.message.bytes, so that a batch of many small records is not rejected as too large. */
 const batchBytesMax = 900_000;
 
+/** Errors with which a cluster may reject a codec. Azure Event Hubs uses the first. */
+const codecErrors: ReadonlySet<number> = new Set([
+  ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT,
+  ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
+  ErrorCode.CORRUPT_MESSAGE,
+]);
+
 type OneInput = InputOf<'messages.produce'>;
-type ProduceOptions = Pick<OneInput, 'topic' | 'acks' | 'compression'>;
+type ProduceOptions = Pick<OneInput, 'topic' | 'acks'> & {
+  /** `auto` uses lz4, or no compression if the cluster rejects lz4. */
+  readonly compression: OneInput['compression'] | 'auto';
+};
 type Destination = ProduceOptions & { readonly partition: number; readonly identity: ProducerIdentity | null };
 
 /**
@@ -54,6 +66,8 @@ export class MessageProducer {
   readonly #client: ClusterClient;
   readonly #runtime: Runtime;
   readonly #identities: ProducerIdentities;
+  /** The codec for `auto`. It changes once the cluster has accepted without compression what it rejected with lz4. */
+  #autoCompression: 'lz4' | 'none' = 'lz4';
 
   constructor(client: ClusterClient, runtime: Runtime) {
     this.#client = client;
@@ -140,7 +154,8 @@ export class MessageProducer {
 
   /** Sends one batch, with retries. Returns its base offset, or null with acks=0. */
   async #send(place: Destination, list: readonly NewRecord[]): Promise<number | null> {
-    const { topic, acks, compression, partition } = place;
+    const { topic, acks, partition } = place;
+    const compression = place.compression === 'auto' ? this.#autoCompression : place.compression;
     const { clock } = this.#runtime;
     const identity = place.identity?.isSpent === false ? place.identity : null;
     const log = `${this.#client.topic(topic)?.topicId ?? topic}-${partition}`;
@@ -150,9 +165,9 @@ export class MessageProducer {
     let mayBeWritten = false;
     for (;;) {
       const leader = this.#client.leaderOf(topic, partition);
-      const topicId = this.#client.topic(topic)?.topicId ?? '';
+      const { topicId, options } = topicAddress(this.#client, topic);
       const topicData = [{ name: topic, topicId, partitionData: [{ index: partition, records }] }];
-      const asked = await this.#ask(leader, { acks, timeoutMs, topicData });
+      const asked = await this.#ask(leader, { acks, timeoutMs, topicData }, options);
       if (asked.kind === 'answered' && asked.answer === null) return null;
       const result = asked.kind === 'answered' ? asked.answer?.responses[0]?.partitionResponses[0] : undefined;
       if (result?.errorCode === ErrorCode.NONE) {
@@ -175,6 +190,11 @@ export class MessageProducer {
         if (asked.kind === 'unsent') throw notSent(asked.reason, { topic, partition, leader });
         // The broker no longer knows the producer id and has not appended this batch, so resend it without an id.
         if (isForgotten) return this.#send({ ...place, identity: null }, list);
+        if (place.compression === 'auto' && compression !== 'none' && codecErrors.has(code)) {
+          const baseOffset = await this.#send({ ...place, compression: 'none' }, list);
+          this.#autoCompression = 'none';
+          return baseOffset;
+        }
         const named = (result?.recordErrors ?? []).map(
           (each) => [each.batchIndex, each.batchIndexErrorMessage] as const,
         );
@@ -189,12 +209,12 @@ export class MessageProducer {
     }
   }
 
-  async #ask(leader: number, request: Writable<ProduceRequest>): Promise<ProduceAttempt> {
+  async #ask(leader: number, request: Writable<ProduceRequest>, options: SendOptions): Promise<ProduceAttempt> {
     if (leader < 0) return { kind: 'unsent', reason: 'it has no leader' };
     const body = new WatchedBody<ProduceRequest>(request);
     try {
       if (request.acks !== 0) {
-        return { kind: 'answered', answer: await this.#client.send(leader, produceApi, body.write) };
+        return { kind: 'answered', answer: await this.#client.send(leader, produceApi, body.write, options) };
       }
       const isSent = await this.#client.post(leader, produceApi, request);
       return isSent

@@ -1,6 +1,6 @@
 // Reads messages for the Messages screen. Starting at the given positions, it fetches the partitions in rounds and
-// filters by text and expression until it has enough matches, has scanned enough records, or runs out of time. It keeps
-// no read state between requests: the caller passes the positions back.
+// filters by text and expression until it has enough matches, has scanned enough records, or runs out of time. The
+// caller passes the returned positions back to continue.
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
@@ -9,21 +9,23 @@ import {
   type MessageView,
   type PartitionBounds,
   type Position,
+  type ReadGap,
 } from '../../contract/endpoints/messages.ts';
-import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
-import { fetchApi, type FetchResponse } from '../../wire/protocol/messages/fetch.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { recordsOf, type StoredRecord } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { ClusterError, refusalOf } from '../cluster-error.ts';
+import type { FetchedRecords } from './fetched-records.ts';
 import { compileFilter } from './filter-expression.ts';
+import type { FetchOutcome } from './leader-fetch.ts';
 import type { Verdict } from './match.ts';
 import { messageView, type MessagePlace } from './message-view.ts';
+import { type FetchRun, patienceMs, RecordFetcher, stallReason, startFetchRun } from './record-fetcher.ts';
 import { RecordMatcher } from './record-judge.ts';
-import { transactionsIn, type Transactions } from './transactions.ts';
+import { RecordLookup } from './record-lookup.ts';
+import { transactionsIn } from './transactions.ts';
 import type { Verdicts } from './verdicts.ts';
 
 export type ReadInput = {
@@ -41,18 +43,14 @@ export type ReadInput = {
   readonly previewBytes: number;
 };
 
-type FetchedPartition = FetchResponse['responses'][number]['partitions'][number];
-
-const partitionBytesMax = 512 * 1024;
-const fetchBytesMax = 8 * 1_048_576;
 /** A read returns after this time with whatever it has found, so that the screen can show progress. */
 const readBudgetMs = 700;
-/** Number of fetch attempts when reading a single record. */
-const findAttempts = 2;
 /**
  * Maximum time a fetch waits in the broker. It is short because later requests on the same connection queue behind it.
  */
 const fetchWaitMs = 250;
+/** The pause before fetching again after a round in which no partition returned records. */
+const stallRetryMs = 50;
 
 type ReadState = {
   rounds: number;
@@ -63,6 +61,10 @@ type ReadState = {
   readonly until: ReadonlyMap<number, number>;
   readonly bounds: Map<number, PartitionBounds>;
   readonly problems: Map<number, string>;
+  readonly run: FetchRun;
+  readonly gaps: ReadGap[];
+  /** The longest throttle that a broker has imposed during this read. */
+  throttledMs: number;
   readonly messages: MessageView[];
   scanned: number;
   scannedBytes: number;
@@ -74,23 +76,30 @@ export class MessageReader {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #judge: RecordMatcher;
+  readonly #fetcher: RecordFetcher;
 
   constructor(client: ClusterClient, clock: Clock) {
     this.#client = client;
     this.#clock = clock;
     this.#judge = new RecordMatcher(clock);
+    this.#fetcher = new RecordFetcher(client, clock);
   }
 
   async read(input: ReadInput): Promise<MessageOutputs['messages.read']> {
     await prepareCompression();
     // Compile the expression first, so that a syntax error is thrown before anything is fetched.
     if (input.expression.trim() !== '') compileFilter(input.expression);
+    const positions = new Map(input.positions.map(({ partition, offset }) => [partition, offset]));
+    const until = new Map(input.until.map(({ partition, offset }) => [partition, offset]));
     const reading: ReadState = {
       rounds: 0,
       input,
       verdicts: null,
-      positions: new Map(input.positions.map(({ partition, offset }) => [partition, offset])),
-      until: new Map(input.until.map(({ partition, offset }) => [partition, offset])),
+      positions,
+      until,
+      run: startFetchRun({ topic: input.topic, isolation: input.isolation, positions, until }),
+      gaps: [],
+      throttledMs: 0,
       bounds: new Map(),
       problems: new Map(),
       messages: [],
@@ -102,7 +111,6 @@ export class MessageReader {
     if (this.#client.topic(input.topic) === null) await this.#client.refresh([input.topic]);
     const startedMs = this.#clock.monotonicMs();
     const waitUntilMs = startedMs + input.waitMs;
-    let waited = false;
     for (;;) {
       const nowMs = this.#clock.monotonicMs();
       const open = [...reading.positions.keys()].filter((partition) => !isAtEnd(reading, partition));
@@ -111,9 +119,20 @@ export class MessageReader {
       const asked = waiting ? [...reading.positions.keys()] : open;
       if (asked.length === 0) break;
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
-      waited ||= waiting;
-      await this.#round(reading, asked, Math.ceil(waitMs));
-      const over = this.#clock.monotonicMs() - startedMs > readBudgetMs && !waiting;
+      const stalled = await this.#round(reading, asked, Math.ceil(waitMs));
+      const elapsedMs = this.#clock.monotonicMs() - startedMs;
+      // Callers take a response without progress as a failure, so a read outlasts a throttle or a slow remote read.
+      const hasMoved = input.positions.some(({ partition, offset }) => positions.get(partition) !== offset);
+      if (stalled.length > 0 && (hasMoved || reading.problems.size === 0)) {
+        const pauseMs = stalled.length < asked.length ? 0 : this.#stallMs(stalled);
+        if (hasMoved && elapsedMs + pauseMs > readBudgetMs) break;
+        if (elapsedMs + pauseMs > patienceMs) {
+          for (const outcome of stalled) reading.problems.set(outcome.partition, stallReason(outcome));
+          break;
+        }
+        if (pauseMs > 0) await pause(this.#clock, pauseMs);
+      }
+      const over = elapsedMs > readBudgetMs && !waiting && (hasMoved || stalled.length === 0);
       const enough = reading.messages.length >= input.limit || isFull(reading);
       if (over || enough || (reading.problems.size > 0 && !waiting)) break;
       if (reading.problems.size > 0) await pause(this.#clock, fetchWaitMs);
@@ -123,168 +142,82 @@ export class MessageReader {
 
   /** Returns one untruncated record, or null if it no longer exists. */
   async one(topic: string, partition: number, offset: number): Promise<MessageView | null> {
-    const found = await this.#find(topic, partition, offset);
+    const found = await this.lookup(topic, [{ partition, offset }]).find({ partition, offset });
     if (found === null) return null;
-    const { batch, record, fetched } = found;
-    const transactions = await this.#transactions(topic, new Map([[partition, offset]]), fetched);
-    const place = { topic, partition, transaction: transactions(partition).stateOf(batch, offset) };
-    return messageView(place, batch, record, Infinity);
+    return messageView({ topic, partition, transaction: found.transaction }, found.batch, found.record, Infinity);
   }
 
-  /** Returns the stored record, or null if it no longer exists or is a transaction marker. */
-  async stored(topic: string, partition: number, offset: number): Promise<StoredRecord | null> {
-    const found = await this.#find(topic, partition, offset);
-    return found === null || found.batch.isControl ? null : found.record;
+  /** Prepares to look up the records at the given places. */
+  lookup(topic: string, places: readonly Position[]): RecordLookup {
+    return new RecordLookup(this.#client, this.#clock, topic, places);
   }
 
-  /** Returns null if the record does not exist. Throws ClusterError if the partition cannot be read. */
-  async #find(topic: string, partition: number, offset: number) {
-    await prepareCompression();
-    if (this.#client.topic(topic) === null) await this.#client.refresh([topic]);
-    for (let attempt = 1; ; attempt++) {
-      const fetched = await this.#fetch(topic, new Map([[partition, offset]]), [partition], 0, 'read_uncommitted');
-      const [answer] = fetched;
-      if (answer?.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) return null;
-      if (answer?.errorCode === ErrorCode.NONE) {
-        for (const batch of wholeBatches(answer)) {
-          if (batch.lastOffset < offset) continue;
-          const [record] = recordsOf(batch, { fromOffset: offset });
-          return record?.offset === offset ? { batch, record, fetched } : null;
-        }
-        return null;
+  /** Returns the time until the first of the stalled partitions can be fetched again. */
+  #stallMs(stalled: readonly FetchOutcome[]): number {
+    const leftMs = stalled.map((each) => (each.kind === 'throttled' ? this.#client.throttleLeftMs(each.leader) : 0));
+    return Math.max(stallRetryMs, Math.min(...leftMs));
+  }
+
+  /** Fetches and collects records once. Returns the outcomes of partitions that were throttled or starved. */
+  async #round(reading: ReadState, partitions: readonly number[], waitMs: number): Promise<readonly FetchOutcome[]> {
+    const { input, run } = reading;
+    const missing = input.limit - reading.messages.length;
+    const isSearch = input.text !== '' || input.expression.trim() !== '';
+    const outcomes = await this.#fetcher.fetch(run, partitions, isSearch ? input.scanMax : missing, waitMs);
+    const answers: FetchedRecords[] = [];
+    for (const outcome of outcomes) {
+      if (outcome.kind === 'failed') reading.problems.set(outcome.partition, outcome.message);
+      else reading.problems.delete(outcome.partition);
+      if (outcome.kind === 'records') answers.push(outcome.fetched);
+      else if (outcome.kind === 'out-of-range') skipToRange(reading, outcome.bounds);
+      else if (outcome.kind === 'throttled') {
+        reading.throttledMs = Math.max(reading.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
-      if (attempt === findAttempts) throw unread(topic, partition, answer);
-      // The leader may have changed.
-      await this.#client.refresh([topic]);
     }
-  }
-
-  async #round(reading: ReadState, partitions: readonly number[], waitMs: number): Promise<void> {
-    const { input } = reading;
-    const answers = await this.#fetch(input.topic, reading.positions, partitions, waitMs, input.isolation);
-    const answered = new Set(answers.map((answer) => answer.partitionIndex));
-    for (const partition of partitions) {
-      if (!answered.has(partition)) reading.problems.set(partition, 'its leader could not be reached');
-    }
-    // Split the remaining limit evenly, so that one busy partition does not crowd out the others.
-    const share = Math.max(1, Math.ceil((input.limit - reading.messages.length) / Math.max(1, partitions.length)));
-    const transactions =
-      input.isolation === 'read_committed'
-        ? (partition: number) => transactionsIn(answers.find((answer) => answer.partitionIndex === partition))
-        : await this.#transactions(input.topic, reading.positions, answers);
+    // Split the remaining limit evenly, so that one busy partition does not crowd out the others. Once no bytes are
+    // left to fetch from further partitions, the fetched ones share it.
+    const sharing = run.spareBytes > 0 ? partitions : answers.filter(({ records }) => records.length > 0);
+    const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.
     const first = reading.rounds++ % Math.max(1, answers.length);
     const inTurn = [...answers.slice(first), ...answers.slice(0, first)];
     reading.verdicts = await this.#verdicts(reading, inTurn, share);
     for (const answer of inTurn) {
-      take(reading, answer, share, transactions(answer.partitionIndex));
+      take(reading, answer, share);
+      this.#fetcher.keep(run, answer);
     }
     if (reading.problems.size > 0) await this.#client.refresh([input.topic]).catch(() => undefined);
-  }
-
-  /**
-   * A read_uncommitted fetch does not list aborted transactions, so partitions with transactional batches are fetched
-   * again with read_committed.
-   */
-  async #transactions(
-    topic: string,
-    positions: ReadonlyMap<number, number>,
-    answers: readonly FetchedPartition[],
-  ): Promise<(partition: number) => Transactions> {
-    const concerned = answers
-      .filter((answer) => answer.errorCode === ErrorCode.NONE && holdsTransactions(answer))
-      .map((answer) => answer.partitionIndex);
-    const told = concerned.length === 0 ? [] : await this.#fetch(topic, positions, concerned, 0, 'read_committed');
-    return (partition) => transactionsIn(told.find((answer) => answer.partitionIndex === partition));
-  }
-
-  /** Fetches from the partition leaders. Partitions with an unreachable leader are omitted from the result. */
-  async #fetch(
-    topic: string,
-    positions: ReadonlyMap<number, number>,
-    partitions: readonly number[],
-    maxWaitMs: number,
-    isolation: ReadInput['isolation'],
-  ): Promise<readonly FetchedPartition[]> {
-    const byLeader = new Map<number, number[]>();
-    for (const partition of partitions) {
-      const leader = this.#client.leaderOf(topic, partition);
-      if (leader >= 0) byLeader.set(leader, [...(byLeader.get(leader) ?? []), partition]);
-    }
-    const topicId = this.#client.topic(topic)?.topicId ?? '';
-    const answers = await Promise.all(
-      [...byLeader].map(([leader, own]) =>
-        this.#client
-          .send(leader, fetchApi, {
-            maxWaitMs,
-            minBytes: 1,
-            maxBytes: fetchBytesMax,
-            isolationLevel: isolation === 'read_committed' ? 1 : 0,
-            topics: [
-              {
-                topic,
-                topicId,
-                partitions: own.map((partition) => ({
-                  partition,
-                  fetchOffset: positions.get(partition) ?? 0,
-                  partitionMaxBytes: partitionBytesMax,
-                })),
-              },
-            ],
-          })
-          .catch(() => null),
-      ),
+    return outcomes.filter(
+      ({ kind, partition }) => kind === 'throttled' || (kind === 'records' && run.starved.has(partition)),
     );
-    return answers.flatMap((answer) => answer?.responses[0]?.partitions ?? []);
   }
 
   async #verdicts(
     { input, positions }: ReadState,
-    answers: readonly FetchedPartition[],
+    answers: readonly FetchedRecords[],
     wantedMax: number,
   ): Promise<Verdicts | null> {
     const { topic, text, expression, decoders } = input;
     if (text === '' && expression.trim() === '') return null;
-    const pieces = answers
-      .filter(({ errorCode }) => errorCode === ErrorCode.NONE)
-      .map((answer) => ({
-        partition: answer.partitionIndex,
-        fromOffset: positions.get(answer.partitionIndex) ?? 0,
-        records: recordsIn(answer),
-      }));
+    const pieces = answers.map(({ partition, records }) => ({
+      partition,
+      fromOffset: positions.get(partition) ?? 0,
+      records,
+    }));
     return this.#judge.judge({ topic, text, expression, decoders, pieces, wantedMax });
   }
 }
 
-function unread(topic: string, partition: number, answer: FetchedPartition | undefined): ClusterError {
-  const where = `${topic}-${partition}`;
-  if (answer !== undefined) {
-    const name = errorName(answer.errorCode);
-    return refusalOf(answer.errorCode, `the leader of ${where} answers ${name}`, 'try again in a moment');
-  }
-  const advice = 'try again when its leader is available';
-  return new ClusterError('LEADER_NOT_AVAILABLE', `the leader of ${where} can’t be reached`, advice);
-}
-
 /** Collects up to `share` matching records from one partition's fetch response and advances its position. */
-function take(reading: ReadState, answer: FetchedPartition, share: number, transactions: Transactions): void {
+function take(reading: ReadState, answer: FetchedRecords, share: number): void {
   const { input } = reading;
-  const partition = answer.partitionIndex;
-  if (answer.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) {
-    skipToRange(reading, answer);
-    return;
-  }
-  if (answer.errorCode !== ErrorCode.NONE) {
-    reading.problems.set(partition, errorName(answer.errorCode));
-    return;
-  }
-  reading.problems.delete(partition);
-  const endOffset = input.isolation === 'read_committed' ? answer.lastStableOffset : answer.highWatermark;
-  reading.bounds.set(partition, { partition, logStartOffset: answer.logStartOffset, endOffset });
+  const { partition } = answer;
+  const transactions = transactionsIn(answer);
+  if (answer.bounds !== null) reading.bounds.set(partition, answer.bounds);
   const position = reading.positions.get(partition) ?? 0;
   const until = reading.until.get(partition) ?? Infinity;
   let matched = 0;
-  for (const batch of wholeBatches(answer)) {
+  for (const batch of batchesIn(answer.records)) {
     if (batch.lastOffset < position) continue;
     // Call stateOf for every batch in order, because the markers between them end transactions.
     const state = transactions.stateOf(batch, batch.lastOffset);
@@ -346,11 +279,19 @@ function isFull({ scanned, answerBytes, input }: ReadState): boolean {
  * Moves an out-of-range position back into the log. Offsets before the log start were deleted, and offsets past the end
  * were truncated.
  */
-function skipToRange(reading: ReadState, answer: FetchedPartition): void {
-  const position = reading.positions.get(answer.partitionIndex) ?? 0;
-  if (answer.logStartOffset > position) reading.positions.set(answer.partitionIndex, answer.logStartOffset);
-  else if (answer.highWatermark >= 0) reading.positions.set(answer.partitionIndex, answer.highWatermark);
-  else reading.problems.set(answer.partitionIndex, errorName(answer.errorCode));
+function skipToRange(reading: ReadState, bounds: PartitionBounds): void {
+  const { partition, logStartOffset, endOffset } = bounds;
+  const position = reading.positions.get(partition) ?? 0;
+  reading.bounds.set(partition, bounds);
+  if (position < logStartOffset) {
+    const toOffset = Math.min(logStartOffset, reading.until.get(partition) ?? Infinity);
+    if (toOffset <= position) return;
+    reading.gaps.push({ partition, fromOffset: position, toOffset, cause: 'deleted' });
+    reading.positions.set(partition, toOffset);
+  } else {
+    reading.gaps.push({ partition, fromOffset: endOffset, toOffset: position, cause: 'truncated' });
+    reading.positions.set(partition, endOffset);
+  }
 }
 
 function isAtEnd(reading: ReadState, partition: number): boolean {
@@ -374,20 +315,7 @@ function answerOf(reading: ReadState): MessageOutputs['messages.read'] {
     failed: reading.failed,
     atEnd: [...reading.positions.keys()].every((partition) => isAtEnd(reading, partition)),
     problems: [...reading.problems].map(([partition, message]) => ({ partition, message })).sort(byPartition),
+    gaps: reading.gaps,
+    throttledMs: reading.throttledMs,
   };
-}
-
-/** Iterates over complete batches only, because a fetch response may end in the middle of a batch. */
-function wholeBatches(answer: FetchedPartition): Iterable<RecordBatch> {
-  return batchesIn(recordsIn(answer));
-}
-
-function recordsIn({ records }: FetchedPartition): Buffer {
-  if (records === null) return Buffer.alloc(0);
-  return Array.isArray(records) ? Buffer.concat(records as Buffer[]) : (records as Buffer);
-}
-
-function holdsTransactions(answer: FetchedPartition): boolean {
-  for (const batch of wholeBatches(answer)) if (batch.isTransactional) return true;
-  return false;
 }

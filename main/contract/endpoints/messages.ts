@@ -206,6 +206,16 @@ export type PartitionBounds = {
   readonly endOffset: number;
 };
 
+/** A range of offsets that left the log while a read was in progress. */
+export type ReadGap = {
+  readonly partition: number;
+  readonly fromOffset: number;
+  /** Exclusive. */
+  readonly toOffset: number;
+  /** `deleted`: the log start moved past unread offsets. `truncated`: the log end moved back before the position. */
+  readonly cause: 'deleted' | 'truncated';
+};
+
 export type MessageView = {
   readonly partition: number;
   readonly offset: number;
@@ -283,6 +293,9 @@ export type MessageOutputs = {
     readonly atEnd: boolean;
     /** Partitions that could not be read now, with Kafka's reason. */
     readonly problems: readonly { readonly partition: number; readonly message: string }[];
+    readonly gaps: readonly ReadGap[];
+    /** The longest time for which a broker withheld records because of a quota, or 0 if none did. */
+    readonly throttledMs: number;
   };
   'messages.one': MessageView;
   'messages.checkExpression': { readonly problem: string | null };

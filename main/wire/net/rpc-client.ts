@@ -40,6 +40,8 @@ export type SendOptions = {
   readonly timeoutMs?: number;
   /** Defaults to the latest version that both sides support. */
   readonly version?: number;
+  /** Caps the default version. */
+  readonly versionMax?: number;
 };
 
 /**
@@ -167,7 +169,7 @@ export class RpcClient {
         );
       }
       const untyped = api as Api;
-      const version = options.version ?? this.versionOf(untyped);
+      const version = options.version ?? Math.min(this.versionOf(untyped), options.versionMax ?? Infinity);
       const correlationId = this.#nextCorrelationId;
       const written = typeof body === 'function' ? (body as (version: number) => Writable<Q>)(version) : body;
       const { chunks } = encodeRequest(api, version, { correlationId, clientId: this.#options.clientId }, written);

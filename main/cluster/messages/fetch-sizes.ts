@@ -1,0 +1,75 @@
+// Decides how many bytes to fetch, from the record and batch sizes seen so far and from the speed of the link. Pure.
+
+import { batchesIn } from '../../wire/records/record-batch.ts';
+
+export type FetchPlan = {
+  /** The byte limit of each partition, in the order in which they are requested. */
+  readonly partitionBytes: ReadonlyMap<number, number>;
+  /** The byte limit of all requests together. */
+  readonly totalBytes: number;
+};
+
+type TopicSizes = { readonly recordBytes: number; readonly batchBytes: number };
+
+/** Assumed until a topic has been read. The batch size is the default `batch.size` of Kafka's producer. */
+const initialSizes: TopicSizes = { recordBytes: 1024, batchBytes: 16_384 };
+/** Record sizes vary, and fetching slightly too much is cheaper than another round trip. */
+const margin = 1.25;
+const topicsMax = 100;
+
+/** The first round takes under two seconds at 5 Mbit/s. */
+const roundBytes = { initial: 1_048_576, min: 32_768, max: 16 * 1_048_576 };
+const fastRoundMs = 500;
+const slowRoundMs = 2500;
+
+export class FetchSizes {
+  readonly #topics = new Map<string, TopicSizes>();
+  #roundBytesMax = roundBytes.initial;
+
+  /**
+   * Plans one round of fetches for the number of records `wanted` from each partition. Brokers return whole batches, so
+   * a few records from each of many partitions take more than their own size. `spareBytes` may be spent on that.
+   */
+  plan(topic: string, wanted: ReadonlyMap<number, number>, spareBytes: number): FetchPlan {
+    const { recordBytes, batchBytes } = this.#topics.get(topic) ?? initialSizes;
+    const evenShare = this.#roundBytesMax / wanted.size;
+    const partitionBytes = new Map<number, number>();
+    let wantedBytes = 0;
+    for (const [partition, records] of wanted) {
+      const bytes = Math.min(evenShare, records * recordBytes * margin);
+      wantedBytes += bytes;
+      partitionBytes.set(partition, Math.ceil(Math.max(batchBytes, bytes)));
+    }
+    return { partitionBytes, totalBytes: Math.min(this.#roundBytesMax, Math.max(spareBytes, wantedBytes)) };
+  }
+
+  /** Learns the topic's sizes from the batches of one round. */
+  noteBatches(topic: string, pieces: readonly Buffer[]): void {
+    let [bytes, records, batchBytes] = [0, 0, 0];
+    for (const piece of pieces) {
+      for (const batch of batchesIn(piece)) {
+        bytes += batch.sizeInBytes;
+        records += Math.max(1, batch.recordCount ?? 1);
+        batchBytes = Math.max(batchBytes, batch.sizeInBytes);
+      }
+    }
+    if (records === 0) return;
+    if (this.#topics.size >= topicsMax) this.#topics.clear();
+    this.#topics.set(topic, {
+      recordBytes: bytes / records,
+      batchBytes: Math.max(initialSizes.batchBytes, batchBytes * margin),
+    });
+  }
+
+  /** Adapts the size of a round to the link, so that responses arrive well within the request timeout. */
+  noteRound(bytes: number, tookMs: number): void {
+    if (tookMs > slowRoundMs) this.shrink();
+    else if (tookMs < fastRoundMs && bytes * 2 > this.#roundBytesMax) {
+      this.#roundBytesMax = Math.min(roundBytes.max, this.#roundBytesMax * 2);
+    }
+  }
+
+  shrink(): void {
+    this.#roundBytesMax = Math.max(roundBytes.min, this.#roundBytesMax / 4);
+  }
+}

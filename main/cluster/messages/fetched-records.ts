@@ -1,0 +1,107 @@
+// The record batches that one fetch returned for one partition, and the leftovers that a later read can continue from.
+
+import type { PartitionBounds } from '../../contract/endpoints/messages.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import type { FetchResponse } from '../../wire/protocol/messages/fetch.ts';
+import { batchesIn } from '../../wire/records/record-batch.ts';
+
+type PartitionResponse = FetchResponse['responses'][number]['partitions'][number];
+
+export type FetchedRecords = Pick<PartitionResponse, 'abortedTransactions' | 'lastStableOffset'> & {
+  readonly partition: number;
+  /** Complete batches only. The first one may begin before the requested offset. */
+  readonly records: Buffer;
+  /** Null for leftovers, because the log may have changed since they were fetched. */
+  readonly bounds: PartitionBounds | null;
+};
+
+/** Leftovers expire, so that a reader that returns much later sees the effects of retention and compaction. */
+const leftoverLifetimeMs = 60_000;
+const leftoverBytesMax = 32 * 1_048_576;
+
+/** Returns the complete batches of a response that end before `untilOffset`. A response may end inside a batch. */
+export function wholeBatches({ records }: Pick<PartitionResponse, 'records'>, untilOffset = Infinity): Buffer {
+  if (records === null) return Buffer.alloc(0);
+  const bytes = Buffer.isBuffer(records) ? records : Buffer.concat(records as Buffer[]);
+  let end = 0;
+  for (const batch of batchesIn(bytes)) {
+    if (batch.lastOffset >= untilOffset) break;
+    end = batch.endPosition;
+  }
+  return bytes.subarray(0, end);
+}
+
+/** Returns the offset after the last batch, or −1 if there is no batch. */
+export function nextOffsetOf(records: Buffer): number {
+  let nextOffset = -1;
+  for (const batch of batchesIn(records)) nextOffset = batch.nextOffset;
+  return nextOffset;
+}
+
+/** Returns the batches from `offset` on, or null if there are none or the state of a transaction may still change. */
+function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | null {
+  const { lastStableOffset } = fetched;
+  let aborted = fetched.abortedTransactions ?? [];
+  let start = 0;
+  for (const batch of batchesIn(fetched.records)) {
+    if (batch.isTransactional && batch.lastOffset >= lastStableOffset) return null;
+    if (batch.lastOffset >= offset) continue;
+    start = batch.endPosition;
+    // An aborted transaction is dropped together with its marker. Otherwise it would never end, and the producer's
+    // later transactions would look aborted too.
+    if (batch.isControl) {
+      aborted = aborted.filter((each) => each.producerId !== batch.producerId || each.firstOffset > batch.lastOffset);
+    }
+  }
+  const rest = fetched.records.subarray(start);
+  if (rest.length === 0) return null;
+  // A view keeps the whole response in memory, so copy a small remainder.
+  const records = rest.length * 4 < rest.buffer.byteLength ? Buffer.from(rest) : rest;
+  return { ...fetched, records, abortedTransactions: aborted, bounds: null };
+}
+
+/**
+ * Fetched batches that a read did not consume. They are returned only to a read that continues at exactly the same
+ * offset, so a query that starts again fetches the current log.
+ */
+export class Leftovers {
+  readonly #clock: Clock;
+  /** Oldest first. */
+  readonly #kept = new Map<string, { readonly fetched: FetchedRecords; readonly keptAtMs: number }>();
+  #bytes = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** `log` identifies the partition's log and the isolation level. */
+  keep(log: string, offset: number, fetched: FetchedRecords): void {
+    const remainder = remainderOf(fetched, offset);
+    if (remainder === null) return;
+    const key = `${log} ${offset}`;
+    this.#remove(key);
+    this.#kept.set(key, { fetched: remainder, keptAtMs: this.#clock.monotonicMs() });
+    this.#bytes += remainder.records.length;
+    this.#evict();
+  }
+
+  take(log: string, offset: number): FetchedRecords | null {
+    this.#evict();
+    return this.#remove(`${log} ${offset}`);
+  }
+
+  #remove(key: string): FetchedRecords | null {
+    const fetched = this.#kept.get(key)?.fetched ?? null;
+    this.#kept.delete(key);
+    this.#bytes -= fetched?.records.length ?? 0;
+    return fetched;
+  }
+
+  #evict(): void {
+    const oldestMs = this.#clock.monotonicMs() - leftoverLifetimeMs;
+    for (const [key, { keptAtMs }] of this.#kept) {
+      if (keptAtMs >= oldestMs && this.#bytes <= leftoverBytesMax) return;
+      this.#remove(key);
+    }
+  }
+}

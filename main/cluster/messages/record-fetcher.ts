@@ -1,0 +1,177 @@
+// Fetches record batches for the message reader. It requests only as much as the caller needs, keeps what the caller
+// did not consume, and gives slow reads from remote storage more time.
+
+import { groupBy } from '../../core/group-by.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import { batchesIn } from '../../wire/records/record-batch.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { FetchSizes } from './fetch-sizes.ts';
+import { type FetchedRecords, Leftovers } from './fetched-records.ts';
+import { type FetchOutcome, fetchWithTransactions, type Isolation, unreachableLeader } from './leader-fetch.ts';
+
+/** The state that the rounds of one read share. */
+export type FetchRun = {
+  readonly topic: string;
+  readonly isolation: Isolation;
+  readonly positions: ReadonlyMap<number, number>;
+  /** Exclusive end offsets. A partition that is not listed has none. */
+  readonly until: ReadonlyMap<number, number>;
+  /** How many more bytes may be fetched only so that more partitions contribute to the result. */
+  spareBytes: number;
+  /** Partitions that have records at their position but returned none, longest waiting first. */
+  readonly starved: Set<number>;
+  /** How long a broker may take to read from remote storage. It is zero until a read has come back empty. */
+  remoteWaitMs: number;
+};
+
+/** The time after which a read gives up on a throttled or slow broker. The page waits 30 s for a response. */
+export const patienceMs = 18_000;
+const spareBytesPerRun = 1_048_576;
+const remoteWaitMs = { first: 1000, max: 8000 };
+
+export function startFetchRun(range: Pick<FetchRun, 'topic' | 'isolation' | 'positions' | 'until'>): FetchRun {
+  return { ...range, spareBytes: spareBytesPerRun, starved: new Set(), remoteWaitMs: 0 };
+}
+
+export class RecordFetcher {
+  readonly #client: ClusterClient;
+  readonly #clock: Clock;
+  readonly #sizes = new FetchSizes();
+  readonly #leftovers: Leftovers;
+
+  constructor(client: ClusterClient, clock: Clock) {
+    this.#client = client;
+    this.#clock = clock;
+    this.#leftovers = new Leftovers(clock);
+  }
+
+  /**
+   * Returns batches for about `wantedRecords` records in total. Partitions are omitted if the leftovers of the others
+   * are enough. Pass the batches to {@link keep} after advancing the positions.
+   */
+  async fetch(
+    run: FetchRun,
+    partitions: readonly number[],
+    wantedRecords: number,
+    waitMs: number,
+  ): Promise<readonly FetchOutcome[]> {
+    const kept: FetchOutcome[] = [];
+    const missing: number[] = [];
+    let keptRecords = 0;
+    for (const partition of partitions) {
+      const position = run.positions.get(partition) ?? 0;
+      const fetched = this.#leftovers.take(this.#logOf(run, partition), position);
+      if (fetched === null) {
+        missing.push(partition);
+        continue;
+      }
+      kept.push({ partition, kind: 'records', fetched });
+      keptRecords += recordsBetween(fetched, position, run.until.get(partition) ?? Infinity);
+    }
+    if (missing.length === 0 || (keptRecords >= wantedRecords && run.spareBytes <= 0)) return kept;
+    const share = Math.ceil(wantedRecords / partitions.length);
+    return [...kept, ...(await this.#fetchMissing(run, missing, share, waitMs))];
+  }
+
+  /** Keeps the batches at and after the partition's current position for the next fetch. */
+  keep(run: FetchRun, fetched: FetchedRecords): void {
+    const position = run.positions.get(fetched.partition) ?? 0;
+    if (position >= (run.until.get(fetched.partition) ?? Infinity)) return;
+    this.#leftovers.keep(this.#logOf(run, fetched.partition), position, fetched);
+  }
+
+  /** A new leader may have truncated the log, so leftovers are valid for one leader epoch. */
+  #logOf({ topic, isolation }: FetchRun, partition: number): string {
+    const leaderEpoch = this.#client.leaderEpochOf(topic, partition);
+    return `${topic} ${this.#client.topic(topic)?.topicId} ${partition} ${leaderEpoch} ${isolation}`;
+  }
+
+  async #fetchMissing(
+    run: FetchRun,
+    missing: readonly number[],
+    share: number,
+    waitMs: number,
+  ): Promise<readonly FetchOutcome[]> {
+    const { topic, isolation, positions, until, starved } = run;
+    // Only the first partition of a request is sure to get an oversized batch or, before Kafka 4.2, a remote read.
+    const requested = new Set(missing);
+    const ordered = new Set([...[...starved].filter((partition) => requested.has(partition)), ...missing]);
+    const offsetsLeft = (partition: number): number =>
+      Math.max(1, (until.get(partition) ?? Infinity) - (positions.get(partition) ?? 0));
+    const wanted = new Map([...ordered].map((partition) => [partition, Math.min(share, offsetsLeft(partition))]));
+    const plan = this.#sizes.plan(topic, wanted, run.spareBytes);
+    const all = [...plan.partitionBytes].map(([partition, maxBytes]) => ({
+      partition,
+      offset: positions.get(partition) ?? 0,
+      maxBytes,
+    }));
+    const startedMs = this.#clock.monotonicMs();
+    const byLeader = groupBy(all, ({ partition }) => this.#client.leaderOf(topic, partition));
+    const responses = await Promise.all(
+      [...byLeader].map(async ([leader, ranges]) => {
+        if (leader < 0) return ranges.map(({ partition }) => unreachableLeader(partition));
+        const maxBytes = Math.ceil((plan.totalBytes * ranges.length) / all.length);
+        // A starved partition has records, so the broker responds as soon as it has read them.
+        const isStarved = ranges.some(({ partition }) => starved.has(partition));
+        const maxWaitMs = isStarved ? Math.max(waitMs, run.remoteWaitMs) : waitMs;
+        const wasThrottled = this.#client.throttleLeftMs(leader) > 0;
+        const own = await fetchWithTransactions(this.#client, {
+          leader,
+          topic,
+          isolation,
+          ranges,
+          maxBytes,
+          maxWaitMs,
+        });
+        // A smaller response fits into the quota sooner.
+        if (!wasThrottled && own.some(({ kind }) => kind === 'throttled')) this.#sizes.shrink();
+        noteStarved(run, own);
+        return own;
+      }),
+    );
+    const outcomes = responses.flat();
+    const pieces = outcomes.flatMap((outcome) => (outcome.kind === 'records' ? [outcome.fetched.records] : []));
+    const bytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
+    run.spareBytes -= bytes;
+    this.#sizes.noteBatches(topic, pieces);
+    this.#sizes.noteRound(bytes, this.#clock.monotonicMs() - startedMs);
+    return outcomes;
+  }
+}
+
+/**
+ * Updates the starved partitions from one leader's response. A response without any records means that a read from
+ * remote storage did not finish within the fetch's wait time (KIP-405), so the next fetch waits longer.
+ */
+function noteStarved(run: FetchRun, outcomes: readonly FetchOutcome[]): void {
+  let [hasRecords, hasStarved] = [false, false];
+  for (const outcome of outcomes) {
+    if (outcome.kind !== 'records') continue;
+    const { partition, records, bounds } = outcome.fetched;
+    hasRecords ||= records.length > 0;
+    const isStarved = records.length === 0 && (run.positions.get(partition) ?? 0) < (bounds?.endOffset ?? 0);
+    hasStarved ||= isStarved;
+    if (isStarved) run.starved.add(partition);
+    else run.starved.delete(partition);
+  }
+  if (!hasStarved) return;
+  const nextWaitMs = hasRecords ? run.remoteWaitMs : run.remoteWaitMs * 2;
+  run.remoteWaitMs = Math.min(remoteWaitMs.max, Math.max(remoteWaitMs.first, nextWaitMs));
+}
+
+/** An upper bound for a batch that compaction has thinned out. */
+function recordsBetween({ records }: FetchedRecords, fromOffset: number, untilOffset: number): number {
+  let count = 0;
+  for (const batch of batchesIn(records)) {
+    const offsets = Math.min(untilOffset, batch.nextOffset) - fromOffset;
+    count += Math.max(0, Math.min(batch.recordCount ?? 1, offsets));
+  }
+  return count;
+}
+
+/** Describes why a partition returned no records within {@link patienceMs}. */
+export function stallReason(outcome: FetchOutcome): string {
+  return outcome.kind === 'throttled'
+    ? `broker ${outcome.leader} is throttling this client because it exceeds a quota`
+    : 'its leader did not return the records in time; they may be in remote storage';
+}

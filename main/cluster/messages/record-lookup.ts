@@ -1,0 +1,128 @@
+// Looks up records by partition and offset. Records that are close together are fetched together.
+
+import type { Position } from '../../contract/endpoints/messages.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { pause } from '../../runtime/pause.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { prepareCompression } from '../../wire/records/compression/compression.ts';
+import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
+import { recordsOf, type StoredRecord } from '../../wire/records/record.ts';
+import type { ClusterClient } from '../client/cluster-client.ts';
+import { ClusterError, refusalOf } from '../cluster-error.ts';
+import type { FetchedRecords } from './fetched-records.ts';
+import type { FetchOutcome } from './leader-fetch.ts';
+import type { MessagePlace } from './message-view.ts';
+import { patienceMs, RecordFetcher, stallReason, startFetchRun } from './record-fetcher.ts';
+import { transactionsIn } from './transactions.ts';
+
+export type FoundRecord = {
+  readonly batch: RecordBatch;
+  readonly record: StoredRecord;
+  readonly transaction: MessagePlace['transaction'];
+};
+
+/** A failed fetch is repeated once, because the leader may have changed. */
+const attemptsMax = 2;
+/** Records that are at most this many offsets apart share a fetch. */
+const neighborOffsetsMax = 8;
+const heldBytesMax = 32 * 1_048_576;
+const retryMs = 50;
+
+export class RecordLookup {
+  readonly #client: ClusterClient;
+  readonly #clock: Clock;
+  readonly #topic: string;
+  /** Not shared with paged reads, whose leftovers may hold records that have been deleted since. */
+  readonly #fetcher: RecordFetcher;
+  /** The offsets that have not been looked up yet, in ascending order, by partition. */
+  readonly #offsets = new Map<number, Set<number>>();
+  /** Records that were fetched along with an earlier one. */
+  readonly #held = new Map<string, FoundRecord>();
+  #heldBytes = 0;
+
+  constructor(client: ClusterClient, clock: Clock, topic: string, places: readonly Position[]) {
+    this.#client = client;
+    this.#clock = clock;
+    this.#topic = topic;
+    this.#fetcher = new RecordFetcher(client, clock);
+    for (const [partition, own] of groupBy(places, (place) => place.partition)) {
+      this.#offsets.set(partition, new Set(own.map(({ offset }) => offset).sort((a, b) => a - b)));
+    }
+  }
+
+  /**
+   * Returns the record, or null if it does not exist. Throws ClusterError if the
+   * partition cannot be read.
+   */
+  async find({ partition, offset }: Position): Promise<FoundRecord | null> {
+    const key = `${partition} ${offset}`;
+    this.#offsets.get(partition)?.delete(offset);
+    if (!this.#held.has(key)) {
+      const fetched = await this.#fetch(partition, offset);
+      if (fetched !== null) this.#hold(fetched, offset);
+    }
+    return this.#held.get(key) ?? null;
+  }
+
+  #hold(fetched: FetchedRecords, offset: number): void {
+    if (this.#heldBytes > heldBytesMax) {
+      this.#held.clear();
+      this.#heldBytes = 0;
+    }
+    const { partition, records, bounds } = fetched;
+    const offsets = this.#offsets.get(partition);
+    const transactions = transactionsIn(fetched);
+    this.#heldBytes += records.length;
+    for (const batch of batchesIn(records)) {
+      const transaction = transactions.stateOf(batch, batch.lastOffset);
+      // The first batch may still contain records that were deleted.
+      for (const record of recordsOf(batch, { fromOffset: bounds?.logStartOffset ?? 0 })) {
+        // A held record keeps its whole decompressed batch in memory.
+        if (batch.isCompressed) this.#heldBytes += record.sizeInBytes;
+        if (record.offset !== offset && offsets?.has(record.offset) !== true) continue;
+
+        this.#held.set(`${partition} ${record.offset}`, { batch, record, transaction });
+      }
+    }
+  }
+
+  /** Returns null if the offset is outside the log. An empty response inside the log does not mean that. */
+  async #fetch(partition: number, offset: number): Promise<FetchedRecords | null> {
+    const topic = this.#topic;
+    await prepareCompression();
+    if (this.#client.topic(topic) === null) await this.#client.refresh([topic]);
+    let lastOffset = offset;
+    for (const next of this.#offsets.get(partition) ?? []) {
+      if (next > lastOffset && next - lastOffset <= neighborOffsetsMax) lastOffset = next;
+    }
+    const positions = new Map([[partition, offset]]);
+    const run = startFetchRun({ topic, isolation: 'read_uncommitted', positions, until: new Map() });
+    const deadlineMs = this.#clock.monotonicMs() + patienceMs;
+    for (let failures = 0; ;) {
+      const [outcome] = await this.#fetcher.fetch(run, [partition], lastOffset - offset + 1, 0);
+      if (outcome === undefined || outcome.kind === 'out-of-range') return null;
+      if (outcome.kind === 'records' && !run.starved.has(partition)) return outcome.fetched;
+      if (outcome.kind === 'failed') {
+        if (++failures === attemptsMax) throw unreadable(topic, outcome);
+        await this.#client.refresh([topic]);
+        continue;
+      }
+      const waitMs = Math.max(retryMs, outcome.kind === 'throttled' ? this.#client.throttleLeftMs(outcome.leader) : 0);
+      if (this.#clock.monotonicMs() + waitMs > deadlineMs) {
+        const code = outcome.kind === 'throttled' ? 'THROTTLING_QUOTA_EXCEEDED' : 'READ_TIMED_OUT';
+        throw new ClusterError(code, `${topic}-${partition} was not read: ${stallReason(outcome)}`, 'try again later');
+      }
+      await pause(this.#clock, waitMs);
+    }
+  }
+}
+
+function unreadable(topic: string, { partition, errorCode, message }: FetchOutcome & { kind: 'failed' }): ClusterError {
+  const where = `${topic}-${partition}`;
+  if (errorCode !== ErrorCode.LEADER_NOT_AVAILABLE) {
+    return refusalOf(errorCode, `${where} could not be read: ${message}`, 'try again in a moment');
+  }
+  const advice = 'try again when its leader is available';
+  return new ClusterError('LEADER_NOT_AVAILABLE', `the leader of ${where} can’t be reached`, advice);
+}
