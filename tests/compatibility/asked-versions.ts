@@ -1,20 +1,20 @@
-// Which versions of which APIs each foreign client asked for, as a file that docs/reports/protocol.md is written from.
+// Stores which API versions each third-party client requested. docs/reports/protocol.md is generated from this file.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../benchmarks/clusters/cluster.ts';
 
-/** By the name of the API. */
+/** The requested versions, keyed by API name. */
 export type AskedVersions = Readonly<Record<string, readonly number[]>>;
 
 const file = (): string => join(projectRoot(), 'tests/compatibility/asked-versions.json');
 
-/** By client and its version. */
+/** Returns the requested versions, keyed by client name and version. */
 export function readAskedVersions(): Readonly<Record<string, AskedVersions>> {
   return JSON.parse(readFileSync(file(), 'utf8')) as Record<string, AskedVersions>;
 }
 
-/** Takes the place of what another version of the same client asked for. */
+/** Saves a client's requested versions, replacing those of any other version of the same client. */
 export function saveAskedVersions(client: string, asked: AskedVersions): void {
   const [name = ''] = client.split(' ');
   const others = Object.entries(readAskedVersions()).filter(([each]) => each.split(' ')[0] !== name);

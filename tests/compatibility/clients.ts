@@ -1,5 +1,5 @@
-// The clients of the matrix: which codecs each can write, and how its program comes to be on this machine.
-// What is installed goes below a cache directory outside the repository; what can't be had is "not here".
+// The clients of the compatibility matrix, the codecs that each supports, and how each is installed. Installations go
+// into a cache directory outside the repository. A client whose prerequisites are missing is reported as "not here".
 
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
@@ -9,14 +9,14 @@ import { projectRoot } from '../benchmarks/clusters/cluster.ts';
 export const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type Codec = (typeof codecs)[number];
 
-/** A program that takes the verbs of README.md. */
+/** The command of a client program that implements the verbs described in README.md. */
 export type Program = { readonly command: string; readonly args: readonly string[] };
 
 export type Setting = {
   readonly cache: string;
-  /** A directory of Apache Kafka's jars, when one is given. */
+  /** A directory of Apache Kafka's jars, or null to fetch them with Maven. */
   readonly kafkaLibs: string | null;
-  /** The address of a registry for the serializers; null: Highwater's own. */
+  /** URL of the registry for the serializer tests, or null to use Highwater's own. */
   readonly schemaRegistry: string | null;
 };
 
@@ -24,9 +24,9 @@ export type Client = {
   readonly name: string;
   readonly codecs: readonly Codec[];
   readonly canDelete: boolean;
-  /** Its program has the verb `transact`. */
+  /** Set if the client's program implements the `transact` verb. */
   readonly hasTransactions?: true;
-  /** Throws NotHere when this machine lacks what can't be installed into the cache. */
+  /** Installs the client. Throws NotHere if a prerequisite is missing that cannot be installed into the cache. */
   prepare(setting: Setting): Promise<Program>;
 };
 
@@ -98,14 +98,14 @@ export const clients: readonly Client[] = [
   { name: 'kafkajs', codecs: ['none', 'gzip'], canDelete: true, hasTransactions: true, prepare: prepareKafkajs },
   {
     name: 'platformatic',
-    // Its zstd is Node's own, which Node 20 does not have.
+    // This client uses Node's built-in zstd, which Node 20 lacks.
     codecs: hasZstd() ? codecs : ['none', 'gzip', 'snappy', 'lz4'],
     canDelete: true,
     prepare: preparePlatformatic,
   },
 ];
 
-/** The same program as a member of a consumer group of KIP-848. */
+/** Wraps a program so that its consumer uses the KIP-848 group protocol. */
 function inConsumerProtocol({ command, args }: Program): Program {
   return { command: 'env', args: ['GROUP_PROTOCOL=consumer', command, ...args] };
 }
@@ -191,7 +191,7 @@ async function preparePlatformatic({ cache }: Setting): Promise<Program> {
   return { command: process.execPath, args: [join(directory, 'client.mjs')] };
 }
 
-/** The command answers, or else what to do about it. */
+/** Checks that a required command runs, and otherwise throws NotHere with `advice` on installing it. */
 export async function need(command: string, args: readonly string[], advice: string): Promise<void> {
   try {
     await run(command, args);

@@ -1,4 +1,5 @@
-// A client's program at work: one verb run to its end, or a member of a group whose lines are read as they come.
+// Runs a client program: either one verb to completion, or a long-running group member whose output is parsed as it
+// arrives.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -15,7 +16,7 @@ export type ReadRecord = {
 const stderrCharsMax = 4000;
 const endTimeoutMs = 30_000;
 
-/** Runs one verb; gives what it printed, throws what it complained about. */
+/** Runs one verb and returns its stdout. Throws with its stderr if it fails. */
 export async function runVerb(program: Program, args: readonly string[], timeoutMs = 60_000): Promise<string> {
   const child = start(program, args);
   child.stdin?.end();
@@ -29,9 +30,9 @@ export async function runVerb(program: Program, args: readonly string[], timeout
 
 export class Member {
   readonly records: ReadRecord[] = [];
-  /** Null before the first assignment. */
+  /** The assigned partitions, or null before the first assignment. */
   assigned: ReadonlySet<number> | null = null;
-  /** Lines that the contract does not know. */
+  /** Output lines that are not part of the program contract in README.md. */
   readonly oddLines: string[] = [];
   readonly #child: ChildProcess;
   readonly #stderr: () => string;
@@ -45,7 +46,7 @@ export class Member {
     if (stdout !== null) createInterface({ input: stdout }).on('line', (line) => this.#onLine(line));
   }
 
-  /** Throws when the program is gone although nobody ended it. */
+  /** Throws if the program has exited unexpectedly. */
   check(): void {
     if (this.#exitCode !== null) throw new Error(`a member ended with ${this.#exitCode}: ${this.#stderr()}`);
   }
@@ -54,7 +55,7 @@ export class Member {
     return this.#stderr();
   }
 
-  /** Asks it to leave the group. */
+  /** Closes the program's stdin, which makes it leave the group, and waits for it to exit. */
   async end(): Promise<void> {
     this.check();
     this.#child.stdin?.end();
@@ -64,7 +65,7 @@ export class Member {
 
   abandon(): void {
     if (this.#exitCode !== null) return;
-    // Lets a wrapper end what it started; the other kind does not outlive its input for long.
+    // Close stdin before killing, so that a wrapper script can stop its own children.
     this.#child.stdin?.end();
     const child = this.#child;
     const timer = setTimeout(() => child.kill('SIGKILL'), 5000);

@@ -1,4 +1,4 @@
-// The matrix as a table for the terminal and as docs/reports/clients.md.
+// Formats the client matrix for the terminal and for docs/reports/clients.md.
 
 import { measuredWith } from '../support/reports.ts';
 import type { Difference } from './programs/differences.ts';
@@ -26,13 +26,13 @@ export function table(rows: readonly Row[]): string {
   return [format(head), rule, ...body.map(format)].join('\n');
 }
 
-/** What docs/reports/clients.md shows. */
+/** The data shown in docs/reports/clients.md. */
 export type Findings = {
   readonly rows: readonly Row[];
   readonly results: readonly ProgramResult[];
   /** Null when the programs were not run against Apache Kafka. */
   readonly differences: readonly Difference[] | null;
-  /** So many cases were given to both. */
+  /** Number of cases that ran against both products. */
   readonly comparedCases: number;
   readonly product: string;
 };
@@ -68,7 +68,7 @@ ${differences === null ? 'Not compared in this run.' : `Both were given ${compar
 ${failures.length === 0 ? '' : `\n## Failures\n\n${failures.join('\n')}\n`}`;
 }
 
-/** Of a difference whose reason is known, for the eye. */
+/** Maximum number of lines shown for a difference that has a known reason. */
 const explainedLinesMax = 4;
 
 export function differenceList(differences: readonly Difference[]): string {

@@ -1,5 +1,5 @@
-// npm run clients: every client of the matrix step by step, then every program of others, against a cluster. See
-// README.md beside this file.
+// `npm run clients` runs every client of the matrix step by step, and then every third-party program, against a
+// cluster. See README.md in this folder.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -81,11 +81,11 @@ async function main(): Promise<number> {
     if (values.bootstrap !== undefined) return [];
     const found: ProgramResult[] = [];
     for (const program of wanted) {
-      // A cluster for each: what one changes for good (kraft.version) is not the next one's business.
+      // Each program gets a fresh cluster, because some make irreversible changes such as upgrading kraft.version.
       const target = await start(whose, setting, programSettings);
       try {
         if (target.cluster === null) return [];
-        // A run that is cut off leaves what it found.
+        // Save after every case, so that an interrupted run keeps its results.
         const keep = whose === product ? (own: ProgramResult) => save([...found, own]) : () => {};
         const options = { cases: new RegExp(values.cases ?? ''), log: (line: string) => console.log(line), keep };
         const run = (cluster: Cluster) => runProgram(program, cluster, setting, options);
@@ -119,7 +119,10 @@ async function main(): Promise<number> {
   return rows.every(isWhole) && results.every(isWholeProgram) && areSame ? 0 : 1;
 }
 
-/** A program through a tap. Its answers then tell the tap's ports: not to be compared with others. */
+/**
+ * Runs a program through a Tap to record its API versions. Its output then contains the proxy's ports and cannot be
+ * compared with other runs.
+ */
 async function noteVersions(
   program: Program,
   cluster: Cluster,
@@ -135,7 +138,7 @@ async function noteVersions(
   }
 }
 
-/** Of the rows of several runs the last of each client. */
+/** Keeps only the last row of each client when several runs are merged. */
 const lastOfEach = (rows: readonly Row[]): Row[] => [...new Map(rows.map((row) => [row.name, row])).values()];
 
 type SavedOutcomes = { readonly rows: readonly Row[]; readonly results: readonly ProgramResult[] };
@@ -212,6 +215,6 @@ function complaints(row: Row): string[] {
   );
 }
 
-// So that the starters' own handlers of 'exit' end what they started.
+// Exit explicitly so that the clusters' 'exit' handlers stop their processes.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(130));
 process.exitCode = await main();

@@ -1,4 +1,4 @@
-// What every client has to show. The checks are here, not in the clients: their programs only do and print.
+// The steps that every client must pass. All assertions are here, and the client programs only act and print.
 
 import { Kafka, logLevel } from 'kafkajs';
 import { until } from '../benchmarks/clusters/cluster.ts';
@@ -13,7 +13,7 @@ export type Step = (typeof steps)[number];
 export type Outcome =
   | { readonly is: 'ok' }
   | { readonly is: 'failed'; readonly why: string }
-  /** The client has no such thing. */
+  /** The client does not support this feature. */
   | { readonly is: 'without' }
   /** An earlier step failed. */
   | { readonly is: 'not-reached' };
@@ -27,17 +27,17 @@ const padding = '0'.repeat(200);
 
 export type Surroundings = {
   readonly bootstrap: string;
-  /** What the client's own program is told: the brokers, or a tap before them. */
+  /** The bootstrap address given to the client program: the brokers themselves, or a Tap in front of them. */
   readonly programBootstrap: string;
   readonly observer: Observer;
-  /** Makes names of topics and groups unique on a cluster that is reused. */
+  /** Makes topic and group names unique on a reused cluster. */
   readonly suffix: string;
 };
 
 export async function walk(client: Client, program: Program, around: Surroundings): Promise<Outcomes> {
   const outcomes = Object.fromEntries(steps.map((step) => [step, { is: 'not-reached' }])) as Outcomes;
   const journey = new Journey(client, program, around);
-  /** Whether to go on. */
+  /** Runs a step, records its outcome, and returns whether it passed. */
   const attempt = async (step: Step, action: () => Promise<void>): Promise<boolean> => {
     try {
       await action();
@@ -81,7 +81,7 @@ class Journey {
   readonly #program: Program;
   readonly #around: Surroundings;
   readonly #members: Member[] = [];
-  /** What each record number was written with. */
+  /** The codec that each record number was written with. */
   readonly #written = new Map<number, Codec>();
   #nextNumber = 0;
   #partitions = partitionCount;
@@ -125,7 +125,7 @@ class Journey {
     this.#checkContents(member.records, 0);
   }
 
-  /** All is committed, so that taking over must neither repeat nor skip a record. */
+  /** Adds a second member once all offsets are committed, so the rebalance must neither repeat nor skip a record. */
   async secondJoins(): Promise<void> {
     await this.untilCommitted();
     const second = this.#start();
@@ -143,7 +143,7 @@ class Journey {
     if (second.records.length === 0) throw new Error('the second member read nothing');
   }
 
-  /** Asked with another client: the group's offsets are the ends of the partitions. */
+  /** Waits until the group's committed offsets, read with kafkajs, equal the partitions' end offsets. */
   async untilCommitted(): Promise<void> {
     const ends = await this.#around.observer.endOffsets(this.topic);
     const kafka = new Kafka({ brokers: this.#around.bootstrap.split(','), logLevel: logLevel.NOTHING });
@@ -224,7 +224,7 @@ class Journey {
     }
   }
 
-  /** Every record written from number `first` on: once, unchanged, and within its partition in order without a gap. */
+  /** Checks that every record numbered `first` or later was read once, unchanged, and without gaps in its partition. */
   #checkContents(records: readonly ReadRecord[], first: number): void {
     const expected = [...this.#written].filter(([n]) => n >= first);
     const seen = new Set<number>();
@@ -252,7 +252,7 @@ function checkOrder(records: readonly ReadRecord[]): void {
     byPartition.set(record.partition, list);
   }
   for (const [partition, list] of byPartition) {
-    // Across members only offsets tell the order; each member's own records came one after the other as they lie.
+    // Records from several members are merged here, so only their offsets give the order.
     const sorted = [...list].sort((a, b) => a.offset - b.offset);
     for (const [index, record] of sorted.entries()) {
       const before = sorted[index - 1];

@@ -1,5 +1,5 @@
-// The clusters that are asked: one node, three, one where guests log in, one whose timeouts are short, one that
-// forgets offsets soon; the same settings for both products.
+// The cluster setups that scenarios run on: one node, three nodes, one node with SASL users, one with short timeouts,
+// and one with short offset retention. Both products get the same configs.
 
 import type { ClusterOptions } from '../../benchmarks/clusters/cluster.ts';
 
@@ -12,10 +12,10 @@ export const places = [
 ] as const;
 export type Place = (typeof places)[number];
 
-/** May nothing that no entry allows. Who does not log in is the super user. */
+/** An unprivileged user that may do only what ACLs allow. Unauthenticated clients are the super user. */
 export const guest = { name: 'guest', password: 'guest' } as const;
 
-/** What takes its time otherwise happens at once. */
+/** Configs that shorten the broker's delays and minimum timeouts. */
 const hurried: Readonly<Record<string, string>> = {
   'transaction.abort.timed.out.transaction.cleanup.interval.ms': '200',
   'group.min.session.timeout.ms': '500',
@@ -27,7 +27,7 @@ const hurried: Readonly<Record<string, string>> = {
   'log.cleaner.backoff.ms': '200',
 };
 
-/** Groups without members go as soon as they have no offsets. */
+/** Configs that expire offsets after one minute. An empty group is deleted once it has no offsets left. */
 const forgetful: Readonly<Record<string, string>> = {
   'offsets.retention.minutes': '1',
   'offsets.retention.check.interval.ms': '500',
@@ -49,7 +49,7 @@ export const clusterOptions = (place: Place): ClusterOptions => ({
     'share.coordinator.state.topic.num.partitions': '1',
     'share.coordinator.state.topic.replication.factor': '1',
     'share.coordinator.state.topic.min.isr': '1',
-    // What the scenarios write is years old.
+    // Scenarios write timestamps that are years old, which retention would otherwise delete.
     'log.retention.ms': '-1',
     'group.initial.rebalance.delay.ms': '0',
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',

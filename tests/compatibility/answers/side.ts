@@ -1,4 +1,5 @@
-// One cluster as a scenario sees it: it is asked over the wire, and every answer is noted under the name of its step.
+// A scenario's client for one of the two clusters being compared. It sends requests and records each response under the
+// name of its step.
 
 import type { Node } from '../../benchmarks/clusters/cluster.ts';
 import { pause } from '../../benchmarks/clusters/cluster.ts';
@@ -15,24 +16,24 @@ import { RawClient } from '../../support/raw-client.ts';
 import { NormalForm } from './normal-form.ts';
 import { guest, type Place } from './settings.ts';
 
-/** What was answered, or what happened instead. */
+/** The recorded result of a step: the response, or what happened instead. */
 export type Note = { readonly step: string; readonly answer: unknown };
 
 export type Scenario = {
   readonly name: string;
-  /** One node when left out. */
+  /** The cluster setup to run on. Defaults to one node. */
   readonly place?: Place;
-  /** Who asks what is noted; the super user when left out, who prepares it in any case. */
+  /** The user that sends the recorded requests. Defaults to the super user, which always sends the setup requests. */
   readonly asker?: 'guest';
   run(side: Side): Promise<void>;
 };
 
 type AskOptions = {
-  /** Requests of one connection wait for each other; another name is another connection. */
+  /** Names the connection to use. Requests on the same connection are answered in order. */
   readonly on?: string;
-  /** The first node's when left out. */
+  /** The node to send to. Defaults to the first. */
   readonly node?: number;
-  /** The clients' when left out. */
+  /** The listener to send to. Defaults to the client listener. */
   readonly listener?: 'controller';
   readonly as?: 'guest' | 'super user';
   readonly timeoutMs?: number;
@@ -61,7 +62,7 @@ export class Side {
     try {
       await scenario.run(side);
     } catch (error) {
-      // What comes behind it is lost; the other scenarios are not.
+      // Record the failure and skip the rest of this scenario, so that the other scenarios still run.
       side.note('ended early', error instanceof Error ? error.message : String(error));
     } finally {
       side.close();
@@ -69,7 +70,7 @@ export class Side {
     return side.notes;
   }
 
-  /** Asks and notes the answer; null when there was none. */
+  /** Sends a request and records the response. Resolves with null if the connection closed or timed out. */
   async ask<Q, P>(
     step: string,
     api: Api<Q, P>,
@@ -83,7 +84,7 @@ export class Side {
     return typeof answer === 'string' ? null : answer;
   }
 
-  /** The same question in every version that Kafka serves; resolves with the last answer. */
+  /** Sends a request in every version that Kafka supports and records each response. Resolves with the last one. */
   async askEach<Q, P>(
     step: string,
     api: Api<Q, P>,
@@ -98,7 +99,10 @@ export class Side {
     return last;
   }
 
-  /** Asks until the answer satisfies, and notes that one: what takes effect a moment later. */
+  /**
+   * Repeats a request until `isSettled` accepts the response, and records only that one. Use it for changes that take
+   * effect with a delay.
+   */
   async askUntil<Q, P>(
     step: string,
     api: Api<Q, P>,
@@ -114,14 +118,14 @@ export class Side {
     return answer;
   }
 
-  /** For what a scenario needs and does not compare. Throws when there is no answer. */
+  /** Sends a setup request without recording the response. Throws if there is none. */
   async quietly<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>, options: AskOptions = {}): Promise<P> {
     const answer = await this.exchange(api, version, body, options);
     if (typeof answer === 'string') throw new Error(`${api.name} ${version}: ${answer}`);
     return answer;
   }
 
-  /** For requests that nobody answers. */
+  /** Sends a request that gets no response, such as Produce with acks=0. */
   async tell<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): Promise<void> {
     const [node] = this.nodes;
     if (node === undefined) throw new Error('no node');
@@ -130,7 +134,7 @@ export class Side {
     connection.write(Buffer.concat(encodeRequest(api, version, header, body).chunks));
   }
 
-  /** Bytes as they are, on a connection of their own: is there an answer, and does it begin with an error? */
+  /** Sends raw bytes on a new connection. Records the size and first bytes of the response, or that there was none. */
   async send(step: string, bytes: Buffer): Promise<void> {
     const [node] = this.nodes;
     if (node === undefined) throw new Error('no node');
@@ -142,7 +146,10 @@ export class Side {
     this.note(step, answer ?? closes);
   }
 
-  /** Gives a random text its name, so that it has the same in both clusters whatever answer tells it first. */
+  /**
+   * Assigns a placeholder to a random value now, so that both clusters use the same one regardless of which response
+   * shows the value first.
+   */
   know(text: string): string {
     this.#form.know(text);
     return text;
@@ -153,7 +160,7 @@ export class Side {
     this.notes.push({ step, answer });
   }
 
-  /** Asks until the answer satisfies; nothing is noted. */
+  /** Polls until the result is not null, without recording anything. */
   async until<T>(what: string, ask: () => Promise<T | null>): Promise<T> {
     const deadlineMs = performance.now() + setupTimeoutMs;
     for (;;) {
@@ -164,7 +171,7 @@ export class Side {
     }
   }
 
-  /** Made, known to every node and served by its leaders; resolves with its id. */
+  /** Creates a topic, waits until every node knows it and its leaders serve it, and resolves with its id. */
   async createTopic(
     name: string,
     partitions = 1,
@@ -198,7 +205,10 @@ export class Side {
     }
   }
 
-  /** The coordinator of a group (0), a transactional id (1) or a share partition (2); its log may still be loading. */
+  /**
+   * Finds the coordinator of a group (key type 0), transactional id (1) or share partition (2). It may still be
+   * loading.
+   */
   async coordinator(key: string, keyType = 0): Promise<number> {
     return this.until(`a coordinator of ${key}`, async () => {
       const found = await this.quietly(findCoordinatorApi, 6, { coordinatorKeys: [key], keyType });

@@ -1,5 +1,5 @@
-// What a cluster is filled with before its directories change hands: every codec, producer state, a compacted topic,
-// server timestamps, deleted records, a deleted topic, settings, group offsets, transactions.
+// Fills a cluster before the other product opens its directories: every codec, producer state, a compacted topic,
+// LogAppendTime timestamps, deleted records, a deleted topic, configs, group offsets and transactions.
 
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../../main/wire/protocol/messages/delete-records.ts';
@@ -17,15 +17,18 @@ import { accept, persist, Refused, type Wire } from './wire.ts';
 const codecs: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 export const recordsPerBatch = 20;
 export const group = 'billing';
-/** In plain-2. */
+/** The log start offset of plain-2 after its oldest records are deleted. */
 export const deletedBefore = 30;
 
-/** An idempotent producer that outlives the cluster it writes to. */
+/** The state of an idempotent producer, which is carried over from one cluster to the next. */
 export type Producer = {
   readonly id: number;
   readonly epoch: number;
   readonly nextSequence: Map<string, number>;
-  /** Its records' time: producers are forgotten by it (producer.id.expiration.ms), so it is not a fixed one. */
+  /**
+   * Base timestamp of the producer's records. It must be recent, because brokers expire producers by record time
+   * (producer.id.expiration.ms).
+   */
   readonly startedMs: number;
 };
 
@@ -50,7 +53,7 @@ export async function fill(wire: Wire): Promise<Producer> {
     const topics = [{ name: 'doomed', topicId: 'AAAAAAAAAAAAAAAAAAAAAA' }];
     const answer = await wire.askAny(deleteTopicsApi, 6, { topics, topicNames: [], timeoutMs: 10_000 });
     const code = answer.responses[0]?.errorCode ?? -1;
-    // Asked twice because the first answer was lost.
+    // UNKNOWN_TOPIC_OR_PARTITION (3) means that an earlier attempt succeeded and its response was lost.
     if (code !== 3) accept('DeleteTopics', code);
   });
   await persist('no broker that knows doomed any more', async () => {
@@ -73,7 +76,7 @@ export async function createTopic(
   await persist(`topic ${name}`, async () => {
     const answer = await wire.askAny(createTopicsApi, 7, { topics, timeoutMs: 10_000, validateOnly: false });
     const code = answer.topics[0]?.errorCode ?? -1;
-    // Asked twice because the first answer was lost.
+    // TOPIC_ALREADY_EXISTS (36) means that an earlier attempt succeeded and its response was lost.
     if (code !== 36) accept('CreateTopics', code);
   });
 }
@@ -92,7 +95,7 @@ export async function newProducer(wire: Wire): Promise<Producer> {
   return { id: answer.producerId, epoch: answer.producerEpoch, nextSequence: new Map(), startedMs: Date.now() };
 }
 
-/** Writes one batch with acks=all and gives its offset. */
+/** Writes one batch with acks=all and returns its base offset. */
 export async function produce(
   wire: Wire,
   producer: Producer,
@@ -115,7 +118,7 @@ async function send(
   sequence: number,
   codec: CompressionType,
 ): Promise<number> {
-  // From the sequence alone, so that a batch sent again is the same batch.
+  // The contents depend only on the sequence number, so that a resent batch has the same records.
   const records = Array.from({ length: recordsPerBatch }, (_, index) => ({
     key: Buffer.from(`key-${index}`),
     value: Buffer.from(`${topic}-${partition}-${sequence + index}-${'x'.repeat(index)}`),
@@ -134,7 +137,7 @@ async function send(
     answer.responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
   const answer = await wire.toLeader(topic, partition, produceApi, 9, body, (given) => {
     const { errorCode } = first(given);
-    // No use in asking again: an answer about the sequence is final.
+    // Do not retry a sequence error, which is final.
     if (errorCode !== outOfOrderSequence) accept('Produce', errorCode);
   });
   const { errorCode, baseOffset } = first(answer);
@@ -145,7 +148,10 @@ async function send(
 type Answer = { readonly errorCode: number; readonly baseOffset: number };
 const outOfOrderSequence = 45;
 
-/** Whether the cluster still knows what the producer did: its last batch sent again, a gap, then the next one. */
+/**
+ * Checks that the cluster kept the producer's state: a resent batch is deduplicated, a sequence gap is rejected, and
+ * the next batch is appended. Returns the problems found.
+ */
 export async function checkProducerState(
   wire: Wire,
   producer: Producer,
@@ -196,7 +202,7 @@ async function commit(wire: Wire, topic: string, offsets: readonly number[]): Pr
   });
 }
 
-/** One committed, with a group's offsets in it; one aborted. By a client that others wrote. */
+/** Uses kafkajs to commit one transaction that includes group offsets, and to abort another. */
 async function transactions(wire: Wire): Promise<void> {
   const kafka = kafkaFor(wire.addresses.join(','));
   const producer = kafka.producer({ transactionalId: 'ledger', idempotent: true, maxInFlightRequests: 1 });

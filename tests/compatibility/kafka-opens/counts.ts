@@ -1,9 +1,9 @@
-// How much each topic holds for one product and then for the other, on the same directories.
+// Tabulates each topic's record count before and after the other product takes over the same directories.
 
 import type { Facts } from './facts.ts';
 
 export type Handover = {
-  /** From whose hands into whose. */
+  /** Names the product that wrote the directories and the one that opened them. */
   readonly label: string;
   readonly topics: readonly { readonly name: string; readonly before: string; readonly after: string }[];
 };
@@ -17,12 +17,12 @@ function held({ topics }: Facts, name: string): string {
   const partitions = topics[name]?.partitions;
   if (partitions === undefined) return 'not there';
   const ends = partitions.reduce((sum, { endOffset }) => sum + endOffset, 0);
-  // Of what a cleaner may take meanwhile only the ends are known.
+  // Only end offsets are known for a topic that the cleaner may compact at any time.
   if (partitions.some(({ records }) => records === null)) return `up to offset ${ends}`;
   return String(partitions.reduce((sum, { records }) => sum + (records ?? 0), 0));
 }
 
-/** A row a topic, a column a handover: `before → after`. */
+/** Formats a table with one row per topic and one `before → after` column per handover. */
 export function countsTable(handovers: readonly Handover[]): string[] {
   const names = [...new Set(handovers.flatMap(({ topics }) => topics.map(({ name }) => name)))].sort();
   const cells = names.map((name) => [

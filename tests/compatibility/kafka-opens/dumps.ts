@@ -1,11 +1,11 @@
-// Kafka's own DumpLogSegments over every file of a log directory: what it complains about.
+// Runs Kafka's DumpLogSegments on every file of a log directory and collects the problems that it reports.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { java } from './nodes.ts';
 
 const dumped = /\.(log|index|timeindex|txnindex|snapshot)$/;
-/** What the tool says of a file that it can't make sense of, or whose index and log disagree. */
+/** Matches the tool's messages for an unreadable file, or for an index that disagrees with its log. */
 const complaint = /exception|mismatch|isvalid: false|out of order|not consecutive|not supported|could not|Invalid/i;
 
 const zeros = ' (zeros kept ahead)';
@@ -13,8 +13,8 @@ const zeros = ' (zeros kept ahead)';
 export type Dump = { readonly files: number; readonly complaints: readonly string[] };
 
 /**
- * `directory`: a node's, with a directory a partition. After a kill the indexes end in the zeros that were kept ahead;
- * the tool takes them for entries, of Kafka's own files as of ours.
+ * Dumps a node's log directory. After a kill, indexes end in preallocated zeros, which the tool mistakes for entries in
+ * Kafka's files as well as Highwater's. `isKilled` suppresses those complaints.
  */
 export async function dump(jars: string, directory: string, outputDirectory: string, isKilled: boolean): Promise<Dump> {
   const files = {

@@ -1,5 +1,6 @@
-// kraft.version 1 (KIP-853) with voters of both products: ours raises kraft.version, a node of Kafka stands in the place of
-// one of ours and joins by itself and by AddRaftVoter, leads alone, takes ours as voters, and is voted out while it leads.
+// Tests kraft.version 1 (KIP-853) with voters of both products. Highwater upgrades kraft.version, and a Kafka node
+// replaces a Highwater node. That node joins through AddRaftVoter, leads as the only voter, adds the Highwater nodes as
+// voters, is removed while it leads, and finally joins automatically.
 
 import { addRaftVoterApi } from '../../../main/wire/protocol/messages/add-raft-voter.ts';
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
@@ -11,7 +12,7 @@ import { KafkaNode, nodeIds, Ours, upArguments, whole, type Properties } from '.
 import type { Setting } from './stage.ts';
 import { accept, persist, Refused, type Wire } from './wire.ts';
 
-/** The node whose place Kafka takes. */
+/** The id of the node that Kafka replaces. */
 const kafkaId = 3;
 const read = { groups: [group, 'till'], cleaned: ['compacted'] };
 
@@ -88,14 +89,14 @@ function controllerOf(ours: Ours, id: number): { host: string; port: number } {
   return { host: address?.[1] ?? '', port: Number(address?.[2]) };
 }
 
-/** As of a node that knows its voters from the log: it is told whom to ask, and nothing of who votes. */
+/** Returns the properties of a node with dynamic voters: bootstrap servers instead of a static voter list. */
 function propertiesOf(ours: Ours, more: Properties): Properties {
   const { 'controller.quorum.voters': _, ...properties } = ours.properties(kafkaId);
   const servers = nodeIds.map((id) => controllerOf(ours, id)).map(({ host, port }) => `${host}:${port}`);
   return { ...properties, 'controller.quorum.bootstrap.servers': servers.join(','), ...more };
 }
 
-/** The quorum's voters, asked and changed through any broker. */
+/** Describes and changes the quorum's voters through any broker. */
 class Voters {
   readonly #wire: Wire;
   readonly #controllerOf: (id: number) => { host: string; port: number };
@@ -105,7 +106,10 @@ class Voters {
     this.#controllerOf = controllerAddress;
   }
 
-  /** Refused until every voter has told its leader that it supports the version. */
+  /**
+   * Upgrades kraft.version to 1. It retries because the leader refuses until every voter has reported support for that
+   * version.
+   */
   raise(): Promise<void> {
     return persist('kraft.version 1', async () => {
       const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel: 1, upgradeType: 1 }];

@@ -1,5 +1,5 @@
-// Everything that a cluster serves, as data that compares: topics with ids and settings, the bytes of their records,
-// the producers it knows, group offsets. Two products on the same directories must give the same.
+// Collects everything that a cluster serves in comparable form: topics with their ids and configs, a hash of their
+// records, producer state and group offsets. Both products must report the same for the same directories.
 
 import { createHash } from 'node:crypto';
 import { describeConfigsApi } from '../../../main/wire/protocol/messages/describe-configs.ts';
@@ -15,7 +15,7 @@ type PartitionFacts = {
   readonly endOffset: number;
   readonly lastStableOffset: number;
   readonly batches: number;
-  /** Without markers of transactions; null: not read. */
+  /** Number of records, excluding transaction markers, or null if the partition was not read. */
   readonly records: number | null;
   readonly sha256: string;
   readonly producers: readonly string[];
@@ -32,11 +32,14 @@ export type Facts = {
 
 const earliest = -2;
 const latest = -1;
-/** Where a setting was given: Kafka's ConfigSource. */
+/** Values of Kafka's ConfigSource. */
 const topicSource = 1;
 const clusterDefaultSource = 3;
 
-/** `cleaned`: topics whose records the cleaner may remove meanwhile; of them only ends and settings are compared. */
+/**
+ * Collects the cluster's state. The records of topics listed in `cleaned` are not read, because the cleaner may remove
+ * some at any time.
+ */
 export async function factsOf(
   wire: Wire,
   options: { groups: readonly string[]; cleaned: readonly string[] },
@@ -161,7 +164,7 @@ async function groupOffsets(wire: Wire, groupId: string): Promise<string[]> {
     .sort();
 }
 
-/** What differs, as readable lines; none when the two are alike. */
+/** Compares two values recursively and returns one line per difference. */
 export function differences(expected: unknown, actual: unknown, path = ''): string[] {
   if (Object.is(expected, actual)) return [];
   const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;

@@ -1,15 +1,18 @@
-// Kafka's own metadata shell over a node's metadata log and its snapshots: which topics it finds in them.
+// Runs Kafka's metadata shell on a node's metadata log and snapshots, and checks which topics it finds.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { java } from './nodes.ts';
 
-/** The shell is in a jar (kafka-shell) that the server does without. */
+/** The shell is in a separate jar, kafka-shell, which the server does not need. */
 export function hasMetadataShell(jars: string): boolean {
   return readdirSync(jars).some((name) => name.startsWith('kafka-shell-'));
 }
 
-/** What is wrong; `topics`: all that the cluster has, internal ones too. A snapshot knows only those of its time. */
+/**
+ * Returns the problems found. `topics` lists all of the cluster's topics, including internal ones. A snapshot may lack
+ * topics that were created after it.
+ */
 export async function askMetadataShell(
   jars: string,
   directory: string,
@@ -33,8 +36,8 @@ export async function askMetadataShell(
 }
 
 /**
- * The shell obeys as soon as a record is loaded, now and then before what it loaded is on show, and then finds nothing:
- * so it is asked up to five times.
+ * Lists the topics, trying up to five times. The shell sometimes runs its command before the loaded metadata is
+ * published, and then finds nothing.
  */
 async function askUntilTold(jars: string, file: string, output: string): Promise<string[]> {
   for (let attempt = 1; ; attempt++) {
@@ -53,6 +56,6 @@ async function topicsIn(jars: string, file: string, output: string): Promise<str
   const lines = existsSync(output) ? readFileSync(output, 'utf8').split('\n') : [];
   if (code !== 0)
     throw new Error(`the metadata shell ended with code ${code} on ${file}: ${lines.slice(-5).join(' ')}`);
-  // Log lines begin with the thread's name; control records are none of the shell's business.
+  // Drop the shell's log lines, which start with a thread name or with SLF4J.
   return lines.filter((line) => line !== '' && !line.startsWith('[') && !line.startsWith('SLF4J'));
 }

@@ -1,4 +1,4 @@
-// A cluster whose nodes are of either product, each able to be exchanged, killed and started again.
+// A cluster that mixes Highwater and Kafka nodes. Each node can be swapped for the other product, killed and restarted.
 
 import { KafkaNode, Ours, upArguments, whole } from './nodes.ts';
 import type { Wire } from './wire.ts';
@@ -6,14 +6,14 @@ import type { Wire } from './wire.ts';
 export type Product = 'ours' | 'kafka';
 
 export class MixedCluster {
-  /** `options`: further ones of `highwater up`. */
+  /** Starts a cluster of Highwater nodes. `options` are extra arguments for `highwater up`. */
   static async up(jars: string, directory: string, options: readonly string[] = []): Promise<MixedCluster> {
     const args = [...(await upArguments()), ...options];
     return new MixedCluster(jars, directory, await Ours.up(`${directory}/cluster`, args));
   }
 
   readonly #jars: string;
-  /** Where Kafka's properties and output are. */
+  /** The directory for the Kafka nodes' properties files and output. */
   readonly #directory: string;
   readonly #ours: Ours;
   readonly #kafka = new Map<number, KafkaNode>();
@@ -36,12 +36,15 @@ export class MixedCluster {
     return `${this.#ours.directory}/node-${id}`;
   }
 
-  /** Every node sees all nodes, and every replica of every partition is in sync. */
+  /** Waits until every node sees all nodes and every replica is in sync. */
   async whole(): Promise<void> {
     await whole(this.wire, [...this.#kafka.values()]);
   }
 
-  /** Stops a node in order; the other product stands in its place, on its directory, until the cluster is whole. */
+  /**
+   * Stops a node cleanly, runs `meanwhile`, starts the other product on the node's directory, and waits until the
+   * cluster is in sync.
+   */
   async exchange(id: number, to: Product, meanwhile: () => Promise<void>): Promise<void> {
     if (to === 'kafka') await this.#ours.broker('stop', id);
     else await this.#kafka.get(id)?.stop();
@@ -52,7 +55,7 @@ export class MixedCluster {
     await this.whole();
   }
 
-  /** SIGKILL; `meanwhile` runs while the node is gone. Ends when the node is back and the cluster whole. */
+  /** Kills a node with SIGKILL, runs `meanwhile`, restarts the node, and waits until the cluster is in sync. */
   async killed(id: number, meanwhile: () => Promise<void>): Promise<void> {
     const product = this.product(id);
     if (product === 'kafka') await this.#kafka.get(id)?.kill();
@@ -68,14 +71,14 @@ export class MixedCluster {
     this.#kafka.set(id, KafkaNode.start(this.#jars, this.#directory, this.#ours.properties(id)));
   }
 
-  /** In order, the nodes of Kafka one after another first. */
+  /** Shuts down cleanly, stopping the Kafka nodes first, one at a time. */
   async stop(): Promise<void> {
     for (const node of this.#kafka.values()) await node.stop();
     this.#kafka.clear();
     await this.#ours.down();
   }
 
-  /** Whatever state it is in. */
+  /** Tears the cluster down in any state, killing the Kafka nodes. */
   async down(): Promise<void> {
     await Promise.all([...this.#kafka.values()].map((node) => node.kill()));
     await this.#ours.down();

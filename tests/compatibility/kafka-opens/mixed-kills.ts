@@ -1,6 +1,6 @@
-// SIGKILL in a cluster of both products: with one and with two nodes of Kafka among three, each node is killed while
-// idempotent producers write with acks=all, the active controllers once more. Nothing that was acknowledged may be lost,
-// repeated or moved, and at the end the replicas of both products hold the same bytes.
+// Kills nodes of a mixed cluster, first with one and then with two Kafka nodes out of three. While idempotent producers
+// write with acks=all, each node is killed once and the active controller twice more. No acknowledged record may be
+// lost, duplicated or moved, and the replicas of both products must end up byte-identical.
 
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ import { accept, persist, type Wire } from './wire.ts';
 
 const topic = 'under-fire';
 const partitions = [0, 1, 2];
-/** Acknowledged while a node is away, before it may come back: as many in each partition. */
+/** Batches that each partition must acknowledge while a node is down, before the node is restarted. */
 const batchesPerKill = 5;
 
 export async function mixedKills({ jars, directory, say }: Setting): Promise<string[]> {
@@ -42,7 +42,7 @@ export async function mixedKills({ jars, directory, say }: Setting): Promise<str
       say(`${nodeIds.map((id) => `${id}: ${cluster.product(id)}`).join(', ')}`);
       for (const writer of writers) writer.begin();
       for (const id of nodeIds) await kill(id, `node ${id}`);
-      // Twice: the first that takes over is mostly of the other product.
+      // Kill the controller twice, because its first successor is usually of the other product.
       await kill(await controllerOf(wire), 'the active controller');
       await kill(await controllerOf(wire), 'the active controller');
       await Promise.all(writers.map((writer) => writer.end()));
@@ -59,7 +59,7 @@ export async function mixedKills({ jars, directory, say }: Setting): Promise<str
   return problems;
 }
 
-/** Writes batch after batch to one partition; each is sent until it is acknowledged. */
+/** Writes batches to one partition continuously, retrying each until it is acknowledged. */
 class Writer {
   readonly #wire: Wire;
   readonly #producer: Producer;
@@ -82,7 +82,7 @@ class Writer {
   begin(): void {
     this.#isEnding = false;
     this.#writing = this.#write();
-    // Whoever waits for more or for the end is told.
+    // Avoid an unhandled rejection. `more` and `end` report the error.
     this.#writing.catch(() => undefined);
   }
 
@@ -91,7 +91,7 @@ class Writer {
     await this.#writing;
   }
 
-  /** Until so many more batches are acknowledged. */
+  /** Waits until `batches` more batches have been acknowledged. */
   async more(batches: number): Promise<void> {
     const wanted = this.#offsets.length + batches;
     const acknowledged = persist(`${batches} batches in ${topic}-${this.#partition}`, () =>
@@ -106,7 +106,7 @@ class Writer {
     }
   }
 
-  /** What the log holds beside what was acknowledged, both in the order of the sequence. */
+  /** Compares the log with the acknowledged batches in sequence order, and returns the problems found. */
   async check(): Promise<string[]> {
     const problems: string[] = [];
     let sequence = 0;
@@ -139,7 +139,7 @@ async function controllerOf(wire: Wire): Promise<number> {
   });
 }
 
-/** Replicas that differ, by the batches in their segments. */
+/** Hashes the batches in each replica's segment files, and reports a problem if the replicas differ. */
 function unlike(cluster: MixedCluster, partition: number): string[] {
   const sums = nodeIds.map((id) => batchesSum(join(cluster.logDirectory(id), `${topic}-${partition}`)));
   return new Set(sums).size === 1 ? [] : [`${topic}-${partition}: replicas differ: ${sums.join(', ')}`];

@@ -1,5 +1,5 @@
-// A cluster of both products: each of our nodes is stopped and Kafka stands in its place, then the way back, while an
-// idempotent producer goes on with acks=all. A node that came in must catch up, lead, and vote.
+// Replaces each Highwater node with Kafka, one at a time, and then swaps them back. An idempotent producer writes with
+// acks=all between the steps. Each new node must catch up, lead partitions and vote.
 
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { electLeadersApi } from '../../../main/wire/protocol/messages/elect-leaders.ts';
@@ -17,7 +17,7 @@ export function mixed(setting: Setting): Promise<string[]> {
   return exchanged(setting, nodeIds, []);
 }
 
-/** Nodes of both know each other by certificates and logins. */
+/** The same swap with nodes that authenticate to each other over TLS and SASL. */
 export function mixedSecured(setting: Setting): Promise<string[]> {
   return exchanged(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);
 }
@@ -60,7 +60,7 @@ async function exchanged(
   return problems;
 }
 
-/** All but the topic that is written to meanwhile. */
+/** Omits the topic that is written to during the swap. */
 function untouched(facts: Facts): Facts {
   const { plain: _, ...topics } = facts.topics;
   return { ...facts, topics };
@@ -73,7 +73,7 @@ async function write(wire: Wire, producer: Producer, written: Map<string, number
   }
 }
 
-/** The node leads the partitions that it is preferred for, and follows or leads the quorum at its end. */
+/** Checks that the node leads its preferred partitions, and is either the quorum's leader or a caught-up voter. */
 async function takesPart(wire: Wire, id: number, product: string): Promise<string[]> {
   await persist('the preferred leaders', async () => {
     const answer = await wire.askAny(electLeadersApi, 2, { electionType: 0, topicPartitions: null, timeoutMs: 8000 });

@@ -1,4 +1,4 @@
-// The nodes of both products, each able to stand in the other's place: same node id, same ports, same directory.
+// Starts and stops nodes of both products. Either can replace the other, with the same node id, ports and directory.
 
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,11 +8,13 @@ import { freePorts, killAndWait, projectRoot, until } from '../../benchmarks/clu
 import { persist, Wire } from './wire.ts';
 
 const readyTimeoutMs = 240_000;
-/** Three nodes of Kafka that stop at once wait for a controller that is gone, too. */
+/** Long, because three Kafka nodes that stop at once each wait for a controller that has already stopped. */
 const endTimeoutMs = 240_000;
 export const nodeIds = [1, 2, 3] as const;
 
-/** Generous, so that three JVMs that start at once on a busy machine still make a quorum; and few internal partitions. */
+/**
+ * Long timeouts, so that three JVMs starting at once on a busy machine still form a quorum, and small internal topics.
+ */
 export const calmSettings: Properties = {
   'controller.quorum.election.timeout.ms': '4000',
   'controller.quorum.fetch.timeout.ms': '10000',
@@ -21,17 +23,17 @@ export const calmSettings: Properties = {
   'replica.lag.time.max.ms': '60000',
   'offsets.topic.num.partitions': '4',
   'transaction.state.log.num.partitions': '4',
-  // So that snapshots of the metadata are among the files.
+  // Low enough that metadata snapshots are written.
   'metadata.log.max.record.bytes.between.snapshots': '4096',
-  // A log start that was not written yet is lost with a crash, in both products.
+  // In both products, a crash loses a log start offset that has not been checkpointed yet.
   'log.flush.start.offset.checkpoint.interval.ms': '1000',
 };
-/** The least work for a virtual machine that lives for a minute. */
+/** Flags that minimize the overhead of a JVM that runs for about a minute. */
 const javaFlags = ['-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
 export type Properties = Readonly<Record<string, string>>;
 
-/** Our cluster on `directory`, by its command. */
+/** A Highwater cluster in `directory`, controlled through the CLI. */
 export class Ours {
   readonly directory: string;
   readonly bootstrap: string;
@@ -65,7 +67,7 @@ export class Ours {
     return new Wire(this.bootstrap);
   }
 
-  /** The properties that a node of Kafka needs to stand in the place of ours. */
+  /** Returns the properties that a Kafka node needs to replace Highwater's node `id`. */
   properties(id: number, logDir = join(this.directory, `node-${id}`)): Properties {
     const file = join(this.directory, `highwater/broker-${id}.json`);
     const { properties } = JSON.parse(readFileSync(file, 'utf8')) as { properties: Properties };
@@ -85,7 +87,7 @@ export class Ours {
     await end(this.#supervisor, 'SIGTERM');
   }
 
-  /** SIGKILL of every process, the brokers first. */
+  /** Kills the brokers and then the supervisor with SIGKILL. */
   async kill(): Promise<void> {
     const { brokers } = JSON.parse(readFileSync(join(this.directory, 'highwater/running.json'), 'utf8')) as {
       brokers: readonly { pid: number }[];
@@ -145,7 +147,7 @@ export function startKafka(jars: string, directory: string, properties: readonly
   return properties.map((each) => KafkaNode.start(jars, directory, each));
 }
 
-/** Every node sees all nodes, and every replica of every partition is in sync. */
+/** Waits until every node sees all nodes and every replica is in sync. */
 export async function whole(wire: Wire, nodes: readonly KafkaNode[] = []): Promise<void> {
   await persist(
     'a whole cluster',
@@ -170,7 +172,7 @@ export function cli(): string {
   return join(projectRoot(), 'dist/cli/main.js');
 }
 
-/** No process outlives this run, however it ends. */
+/** Kills the child when this process exits. */
 function endWithUs(child: ChildProcess): void {
   const kill = () => void child.kill('SIGKILL');
   process.on('exit', kill);
@@ -188,7 +190,7 @@ async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   );
 }
 
-/** A `--port` such that the controllers' ports, a hundred above, are free as well. */
+/** Returns `--port` arguments for which the broker ports and the controller ports, 100 higher, are all free. */
 export async function upArguments(): Promise<string[]> {
   const first = await until('six ports in a row and a hundred above', 10_000, async () => {
     const [port = 0] = await freePorts(1);
@@ -207,7 +209,7 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
-/** Until every node has written that records before the offset are deleted. */
+/** Waits until every node has checkpointed the partition's log start offset. */
 export async function startWritten(directory: string, topic: string, partition: number, offset: number): Promise<void> {
   const line = `${topic} ${partition} ${offset}\n`;
   await until(`${line.trim()} in each log-start-offset-checkpoint`, readyTimeoutMs, () =>

@@ -1,17 +1,17 @@
-// docs/reports/kafka-opens.md from the outcome of a run.
+// Generates docs/reports/kafka-opens.md from the outcomes of a run.
 
 import { measuredWith } from '../../support/reports.ts';
 import { countsTable, type Handover } from './counts.ts';
 import { stages } from './stages.ts';
 
 export type Outcome = {
-  /** Of its stage. */
+  /** The name of the stage. */
   readonly name: string;
   readonly problems: readonly string[];
   readonly handovers: readonly Handover[];
 };
 
-/** Of a stage with several outcomes the last one counts. */
+/** Renders the page. If a stage has several outcomes, the last one is used. */
 export function page(outcomes: readonly Outcome[]): string {
   const last = new Map(outcomes.map((each) => [each.name, each]));
   const known = stages.flatMap(({ name, title }) => {

@@ -1,4 +1,4 @@
-// Reads a partition batch by batch from its leader, whichever product that is at the moment.
+// Reads a partition batch by batch from its current leader, which may be of either product.
 
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { batchesIn, type RecordBatch } from '../../../main/wire/records/record-batch.ts';
@@ -6,7 +6,7 @@ import { accept, type Wire } from './wire.ts';
 
 const chunkBytes = 1 << 20;
 
-/** All batches in [startOffset, endOffset); each is only good until the next. */
+/** Yields all batches in [startOffset, endOffset). Each is valid only until the next one is yielded. */
 export async function* batchesOf(
   wire: Wire,
   topic: string,

@@ -1,5 +1,6 @@
-// npm run kafka-opens -- --kafka-libs DIR: Apache Kafka 4.3.1 on our data directories, ours on Kafka's, and clusters of
-// both. Everything that is served is compared before and after. See docs/reports/kafka-opens.md for where it stands.
+// `npm run kafka-opens -- --kafka-libs DIR` runs Apache Kafka 4.3.1 on Highwater's data directories, Highwater on
+// Kafka's, and mixed clusters. Everything that the cluster serves is compared before and after. The results are in
+// docs/reports/kafka-opens.md.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -78,7 +79,7 @@ function say(text: string, code: number): number {
   return code;
 }
 
-/** Why a stage ended early, with what was behind it. */
+/** Returns the messages of an error and its chain of causes. */
 function reason(error: unknown): string[] {
   const lines: string[] = [];
   for (let each = error; each !== undefined; each = each instanceof Error ? each.cause : undefined) {

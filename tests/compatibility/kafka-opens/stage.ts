@@ -1,4 +1,4 @@
-// What a stage of the run is given, and what it is.
+// The interface of a stage of the run, and the context that it receives.
 
 import type { Facts } from './facts.ts';
 
@@ -6,7 +6,7 @@ export type Setting = {
   readonly jars: string;
   readonly directory: string;
   say(text: string): void;
-  /** What one product served, and then the other, for the page. */
+  /** Records what each product served before and after a handover, for the report. */
   handedOver(label: string, before: Facts, after: Facts): void;
 };
 

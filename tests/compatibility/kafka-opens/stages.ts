@@ -1,4 +1,5 @@
-// The ways in which directories and clusters change hands. Each stage gives what went wrong; nothing means it holds.
+// The stages, each a different way of handing directories or nodes from one product to the other. A stage returns its
+// problems, so an empty list is a pass.
 
 import { cpSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
@@ -72,7 +73,10 @@ export const stages: readonly Stage[] = [
 
 const read = { groups: [group, 'till'], cleaned: ['compacted'] };
 
-/** As our brokers name it on Windows and macOS, where a topic `STAMPED` would have the plain name. */
+/**
+ * Renames a partition directory as Highwater would name it on Windows and macOS if a topic `STAMPED` already had the
+ * plain name.
+ */
 function asBesideAnother(cluster: string): void {
   for (const id of nodeIds) renameSync(join(cluster, `node-${id}/stamped-0`), join(cluster, `node-${id}/stamped-00`));
 }
@@ -118,7 +122,7 @@ async function taken(
   return problems;
 }
 
-/** Kafka's tools over every file of every node, one after another: a virtual machine each. */
+/** Runs Kafka's offline tools on the nodes' files. They run sequentially, since each starts a JVM. */
 async function readByTools(
   { jars, directory, say }: Setting,
   cluster: string,
@@ -143,12 +147,15 @@ async function readByTools(
   return problems;
 }
 
-/** With the internal ones that the contents bring about. */
+/** Lists the cluster's topics, including the internal ones that filling it created. */
 function topicsOf(facts: Facts): string[] {
   return [...Object.keys(facts.topics), '__consumer_offsets', '__transaction_state'];
 }
 
-/** Kafka on the directories: it must serve what ours served, and go on from there. Gives what it served at the end. */
+/**
+ * Starts Kafka on the directories and checks that it serves what Highwater served and accepts further writes. Returns
+ * its final state.
+ */
 async function inKafka(
   { jars, directory, say, handedOver }: Setting,
   run: {

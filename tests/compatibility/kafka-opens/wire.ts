@@ -1,5 +1,5 @@
-// Asks a cluster of either product over the wire, patiently: leaders move and coordinators load while nodes change
-// hands, so that every question is asked again until it is answered or its time is over.
+// A retrying Kafka protocol client for either product. Leaders move and coordinators reload while nodes are swapped, so
+// requests are retried until they succeed or time out.
 
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
@@ -11,7 +11,7 @@ const answerTimeoutMs = 10_000;
 const patienceMs = 90_000;
 const pauseMs = 150;
 
-/** An error code in an answer; whoever asks decides whether to ask again. */
+/** An error code in a response. The caller decides whether to retry. */
 export class Refused extends Error {
   readonly errorCode: number;
   constructor(what: string, errorCode: number) {
@@ -24,7 +24,7 @@ export function accept(what: string, errorCode: number): void {
   if (errorCode !== 0) throw new Refused(what, errorCode);
 }
 
-/** Tries until it works; the last reason stands in the error. */
+/** Retries `attempt` until it succeeds. On timeout, the last failure is the error's cause. */
 export async function persist<T>(what: string, attempt: () => Promise<T>, timeoutMs = patienceMs): Promise<T> {
   const deadlineMs = performance.now() + timeoutMs;
   for (;;) {
@@ -44,7 +44,7 @@ export class Wire {
     this.addresses = bootstrap.split(',');
   }
 
-  /** One question to one broker on a connection of its own. */
+  /** Sends one request to one broker on a new connection. */
   async ask<Q, P>(address: string, api: Api<Q, P>, version: number, body: Writable<Q>): Promise<P> {
     const client = await RawClient.connect(address);
     let timer: NodeJS.Timeout | undefined;
@@ -59,7 +59,7 @@ export class Wire {
     }
   }
 
-  /** To whichever broker answers. */
+  /** Sends a request to each broker in turn until one responds. */
   async askAny<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): Promise<P> {
     let reason: unknown = null;
     for (const address of this.addresses) {
@@ -81,7 +81,9 @@ export class Wire {
     return address === undefined ? this.askAny(metadataApi, 12, body) : this.ask(address, metadataApi, 12, body);
   }
 
-  /** Asks the partition's leader, and again when it is another one by now. */
+  /**
+   * Sends a request to the partition's leader. If it fails or `check` throws, looks up the leader again and retries.
+   */
   toLeader<Q, P>(
     topic: string,
     partition: number,
@@ -101,7 +103,7 @@ export class Wire {
     });
   }
 
-  /** Asks the group's coordinator. */
+  /** Sends a request to the group's coordinator, retrying like `toLeader`. */
   toCoordinator<Q, P>(
     group: string,
     api: Api<Q, P>,

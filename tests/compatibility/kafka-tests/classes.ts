@@ -1,6 +1,6 @@
-// Which of Kafka's test classes are run: those that talk to a cluster as clients do. Most ask for one by @ClusterTest,
-// the older ones (in `kafka.…`) make their brokers from configurations. Left out are those that go on without most of the
-// brokers (ClientRebootstrapTest): here the majority of the controllers goes with them.
+// The Kafka test classes to run: those that use a cluster as clients do. Most get their cluster from @ClusterTest, and
+// the older ones (in `kafka.…`) create brokers from configs. Classes that stop most brokers (ClientRebootstrapTest) are
+// excluded, because in Highwater that also stops the majority of the controllers.
 
 export const groups: readonly { readonly title: string; readonly classes: readonly string[] }[] = [
   {

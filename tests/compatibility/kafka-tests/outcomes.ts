@@ -1,12 +1,12 @@
-// What became of each test, and in which words it is told.
+// Classifies and formats the outcome of each Kafka test.
 
 import { reasonFor } from './reasons.ts';
 
-/** As `RunTests.java` says it. */
+/** A test result as printed by `RunTests.java`. */
 export type Told = {
   readonly className: string;
   readonly name: string;
-  /** Of one run of the test: several may go by one name, with other settings. */
+  /** Identifies one invocation. A test can run several times under one name with different configs. */
   readonly id: string;
   readonly outcome: 'successful' | 'failed' | 'aborted';
   readonly reason: string;
@@ -18,8 +18,10 @@ export type Outcome = {
   readonly name: string;
   readonly id: string;
   /**
-   * `differs`: fails, for a reason that is known. `inside`: needs what only Kafka's own classes can show.
-   * `repeated`: the same test on a cluster that ours would be no other than.
+   * Besides passing or failing, a test can be:
+   * - `differs`: it fails for a known reason.
+   * - `inside`: it needs access to Kafka's internal classes.
+   * - `repeated`: it repeats another run on a cluster type that makes no difference to Highwater.
    */
   readonly is: 'passed' | 'failed' | 'differs' | 'inside' | 'repeated';
   readonly reason: string;
@@ -33,7 +35,7 @@ export function judged({ className, name, id, outcome, reason }: Told): Outcome 
   return known === null ? { ...told, is: 'failed' } : { ...told, is: 'differs', reason: known };
 }
 
-/** Of several runs of a test the last one counts. */
+/** Keeps only the last outcome of each test. */
 export const lastOfEach = (outcomes: readonly Outcome[]): Outcome[] => [
   ...new Map(outcomes.map((each) => [each.id, each])).values(),
 ];
@@ -44,7 +46,7 @@ export function countsOf(outcomes: readonly Outcome[]): Record<Outcome['is'], nu
   return counts;
 }
 
-/** For the terminal. */
+/** Formats a class's outcomes for the terminal. */
 export function linesOf(className: string, outcomes: readonly Outcome[]): string[] {
   const { passed, failed, differs, inside } = countsOf(outcomes);
   const others = [

@@ -1,4 +1,4 @@
-// docs/reports/kafka-tests.md from the outcomes.
+// Generates docs/reports/kafka-tests.md from the outcomes.
 
 import { measuredWith } from '../../support/reports.ts';
 import { groups } from './classes.ts';

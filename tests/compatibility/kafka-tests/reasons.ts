@@ -1,4 +1,4 @@
-// Tests that fail here for a reason that is meant. Any other failure is a bug until it has been looked at.
+// The tests that are expected to fail, each with its reason. Any other failure counts as a Highwater bug.
 
 type Reason = { readonly tests: RegExp; readonly reason: string };
 

@@ -1,4 +1,4 @@
-// One of Kafka's test classes in a virtual machine of its own, which says a line for each test that has ended.
+// Runs one Kafka test class in its own JVM, which prints a line for each finished test.
 
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -9,10 +9,10 @@ import { judged, type Outcome, type Told } from './outcomes.ts';
 const flags = ['-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:+EnableDynamicAgentLoading'];
 const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j2.level=OFF'];
 
-/** A test that hangs is no reason to leave the others out. */
+/** Limits each class, so that a hanging test does not block the remaining classes. */
 const classTimeoutMs = 20 * 60_000;
 
-/** `tests`: those whose names match. */
+/** Runs the tests of class `name` whose names match the pattern `tests`. */
 export async function runClass(name: string, classPath: string, tests: string): Promise<Outcome[]> {
   const cli = join(projectRoot(), 'dist/cli/main.js');
   if (!existsSync(cli)) throw new Error('dist/cli/main.js is missing: run `npm run build` first');

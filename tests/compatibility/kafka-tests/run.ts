@@ -1,5 +1,5 @@
-// npm run kafka-tests: the integration tests that Apache Kafka ships in its jars, with our brokers in the place of its
-// own. See README.md beside this file.
+// `npm run kafka-tests` runs the integration tests shipped in Apache Kafka's jars against Highwater brokers. See
+// README.md in this folder.
 
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync, existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -68,7 +68,7 @@ async function main(): Promise<number> {
   try {
     const wanted = groups.flatMap((group) => group.classes).filter((name) => new RegExp(values.only).test(name));
     for (const name of wanted) {
-      // Kafka's own class of a name is found where ours does not stand before it.
+      // The shim overrides Kafka's classes of the same name only if it comes first on the class path.
       const classPath = values.kafka ? `${jars}/*:${classes}` : `${classes}:${jars}/*`;
       const found = await runClass(name, classPath, values.tests);
       outcomes.push(...found);
@@ -97,7 +97,7 @@ async function testJars(cache: string): Promise<string> {
   return jars;
 }
 
-/** The classes that stand before Kafka's; each run has its own. */
+/** Compiles the shim classes, which override Kafka's, into a new temporary directory. */
 async function compileShim(jars: string): Promise<string> {
   await needJava();
   await need('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');

@@ -1,24 +1,24 @@
-// Where a program's answer from Highwater is not the one that Apache Kafka gives: found line by line, each with the
-// reason we know of. One without a reason is a bug of ours until it has been looked at.
+// Compares a program's output against Highwater and against Apache Kafka, line by line. A difference without a known
+// reason counts as a Highwater bug.
 
 import type { ProgramResult } from './program.ts';
 
 export type Difference = {
   readonly program: string;
   readonly case: string;
-  /** Lines that only ours has. */
+  /** Lines that appear only with Highwater. */
   readonly ours: readonly string[];
-  /** Lines that only Kafka's has. */
+  /** Lines that appear only with Kafka. */
   readonly kafkas: readonly string[];
   readonly reason: string | null;
 };
 
 type Reason = { readonly of: RegExp; readonly because: string };
 
-/** Lines that may differ, by what they say. */
+/** Patterns of lines that are allowed to differ, each with its reason. */
 const reasons: readonly Reason[] = [];
 
-/** Cases that both answered well, and answered differently; and cases that only one of them answered. */
+/** Lists the cases that ran against both products and whose output or failure differs. */
 export function differencesBetween(
   ours: readonly ProgramResult[],
   kafkas: readonly ProgramResult[],
@@ -45,7 +45,7 @@ export function differencesBetween(
   });
 }
 
-/** How many cases both were given. */
+/** Counts the cases that ran against both products. */
 export function comparedCount(ours: readonly ProgramResult[], kafkas: readonly ProgramResult[]): number {
   const names = (results: readonly ProgramResult[]): string[] =>
     results.flatMap((each) => ('cases' in each ? each.cases.map(({ name }) => `${each.name}, ${name}`) : []));
@@ -53,7 +53,7 @@ export function comparedCount(ours: readonly ProgramResult[], kafkas: readonly P
   return names(ours).filter((name) => theirs.has(name)).length;
 }
 
-/** What each of two lists has more of than the other. */
+/** Returns the lines that occur only in `a` and only in `b`, counting duplicates. */
 function apart(a: readonly string[], b: readonly string[]): [string[], string[]] {
   const minus = (from: readonly string[], what: readonly string[]): string[] => {
     const left = [...what];

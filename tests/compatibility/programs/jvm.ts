@@ -1,5 +1,5 @@
-// Java programs: Apache Kafka's jars from Maven, a source of ours compiled against them, a JVM run to its end or left
-// running while others work.
+// Helpers for Java programs: fetching Apache Kafka's jars with Maven, compiling test sources against them, and running
+// JVMs in the foreground or background.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -10,10 +10,13 @@ import { projectRoot, until } from '../../benchmarks/clusters/cluster.ts';
 import { NotHere, need, pinned, run, type Setting } from '../clients.ts';
 
 const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-Dlog4j2.level=ERROR'];
-/** The least work for a virtual machine that lives for seconds. */
+/** Flags that minimize the overhead of a JVM that runs for a few seconds. */
 const shortLived = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
-/** A directory with the jars of the server, of every tool, of Streams and of Connect with its file connectors. */
+/**
+ * Returns a directory with the jars of the Kafka server, its tools, Streams, and Connect with its file connectors.
+ * Fetches them if necessary.
+ */
 export async function kafkaJars({ cache, kafkaLibs }: Setting): Promise<string> {
   if (kafkaLibs !== null) return kafkaLibs;
   const directory = join(cache, `kafka-${pinned.java}`);
@@ -27,7 +30,9 @@ export async function kafkaJars({ cache, kafkaLibs }: Setting): Promise<string> 
   return jars;
 }
 
-/** By Maven, with all that they need. `artifacts`: `group:name:version`, or `group:name:version:classifier`. */
+/**
+ * Fetches artifacts and their dependencies with Maven. Each is `group:name:version` or `group:name:version:classifier`.
+ */
 export async function fetchJars(directory: string, jars: string, artifacts: readonly string[]): Promise<void> {
   await need('mvn', ['--version'], 'apt-get install maven, or give --kafka-libs');
   mkdirSync(directory, { recursive: true });
@@ -46,24 +51,24 @@ export async function fetchJars(directory: string, jars: string, artifacts: read
   await run('mvn', ['-q', '-B', 'dependency:copy-dependencies', `-DoutputDirectory=${jars}`], directory);
 }
 
-/** Compiles `clients/java/NAME.java` of each name; gives the class path to run them with. */
+/** Compiles `clients/java/NAME.java` for each name, and returns the class path to run them with. */
 export async function compile(names: readonly string[], jars: string, { cache }: Setting): Promise<string> {
   await need('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
   const classes = join(cache, 'java', 'classes');
   mkdirSync(classes, { recursive: true });
   const sources = names.map((name) => join(projectRoot(), 'tests/compatibility/clients/java', `${name}.java`));
   await run('javac', ['-cp', `${jars}/*`, '-d', classes, ...sources]);
-  // What is archived of the classes must stand first.
+  // The jars must come first, or the JVM rejects the class archive that was created from them.
   return `${jars}/*:${classes}`;
 }
 
-/** Kafka's classes as a virtual machine has them in memory: with them a tool starts in half the time. One a jar path. */
+/** Returns the path of the class data sharing archive for a jar directory. With it, a tool starts in half the time. */
 function archiveOf(classPath: string): string {
   const [jars = ''] = classPath.split(':');
   return join(tmpdir(), `highwater-classes-${createHash('sha256').update(jars).digest('hex').slice(0, 16)}.jsa`);
 }
 
-/** What one tool has loaded by its end serves the others. */
+/** Creates the class data sharing archive from one run of kafka-topics, for use by all tools. */
 export async function archiveClasses(jars: string, bootstrap: string): Promise<void> {
   const classPath = `${jars}/*`;
   const archive = archiveOf(classPath);
@@ -87,14 +92,14 @@ export type JavaOptions = {
   readonly stdin?: string;
   readonly timeoutMs?: number;
   readonly cwd?: string;
-  /** More for the virtual machine. */
+  /** Additional JVM flags. */
   readonly flags?: readonly string[];
 };
 
-/** Jars that lack a logger say so in every output. */
+/** Removes the SLF4J warnings printed when the jars include no logger. */
 const withoutLoggerNotes = (text: string): string => text.replace(/^SLF4J: .*\n/gm, '');
 
-/** A virtual machine at work; both of its outputs are one text. */
+/** A running JVM whose stdout and stderr are collected as one text. */
 export class Jvm {
   readonly #child: ChildProcess;
   #out = '';
@@ -109,7 +114,7 @@ export class Jvm {
     const onChunk = (chunk: Buffer): void => void (this.#out += chunk.toString());
     this.#child.stdout?.on('data', onChunk);
     this.#child.stderr?.on('data', onChunk);
-    // A program that ends without reading all of it is judged by its output.
+    // Ignore write errors. A program that exits without reading all of its input is judged by its output.
     this.#child.stdin?.on('error', () => {});
     if (options.stdin !== undefined) this.#child.stdin?.end(options.stdin);
     const onExit = (): void => void this.#child.kill('SIGKILL');
@@ -136,7 +141,7 @@ export class Jvm {
     this.#child.stdin?.end();
   }
 
-  /** Until its output holds this; throws when it ends before. */
+  /** Waits until the output matches `pattern`. Throws if the JVM exits first. */
   async says(pattern: RegExp, timeoutMs = 60_000): Promise<void> {
     await until(`${pattern} from ${this.#child.spawnargs.join(' ').slice(-200)}: ${this.#out}`, timeoutMs, () => {
       if (pattern.test(this.#out)) return Promise.resolve(true);

@@ -1,8 +1,9 @@
-// What differs between any two clusters, out of a program's answer: addresses, ids made at random, times, paths.
+// Normalizes a program's output by replacing what differs between any two clusters: addresses, random ids, times and
+// paths.
 
 import type { Around } from './program.ts';
 
-/** Lines without stack frames; columns that are aligned by spaces are separated by one. */
+/** Also drops stack frames and empty lines, and collapses the spaces that align columns. */
 export function normal(text: string, { cluster }: Around): string {
   let answer = text;
   for (const { id, host, port, controllerPort } of cluster.nodes) {
@@ -25,15 +26,15 @@ export function normal(text: string, { cluster }: Around): string {
     .join('\n');
 }
 
-/** 16 bytes at random in base64 hold both cases and a digit all but always; names of configs and groups don't. */
+/** A random base64 UUID almost always has both letter cases and a digit or separator. Config and group names do not. */
 const isBase64Uuid = (word: string): boolean => /[a-z]/.test(word) && /[A-Z]/.test(word) && /[\d_-]/.test(word);
 
-/** For answers whose order is that of a hash table. */
+/** Sorts the lines of output whose order comes from a hash table. */
 export function sorted(text: string): string {
   return text.split('\n').sort().join('\n');
 }
 
-/** Lines that match. */
+/** Keeps only the lines that match. */
 export function only(text: string, pattern: RegExp): string {
   return text
     .split('\n')

@@ -1,5 +1,5 @@
-// A program of somebody else's at work on a cluster, case by case: each case asserts what it must find, and gives an
-// answer without what differs between any two clusters (ports, ids, times), so that the answers of two can be compared.
+// Runs a third-party program against a cluster, case by case. Each case makes its own assertions and returns normalized
+// output (without ports, ids and times), so that two clusters can be compared.
 
 import type { Cluster } from '../../benchmarks/clusters/cluster.ts';
 import { Observer } from '../../benchmarks/observer.ts';
@@ -8,20 +8,20 @@ import type { Setting } from '../clients.ts';
 export type Around = {
   readonly cluster: Cluster;
   readonly bootstrap: string;
-  /** A directory for this run's files, removed after it. */
+  /** A temporary directory for this run's files, removed afterwards. */
   readonly directory: string;
 };
 
 export type Case = {
   /** Unique within its program. */
   readonly name: string;
-  /** Gives the answer; throws what is not as it must be. */
+  /** Returns the normalized output. Throws if an assertion fails. */
   run(): Promise<string>;
 };
 
 export type Program = {
   readonly name: string;
-  /** Throws NotHere when this machine lacks what can't be installed into the cache. */
+  /** Installs the program. Throws NotHere if a prerequisite is missing that cannot be installed into the cache. */
   prepare(setting: Setting): Promise<Prepared>;
 };
 
@@ -39,7 +39,7 @@ export type ProgramResult = { readonly name: string } & (
   | { readonly version: null; readonly missing: string }
 );
 
-/** Runs all cases in their order, also those behind a failed one: most stand alone. */
+/** Runs all cases in order. It continues after a failure, since most cases are independent. */
 export async function runCases(
   cases: readonly Case[],
   onResult: (result: CaseResult) => void,
@@ -62,7 +62,7 @@ export async function runCases(
   return results;
 }
 
-/** What a case must find. */
+/** Fails the case unless `isSo` is true, reporting what was expected and what was found. */
 export function expectThat(isSo: boolean, what: string, found: string): void {
   if (!isSo) throw new Error(`expected ${what}; found: ${found}`);
 }
@@ -75,7 +75,7 @@ export function expectEqual(found: string, expected: string, what: string): void
   expectThat(found === expected, `${what}: ${expected}`, found);
 }
 
-/** A client of ours beside the program: makes topics, looks where logs end. */
+/** Runs `action` with a temporary Observer, for example to create topics or read end offsets. */
 export async function observing<T>({ cluster }: Around, action: (observer: Observer) => Promise<T>): Promise<T> {
   const observer = new Observer(cluster.nodes);
   try {

@@ -1,4 +1,4 @@
-// Runs the programs against a cluster of its own, and compares what two clusters answered.
+// Lists the third-party programs, runs one against a cluster, and merges the results of several runs.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ import { kafkaTools } from './tools/program.ts';
 
 export const programs: readonly Program[] = [kafkaTools, javaPrograms, connect, compaction, serializers];
 
-/** The same for both products: who may do what is decided, and nothing waits for seconds that need not. */
+/** Broker configs for both products: an authorizer, small internal topics and short delays. */
 export const programSettings: Readonly<Record<string, string>> = {
   'num.partitions': '4',
   'log.cleaner.backoff.ms': '1000',
@@ -45,7 +45,7 @@ export async function runProgram(
   options: {
     readonly cases: RegExp;
     readonly log: (line: string) => void;
-    /** Told of all that has been found, after every case. */
+    /** Called after every case with the results so far. */
     readonly keep: (result: ProgramResult) => void;
   },
 ): Promise<ProgramResult> {
@@ -80,7 +80,7 @@ function lineOf(result: CaseResult): string {
 export const isWholeProgram = (result: ProgramResult): boolean =>
   'cases' in result && result.cases.every(({ is }) => is === 'ok');
 
-/** The results of several runs as those of one: of each case the last. */
+/** Merges the results of several runs, keeping the last result of each case. */
 export function merged(results: readonly ProgramResult[]): readonly ProgramResult[] {
   const byName = new Map<string, ProgramResult>();
   for (const result of results) {

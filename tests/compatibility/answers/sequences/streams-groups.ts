@@ -1,5 +1,5 @@
-// A streams group (KIP-1071): members with a topology of two parts come, take tasks, give them up, leave and vanish from
-// the group's view. Who has which task hangs on the order of a hash table, how many does not.
+// A random sequence on a streams group (KIP-1071). Members with two subtopologies join, accept and give up tasks, and
+// leave. Which tasks a member gets depends on hash table order, so only task counts are compared.
 
 import { errorName } from '../../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../../main/wire/protocol/messages/incremental-alter-configs.ts';

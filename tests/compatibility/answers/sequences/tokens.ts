@@ -1,5 +1,5 @@
-// Delegation tokens of a guest: made for seconds or days, renewed, cut short, ended; what is left after each step. Times
-// are told in minutes from now.
+// A random sequence that creates, renews and expires an unprivileged user's delegation tokens, with lifetimes from
+// seconds to days. Times are recorded in minutes from now.
 
 import { errorName } from '../../../../main/wire/protocol/errors.ts';
 import { createDelegationTokenApi } from '../../../../main/wire/protocol/messages/create-delegation-token.ts';
@@ -13,7 +13,10 @@ import { sequence } from './walk.ts';
 type Token = { readonly name: string; readonly tokenId: string; readonly hmac: Buffer };
 
 const briefMs = 2000;
-/** In minutes: a slow machine tells the same as a fast one. */
+/**
+ * Converts a time to minutes from now, rounded up to an even number so that the result does not depend on machine
+ * speed.
+ */
 const fromNow = (timeMs: number): number | string =>
   timeMs < Date.now() + 10_000 ? 'over' : Math.ceil((timeMs - Date.now()) / 120_000) * 2;
 
@@ -51,7 +54,7 @@ export const tokens = sequence(
       known.push({ name, tokenId: made.tokenId, hmac: made.hmac });
       const times = { expires: fromNow(made.expiryTimestampMs), ends: fromNow(made.maxTimestampMs) };
       side.note(walk.say(`${name} for ${maxLifetimeMs} ms`), { errorCode: errorName(made.errorCode), ...times });
-      // A broker tells it a moment later.
+      // The broker learns of a new token shortly after it is created.
       await side.until('the token to be known', async () => {
         const told = await side.quietly(describeDelegationTokenApi, 3, { owners: null }, as);
         return told.tokens.some(({ tokenId }) => tokenId === made.tokenId) ? true : null;

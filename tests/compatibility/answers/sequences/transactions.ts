@@ -1,5 +1,5 @@
-// Producers of three transactional ids, several of each: the old protocol and that of KIP-890, fenced ones, abandoned
-// ones, and an administrator who aborts and fences.
+// A random sequence with several producers for each of three transactional ids. It mixes the old protocol with KIP-890,
+// and includes fenced producers, timed-out transactions and aborts by an administrator.
 
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
@@ -23,7 +23,7 @@ type Producer = {
   readonly transactionalId: string;
   producerId: number;
   producerEpoch: number;
-  /** Whether it speaks as clients from 4.0 on do. */
+  /** Whether the producer uses the KIP-890 protocol, as clients do from 4.0 on. */
   readonly isNew: boolean;
   readonly sequences: Map<number, number>;
 };
@@ -69,7 +69,7 @@ class Producers {
     return producer;
   }
 
-  /** Mostly of the latest ones: they are those that live. */
+  /** Picks a random producer, usually the newest of its transactional id, since the older ones are fenced. */
   any(): Producer | undefined {
     const { random } = this.#walk;
     const live = this.#ids.flatMap((id) => this.#producers.filter((each) => each.transactionalId === id).slice(-1));
@@ -146,7 +146,7 @@ class Producers {
     }
   }
 
-  /** What `kafka-transactions abort` does: a marker without the coordinator's knowledge. */
+  /** Writes an abort marker without involving the coordinator, as `kafka-transactions abort` does. */
   async abortByAdmin(): Promise<boolean> {
     const { side } = this.#walk;
     const partition = this.#walk.pick(partitions);
@@ -168,7 +168,7 @@ class Producers {
     return true;
   }
 
-  /** Its coordinator ends what it left open; then it comes back. */
+  /** Leaves a transaction open until the coordinator aborts it, and then may use the producer again. */
   async abandon(): Promise<void> {
     const { side } = this.#walk;
     const producer = await this.begin(undefined, hastyMs);
@@ -212,7 +212,7 @@ class Producers {
     }
   }
 
-  /** While its coordinator is loading, or an older transaction of the same id is being aborted, a producer asks again. */
+  /** Retries while the coordinator is loading or is still aborting an earlier transaction of the same id. */
   #settling<T extends { readonly errorCode: number }>(ask: () => Promise<T>): Promise<T> {
     return this.#walk.side.until('the transaction before to end', async () => {
       const answer = await ask();

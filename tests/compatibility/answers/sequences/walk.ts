@@ -1,5 +1,5 @@
-// A sequence: what several clients do one after the other, chosen by a seed. Both clusters get the same one, as each
-// choice hangs on the seed and on answers alone.
+// Support for random sequences of client actions. Every choice depends only on the seed and on earlier responses, so
+// two clusters that behave alike receive the same requests.
 
 import { oneOf } from '../../../fuzz/fuzz-target.ts';
 import type { Random } from '../../../../main/runtime/runtime.ts';
@@ -7,13 +7,13 @@ import { seededRandom } from '../../../../main/runtime/simulated/seeded-random.t
 import type { Place } from '../settings.ts';
 import type { Scenario, Side } from '../side.ts';
 
-/** Resolves with false when it can't be done now: another one is chosen. */
+/** One action of a sequence. It resolves with false if it is not possible now, in which case another is chosen. */
 export type Move = () => Promise<boolean | void>;
 
 export class Walk {
   readonly side: Side;
   readonly random: Random;
-  /** Makes names of topics and groups the seed's own. */
+  /** A prefix that makes topic and group names unique to this sequence and seed. */
   readonly mark: string;
   #steps = 0;
 
@@ -23,7 +23,7 @@ export class Walk {
     this.mark = `${name}-${seed}`;
   }
 
-  /** A name for what comes next, which no other step has. */
+  /** Returns a unique, numbered name for the next step. */
   say(what: string): string {
     this.#steps += 1;
     return `${this.#steps}. ${what}`;
@@ -33,12 +33,12 @@ export class Walk {
     return oneOf(this.random, values);
   }
 
-  /** True `times` out of `of`. */
+  /** Returns true with probability `times / of`. */
   chance(times: number, of: number): boolean {
     return this.random.below(of) < times;
   }
 
-  /** `moves` with how often each is chosen, `count` times. */
+  /** Performs `count` actions, each chosen at random from `moves` according to its weight. */
   async take(count: number, moves: readonly (readonly [often: number, move: Move])[]): Promise<void> {
     const bag = moves.flatMap(([often, move]) => Array.from({ length: often }, () => move));
     for (let taken = 0; taken < count;) if ((await this.pick(bag)()) !== false) taken += 1;
@@ -47,7 +47,7 @@ export class Walk {
 
 export type Sequence = (seed: number) => Scenario;
 
-/** Runs in a cluster whose timeouts are short (`settings.ts`). */
+/** Defines a sequence. By default it runs on a cluster with short timeouts (see settings.ts). */
 export function sequence(
   name: string,
   run: (walk: Walk) => Promise<void>,

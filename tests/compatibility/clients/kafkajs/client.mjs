@@ -1,4 +1,4 @@
-// kafkajs as a client of the matrix (tests/compatibility/README.md).
+// The kafkajs client program of the compatibility matrix (see tests/compatibility/README.md).
 import { createRequire } from 'node:module';
 import { CompressionTypes, Kafka, logLevel } from 'kafkajs';
 
@@ -54,7 +54,7 @@ async function transact(bootstrap, topic, transactionalId) {
     }
   }
   const open = await write(first, ['zombie']);
-  // Its first transaction asks for the producer id: which ends the one that is open.
+  // The second producer's first transaction calls InitProducerId, which aborts the open transaction.
   const second = await start();
   const transaction = await write(second, ['second']);
   await open.commit().then(

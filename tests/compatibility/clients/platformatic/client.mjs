@@ -1,4 +1,4 @@
-// @platformatic/kafka as a client of the matrix (tests/compatibility/README.md).
+// The @platformatic/kafka client program of the compatibility matrix (see tests/compatibility/README.md).
 import { readFileSync } from 'node:fs';
 import { Admin, Consumer, Producer, stringDeserializers, stringSerializers } from '@platformatic/kafka';
 

@@ -1,6 +1,6 @@
-// A compacted topic with a million updates of ten thousand keys: a reader finds the right last values before the
-// cleaning, while the broker whose cleaner was at work is dead, when it is back, and after the cleaning; and Kafka's
-// kafka-dump-log reads the segments that the cleaner left.
+// Tests compaction with a million updates of 10,000 keys. A consumer must find the latest values before compaction,
+// while a broker killed mid-compaction is down, after it returns, and after compaction. kafka-dump-log must be able to
+// read the compacted segments.
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -49,7 +49,7 @@ function crashOfTheCleaner(classPath: string, around: Around, tools: Tools): Cas
       expectEqual(await updates('read'), `${updateCount} records, ${keyCount} keys, 0 wrong`, 'before');
 
       const directory = await directoryOf(tools);
-      // So slow that it can be met at work.
+      // Throttle the cleaner so that the broker can be killed while it is compacting.
       await throttleCleaner(tools, '2000000');
       await tools.ok(
         'configs',
@@ -111,7 +111,7 @@ async function sizes(tools: Tools): Promise<number[]> {
   return brokers.flatMap((each) => each.logDirs.flatMap(({ partitions }) => partitions.map(({ size }) => size)));
 }
 
-/** The last value of each key, as Kafka's tool reads the segment files; and indexes that lead to what they say. */
+/** Uses kafka-dump-log to check the last value of each key in the segment files and the consistency of the indexes. */
 async function dumpIsRight(tools: Tools, directory: string): Promise<void> {
   const files = readdirSync(directory).sort();
   const paths = (suffix: string): string =>

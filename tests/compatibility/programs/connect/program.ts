@@ -1,5 +1,5 @@
-// Kafka Connect, standalone, as connect-standalone runs it: a file's lines become records, the records another file's
-// lines; stopped and started again it goes on where it was, without a line lost or repeated.
+// Runs standalone Kafka Connect with a file source and a file sink. After a restart it must resume without losing or
+// duplicating a line.
 
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

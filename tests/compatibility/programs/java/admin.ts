@@ -1,11 +1,10 @@
-// The walk through Kafka's Java Admin (clients/java/AdminWalk.java): more than eighty calls; for each the lines or the
-// error that it must give.
+// Runs more than 80 calls of Kafka's Java Admin client (clients/java/AdminWalk.java) and checks each result or error.
 
 import { runJava } from '../jvm.ts';
 import { normal } from '../normal.ts';
 import { expectThat, type Around, type Case } from '../program.ts';
 
-/** By call: what its answer must hold. Calls that are not here must not fail. */
+/** The pattern that each call's output must match. Calls that are not listed must succeed. */
 const expected: Readonly<Record<string, RegExp>> = {
   describeCluster: /operations \[.*ALTER.*\]/,
   describeFeatures: /^finalized metadata\.version/m,
@@ -61,10 +60,10 @@ const expected: Readonly<Record<string, RegExp>> = {
   describeUserScramCredentials: /SCRAM_SHA_256.*8192/,
   'describeUserScramCredentials, none such': /error ResourceNotFoundException/,
   'alterUserScramCredentials, removed again': /error ResourceNotFoundException/,
-  // Not over plaintext.
+  // Delegation tokens are not available over plaintext.
   createDelegationToken: /error UnsupportedByAuthenticationException/,
   describeDelegationToken: /error UnsupportedByAuthenticationException/,
-  // The voters are static.
+  // The cluster has static voters.
   addRaftVoter: /error UnsupportedVersionException/,
   removeRaftVoter: /error UnsupportedVersionException/,
   'unregisterBroker, none such': /error BrokerIdNotRegisteredException/,
@@ -72,7 +71,7 @@ const expected: Readonly<Record<string, RegExp>> = {
   'deleteTopics, an unknown id': /error UnknownTopicIdException/,
 };
 
-/** Calls whose answer is looked at only in the comparison. */
+/** Calls that may fail. Their output is checked only by the comparison with Kafka. */
 const mayFail = new Set([
   'abortTransaction, of an epoch that is over',
   'forceTerminateTransaction',

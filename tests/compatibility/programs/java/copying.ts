@@ -1,5 +1,5 @@
-// Two programs copy records exactly once (clients/java/Copier.java) while each broker is killed in its turn, and with it
-// every leader and coordinator, and one of the programs, too: no record may be missing or copied twice.
+// Two programs copy records exactly once (clients/java/Copier.java) while each broker is killed in turn, which hits
+// every leader and coordinator. One of the programs is killed too. No record may be missing or duplicated.
 
 import { until } from '../../../benchmarks/clusters/cluster.ts';
 import type { Observer } from '../../../benchmarks/observer.ts';
@@ -66,7 +66,7 @@ async function feed(classPath: string, args: readonly string[]): Promise<void> {
 }
 
 async function endOf(observer: Observer, topic: string): Promise<number> {
-  // A leader may be on the move.
+  // Retry, because leadership may be changing.
   const ends = await until(`the ends of ${topic}`, patienceMs, () => observer.endOffsets(topic).catch(() => null));
   return [...ends.values()].reduce((sum, end) => sum + end, 0);
 }

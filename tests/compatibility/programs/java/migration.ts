@@ -1,5 +1,5 @@
-// A consumer group moves from the classic protocol to KIP-848's and back, twice over members that come and go, while
-// records are written all the time (group.consumer.migration.policy=bidirectional).
+// Migrates a consumer group from the classic protocol to KIP-848, back, and forward again by replacing its members,
+// while records are written continuously (group.consumer.migration.policy=bidirectional).
 
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { until } from '../../../benchmarks/clusters/cluster.ts';
@@ -41,7 +41,7 @@ export function migrationCase(classPath: string, around: Around): Case {
   };
 }
 
-/** Writes a record after the other. */
+/** Writes records continuously until stopped. */
 class Stream {
   readonly #producer;
   #written = 0;
@@ -68,7 +68,7 @@ class Stream {
     await this.#producer.disconnect();
   }
 
-  /** Tells how many were written. */
+  /** Stops writing and returns the number of records written. */
   async end(): Promise<number> {
     this.#isEnding = true;
     await this.#running;
@@ -77,7 +77,7 @@ class Stream {
 }
 
 class Movers {
-  /** What the group was after each change. */
+  /** The group's type after each change. */
   readonly steps: string[] = [];
   readonly #classPath: string;
   readonly #bootstrap: string;
@@ -110,7 +110,7 @@ class Movers {
     for (const member of this.#members.values()) member.abandon();
   }
 
-  /** Every partition is held once, every member holds some, and each goes on reading. */
+  /** Waits until every partition is assigned exactly once and every member has partitions and keeps reading. */
   async #settled(change: string): Promise<void> {
     const members = [...this.#members.values()];
     await until(`${change}: each partition to be held once`, patienceMs, () => {
@@ -126,7 +126,7 @@ class Movers {
       Promise.resolve(members.every(({ records }, index) => records.length > (before[index] ?? 0) + 10) || null),
     );
     const { groups } = await this.#admin.describeGroups([group]);
-    // Who asks as of old is told that a group of the newer kind is none.
+    // The classic DescribeGroups API reports a KIP-848 group as Dead.
     this.steps.push(`${change}: ${groups[0]?.state === 'Dead' ? 'consumer' : 'classic'}`);
   }
 

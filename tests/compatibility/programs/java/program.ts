@@ -1,5 +1,5 @@
-// What Kafka's Java clients do beyond the matrix: the Admin call by call, share consumers, Streams that is killed, a group
-// that changes its protocol, exactly-once while brokers are killed.
+// Java client tests beyond the matrix: the Admin API, share consumers, a killed Streams application, group protocol
+// migration, and exactly-once copying while brokers are killed.
 
 import { compile, kafkaJars, needJava } from '../jvm.ts';
 import { pinned, type Setting } from '../../clients.ts';

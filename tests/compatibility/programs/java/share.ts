@@ -1,5 +1,5 @@
-// A share consumer of Kafka's Java client that accepts, releases and rejects (clients/java/ShareWalk.java), then two that
-// share a partition.
+// Tests Kafka's Java share consumer (clients/java/ShareWalk.java): one member that accepts, releases and rejects
+// records, and then two members that share a partition.
 
 import { runJava } from '../jvm.ts';
 import { expectEqual, expectThat, observing, type Around, type Case } from '../program.ts';

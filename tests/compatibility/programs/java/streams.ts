@@ -1,5 +1,5 @@
-// Kafka Streams counts words with exactly_once_v2 (clients/java/WordCount.java) and is killed half-way: no word may be
-// lost or counted twice. By both group protocols.
+// A Kafka Streams word count with exactly_once_v2 (clients/java/WordCount.java) is killed halfway and restarted. No
+// word may be lost or counted twice, with either group protocol.
 
 import { join } from 'node:path';
 import { until } from '../../../benchmarks/clusters/cluster.ts';
@@ -68,7 +68,7 @@ async function wordCounter(classPath: string, args: readonly string[]): Promise<
   return out;
 }
 
-/** Each word's counts are 1, 2, 3 … without a gap or a repetition, to the number of times that it was fed. */
+/** Checks that each word's counts run 1, 2, 3, … without gaps or repeats, up to the number of times it was produced. */
 function checkCounts(lines: readonly string[]): void {
   const truth = new Map<string, number>();
   for (let n = 0; n < linesBefore + linesAfter; n++)

@@ -1,5 +1,7 @@
-// What one client's serializer writes, every other client's reads, by the schemas of a local registry: Avro, JSON Schema and
-// Protobuf. Each program takes the registry's address and `write FORMAT`, which registers the schema and prints the message in
+// Checks that every client's deserializer reads what every other client's serializer writes, for Avro, JSON Schema and
+// Protobuf with a local registry.
+//
+// Each program takes the registry's URL and either `write FORMAT`, which registers the schema and prints the message in
 // hex, or `read FORMAT HEX`, which prints the value as JSON.
 
 import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -18,7 +20,10 @@ const versions = {
   kafkajs: ['@kafkajs/confluent-schema-registry@3.9.0'],
 };
 
-/** kafkajs' client leaves out which message of a Protobuf file it writes: only it can read that. */
+/**
+ * A serializer program and its formats. The kafkajs client is not tested with Protobuf: it omits the message indexes,
+ * so no other client can read its output.
+ */
 type Serializer = { readonly name: string; readonly formats: readonly string[] } & Command;
 
 export const serializers: Program = {
@@ -31,7 +36,10 @@ export const serializers: Program = {
   },
 };
 
-/** `given`: the address of a registry; null: one of their own, since the cluster of the other programs has none. */
+/**
+ * Builds one case per format. If `given`, the registry's URL, is null, the cases start their own cluster, because the
+ * one shared by the other programs has no registry.
+ */
 function casesOf(all: readonly Serializer[], given: string | null): readonly Case[] {
   let registry: Promise<TestCluster> | null = null;
   const last = formats.at(-1);

@@ -1,4 +1,5 @@
-// kafka-consumer-groups with every way to reset, kafka-groups, kafka-share-groups, kafka-console-share-consumer.
+// Cases for kafka-consumer-groups with every reset mode, kafka-groups, kafka-share-groups and
+// kafka-console-share-consumer.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +8,7 @@ import { only, sorted } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
 import type { Tools } from './kafka-tools.ts';
 
-/** Create times of the records of `timed`: one a millisecond from here. */
+/** Timestamp of the first record in topic `timed`. Later records follow at one per millisecond. */
 const firstMs = Date.UTC(2026, 0, 1);
 
 export function groupCases(tools: Tools): readonly Case[] {
@@ -218,19 +219,19 @@ async function shareGroups(tools: Tools): Promise<string> {
   );
 }
 
-/** The table's rows in the order of their text; what stands above stays above. */
+/** Sorts a table's rows, leaving its header and any preceding lines in place. */
 function sortedRows(table: string): string {
   const lines = table.split('\n');
   const head = lines.findIndex((line) => line.startsWith('GROUP '));
   return head < 0 ? sorted(table) : [...lines.slice(0, head + 1), ...lines.slice(head + 1).sort()].join('\n');
 }
 
-/** Which broker coordinates depends on where the partitions of __consumer_offsets were put. */
+/** Hides the coordinator, which depends on the random placement of the __consumer_offsets partitions. */
 export function withoutCoordinator(text: string): string {
   return text.replaceAll(/127\.0\.0\.1:PORT-\d \(\d\)/g, 'COORDINATOR');
 }
 
-/** How far a running member has committed. */
+/** Hides the committed offsets of a running member, which depend on timing. */
 function withoutProgress(text: string): string {
   return text.replaceAll(/^(\S+ timed \d) .*?( (?:ID|MEMBER|console-consumer)\S* )/gm, '$1 …$2');
 }

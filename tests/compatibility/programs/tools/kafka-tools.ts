@@ -1,4 +1,4 @@
-// Kafka's own command-line tools, run as its scripts in bin/ run them: the name of the script, its main class.
+// Runs Kafka's command-line tools as the scripts in its bin/ folder do. The table maps each script to its main class.
 
 import { Jvm, runJava, type Ended, type JavaOptions } from '../jvm.ts';
 import { normal } from '../normal.ts';
@@ -40,7 +40,7 @@ const classes = {
 
 export type ToolName = keyof typeof classes;
 
-/** Arguments as one would type them; a value with a space in it needs the list. */
+/** Arguments as a space-separated string, or as a list if a value contains a space. */
 type Typed = string | readonly string[];
 
 const listOf = (args: Typed): readonly string[] => (typeof args === 'string' ? args.split(' ').filter(Boolean) : args);
@@ -54,7 +54,7 @@ export class Tools {
     this.around = around;
   }
 
-  /** The tool's answer, normal; it must end well. */
+  /** Runs a tool, expects exit code 0, and returns its normalized output. */
   async ok(name: ToolName, args: Typed, options?: JavaOptions): Promise<string> {
     const { code, out } = await this.bare(
       name,
@@ -65,7 +65,7 @@ export class Tools {
     return normal(out, this.around);
   }
 
-  /** The tool's answer and its exit code, whatever it is. */
+  /** Runs a tool and returns its normalized output followed by its exit code, whether or not it succeeded. */
   async any(name: ToolName, args: Typed, options?: JavaOptions): Promise<string> {
     const { code, out } = await this.bare(
       name,
@@ -75,12 +75,12 @@ export class Tools {
     return `${normal(out, this.around)}\nexit code ${code}`;
   }
 
-  /** Without --bootstrap-server. */
+  /** Runs a tool without adding --bootstrap-server or normalizing the output. */
   bare(name: ToolName, args: Typed, options?: JavaOptions): Promise<Ended> {
     return runJava(this.#classPath, classes[name], listOf(args), options);
   }
 
-  /** Left running; the caller ends it. */
+  /** Starts a tool in the background. The caller must stop it. */
   start(name: ToolName, args: Typed, options?: JavaOptions): Jvm {
     const all = ['--bootstrap-server', this.around.bootstrap, ...listOf(args)];
     return new Jvm(this.#classPath, classes[name], all, options);

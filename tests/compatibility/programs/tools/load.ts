@@ -1,4 +1,5 @@
-// kafka-transactions, and the tools that make load: perf tests, end to end latency, verifiable producer and consumer.
+// Cases for kafka-transactions and the load tools: performance tests, end-to-end latency, and the verifiable producer
+// and consumer.
 
 import { only, sorted } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';

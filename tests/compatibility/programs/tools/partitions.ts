@@ -1,5 +1,5 @@
-// kafka-reassign-partitions, kafka-leader-election, kafka-log-dirs, kafka-replica-verification; kafka-metadata-quorum,
-// kafka-features, kafka-cluster, kafka-broker-api-versions.
+// Cases for kafka-reassign-partitions, kafka-leader-election, kafka-log-dirs, kafka-metadata-quorum, kafka-features,
+// kafka-cluster and kafka-broker-api-versions.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

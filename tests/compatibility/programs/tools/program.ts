@@ -1,4 +1,4 @@
-// Kafka's command-line tools as one program: every tool of bin/ that asks a cluster something.
+// Combines the cases for Kafka's command-line tools into one program.
 
 import { pinned, type Setting } from '../../clients.ts';
 import { kafkaJars, needJava } from '../jvm.ts';

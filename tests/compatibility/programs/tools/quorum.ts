@@ -1,5 +1,5 @@
-// kafka-features and kafka-metadata-quorum where voters are concerned (KIP-853): kraft.version raised, and who is refused.
-// The last cases: kraft.version never goes back.
+// Cases for dynamic voters (KIP-853) in kafka-features and kafka-metadata-quorum: upgrading kraft.version, and refused
+// changes. They must run last, because kraft.version cannot be downgraded.
 
 import { persist } from '../../kafka-opens/wire.ts';
 import { only, sorted } from '../normal.ts';
@@ -26,7 +26,7 @@ export function quorumCases(tools: Tools): readonly Case[] {
     {
       name: 'features: kraft.version 1, and what then is refused',
       run: async () => {
-        // Voters tell a new leader only after a fetch timeout what they support.
+        // Retry, because voters report their supported versions to a new leader only after a fetch timeout.
         const dry = await persist('an upgrade that could be', async () => {
           const out = await any('features', 'upgrade --feature kraft.version=1 --dry-run');
           expectMatch(out, /exit code 0/);
@@ -48,7 +48,7 @@ export function quorumCases(tools: Tools): readonly Case[] {
   ];
 }
 
-/** The tools print Java's stack; only its first line is the cluster's answer. */
+/** Removes the Java stack trace from a tool's output and sorts the remaining lines. */
 function firstOfTrace(out: string): string {
   return sorted(
     out
@@ -58,7 +58,7 @@ function firstOfTrace(out: string): string {
   );
 }
 
-/** Directories are each cluster's own, and a set of voters is printed in the order of their hash codes. */
+/** Hides directory ids, which differ between clusters, and sorts voter sets, which are printed in hash order. */
 function withoutKeys(out: string): string {
   return out
     .replaceAll(/directoryId=[\w-]{22}/g, 'directoryId=ID')

@@ -1,4 +1,5 @@
-// kafka-topics, kafka-configs, kafka-console-producer, kafka-console-consumer, kafka-get-offsets, kafka-delete-records.
+// Cases for kafka-topics, kafka-configs, kafka-console-producer, kafka-console-consumer, kafka-get-offsets and
+// kafka-delete-records.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -100,7 +101,7 @@ export function topicCases(tools: Tools): readonly Case[] {
       name: 'get-offsets: latest, earliest, local, tiered, by time',
       run: async () => {
         const answers = [];
-        // -3 is the record with the latest time, which differs from run to run.
+        // Skip -3 (the maximum timestamp), whose offset differs from run to run.
         for (const time of ['-1', '-2', '-4', '-5', '0'])
           answers.push(`${time}:\n${await ok('get-offsets', `--topic orders --time ${time}`)}`);
         answers.push(await ok('get-offsets', '--topic-partitions orders:0-2 --exclude-internal-topics'));

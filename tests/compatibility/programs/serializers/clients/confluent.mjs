@@ -18,7 +18,7 @@ const Serializer = schemaregistry[`${names[kind]}Serializer`];
 const Deserializer = schemaregistry[`${names[kind]}Deserializer`];
 const { VALUE } = schemaregistry.SerdeType;
 
-/** The description that protoc would make of schemas.json. */
+/** Builds the descriptor that protoc would generate for the Protobuf schema in schemas.json. */
 function person() {
   const { INT64, STRING, DOUBLE } = FieldDescriptorProto_Type;
   const { OPTIONAL, REPEATED } = FieldDescriptorProto_Label;

@@ -1,4 +1,4 @@
-// The schema registry client that kafkajs' users have. See ../program.ts for the arguments.
+// The schema registry client commonly used with kafkajs. See ../program.ts for the arguments.
 
 import { readFileSync } from 'node:fs';
 import { SchemaRegistry, SchemaType } from '@kafkajs/confluent-schema-registry';
