@@ -4,24 +4,62 @@
 /** The kind of component that a cause or repair applies to. `client` is one of the incident's own clients. */
 export type IncidentTargetKind = 'broker' | 'topic' | 'client';
 
-type Choice = { readonly say: string; readonly at: IncidentTargetKind };
+type Choice = {
+  /** The label in a list of choices. */
+  readonly say: string;
+  /** The same for a chosen target, which replaces `{target}`. */
+  readonly sentence: string;
+  readonly at: IncidentTargetKind;
+};
 
 export const causes = {
-  'broker-gone': { say: 'The process of a broker has ended', at: 'broker' },
-  'broker-hangs': { say: 'A broker hangs: its process runs but does nothing', at: 'broker' },
-  'clients-cut-off': { say: 'Clients can’t reach a broker, but other brokers can', at: 'broker' },
-  'brokers-cut-off': { say: 'Two brokers can’t reach each other, in one or both directions', at: 'broker' },
-  'slow-network': { say: 'The network of a broker is slow', at: 'broker' },
-  'slow-disk': { say: 'The disk of a broker is slow', at: 'broker' },
-  'full-disk': { say: 'The disk of a broker is full', at: 'broker' },
-  'wrong-clock': { say: 'The clock of a broker is wrong', at: 'broker' },
-  'topic-setting': { say: 'Somebody changed a setting of a topic', at: 'topic' },
-  quota: { say: 'A client is throttled by a quota', at: 'client' },
-  'hot-key': { say: 'Most records of a producer have the same few keys', at: 'client' },
-  'more-load': { say: 'A producer sends far more than usual', at: 'client' },
-  'consumer-hangs': { say: 'A consumer hangs: it stays in its group but reads nothing', at: 'client' },
-  'slow-consumer': { say: 'Consumers process records more slowly than before', at: 'client' },
-  'open-transaction': { say: 'An open transaction blocks read_committed consumers', at: 'client' },
+  'broker-gone': { say: 'A broker process has exited', sentence: 'The process of {target} has exited', at: 'broker' },
+  'broker-hangs': {
+    say: 'A broker is hung: its process runs but does not respond',
+    sentence: '{target} is hung',
+    at: 'broker',
+  },
+  'clients-cut-off': {
+    say: 'Clients can’t reach a broker, but other brokers can',
+    sentence: 'Clients can’t reach {target}, but other brokers can',
+    at: 'broker',
+  },
+  'brokers-cut-off': {
+    say: 'Two brokers can’t reach each other, in one or both directions',
+    sentence: '{target} is cut off from another broker',
+    at: 'broker',
+  },
+  'slow-network': { say: 'The network of a broker is slow', sentence: 'The network of {target} is slow', at: 'broker' },
+  'slow-disk': { say: 'The disk of a broker is slow', sentence: 'The disk of {target} is slow', at: 'broker' },
+  'full-disk': { say: 'The disk of a broker is full', sentence: 'The disk of {target} is full', at: 'broker' },
+  'wrong-clock': { say: 'The clock of a broker is wrong', sentence: 'The clock of {target} is wrong', at: 'broker' },
+  'topic-setting': { say: 'A topic setting was changed', sentence: 'A setting of {target} was changed', at: 'topic' },
+  quota: { say: 'A client is throttled by a quota', sentence: 'Client {target} is throttled by a quota', at: 'client' },
+  'hot-key': {
+    say: 'Most records of a producer have the same few keys',
+    sentence: 'Most records of {target} have the same few keys',
+    at: 'client',
+  },
+  'more-load': {
+    say: 'A producer sends far more than usual',
+    sentence: 'Producer {target} sends far more than usual',
+    at: 'client',
+  },
+  'consumer-hangs': {
+    say: 'A consumer is hung: it stays in its group but reads nothing',
+    sentence: 'A consumer of {target} is hung',
+    at: 'client',
+  },
+  'slow-consumer': {
+    say: 'Consumers process records more slowly than before',
+    sentence: 'The consumers of {target} are slower than before',
+    at: 'client',
+  },
+  'open-transaction': {
+    say: 'An open transaction blocks read_committed consumers',
+    sentence: 'An open transaction of {target} blocks read_committed consumers',
+    at: 'client',
+  },
 } as const satisfies Readonly<Record<string, Choice>>;
 export type CauseKind = keyof typeof causes;
 
@@ -47,12 +85,24 @@ export const causeKinds = Object.keys(causes) as readonly CauseKind[];
 
 /** Repairs outside Kafka that the user on call can request. */
 export const repairs = {
-  'restart-broker': { say: 'Restart a broker, or start one that is down', at: 'broker' },
-  network: { say: 'Repair the network of a broker', at: 'broker' },
-  disk: { say: 'Replace the disk of a broker with a larger, faster one', at: 'broker' },
-  clock: { say: 'Correct the clock of a broker', at: 'broker' },
-  'restart-client': { say: 'Restart the processes of a client', at: 'client' },
-  'roll-back-client': { say: 'Roll a client back to its last release', at: 'client' },
+  'restart-broker': { say: 'Restart a broker, or start one that is down', sentence: 'Restart {target}', at: 'broker' },
+  network: { say: 'Repair the network of a broker', sentence: 'Repair the network of {target}', at: 'broker' },
+  disk: {
+    say: 'Replace the disk of a broker with a larger, faster one',
+    sentence: 'Replace the disk of {target}',
+    at: 'broker',
+  },
+  clock: { say: 'Correct the clock of a broker', sentence: 'Correct the clock of {target}', at: 'broker' },
+  'restart-client': {
+    say: 'Restart the processes of a client',
+    sentence: 'Restart the processes of {target}',
+    at: 'client',
+  },
+  'roll-back-client': {
+    say: 'Roll a client back to its last release',
+    sentence: 'Roll {target} back to its last release',
+    at: 'client',
+  },
 } as const satisfies Readonly<Record<string, Choice>>;
 export type RepairKind = keyof typeof repairs;
 export const repairKinds = Object.keys(repairs) as readonly RepairKind[];
@@ -113,9 +163,10 @@ export type IncidentReport = {
 
 const placeWords: Readonly<Record<IncidentTargetKind, string>> = { broker: 'broker ', topic: 'topic ', client: '' };
 
-/** Formats a cause or repair with its targets, for example `The disk of a broker is slow: broker 2`. */
-export function choiceText({ say, at }: Choice, places: readonly string[]): string {
-  return `${say}: ${places.map((place) => placeWords[at] + place).join(' or ')}`;
+/** Formats a cause or repair with its targets, for example `The disk of broker 2 is slow`. */
+export function choiceText({ sentence, at }: Choice, places: readonly string[]): string {
+  const text = sentence.replace('{target}', () => places.map((place) => placeWords[at] + place).join(' or '));
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Whether the fault occurred and the clients either recovered or were never affected. */

@@ -44,7 +44,7 @@ test('an incident is noticed from another screen, diagnosed, fixed and explained
   await expect(entry).toHaveAttribute('aria-current', 'page');
 
   const diagnosis = page.getByRole('region', { name: 'Diagnosis' });
-  await diagnosis.getByLabel('What is the cause?').selectOption('Somebody changed a setting of a topic');
+  await diagnosis.getByLabel('What is the cause?').selectOption('A topic setting was changed');
   await diagnosis.getByLabel('Where?').selectOption('drill-payments');
   await diagnosis.getByRole('button', { name: 'Submit diagnosis' }).click();
   await expect(page.getByRole('status')).toContainText('The report shows whether it is right');

@@ -109,7 +109,7 @@ test('drill incident reads commands from stdin and reveals the cause at the end'
   say(`repair restart-broker ${id}`);
   say('close');
   expect(await ended).toBe(0);
-  expect(output).toContain(`It was: The process of a broker has ended: broker ${id}`);
+  expect(output).toContain(`Cause: The process of broker ${id} has exited`);
   expect(output).toMatch(/correct diagnosis after/);
-  expect(output.slice(0, output.indexOf('It was'))).not.toMatch(/killed|min\.insync/);
+  expect(output.slice(0, output.indexOf('Cause: '))).not.toMatch(/killed|min\.insync/);
 }, 180_000);

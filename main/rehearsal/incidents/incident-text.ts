@@ -12,7 +12,7 @@ export function incidentText(report: IncidentReport): string {
   const mended = isInTime ? 'before clients were affected' : after(wellAtMs);
   const lesson = lessonOf(report);
   const lines = [
-    `It was: ${choiceText(causes[cause], at)}`,
+    `Cause: ${choiceText(causes[cause], at)}`,
     `  ${why}`,
     `  Fix: ${cure}`,
     ...(lesson === null ? [] : [`  ${lesson}`]),
