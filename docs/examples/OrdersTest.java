@@ -1,4 +1,4 @@
-// JUnit 5, with kafka-clients. The cluster ends when its standard input closes, also when the tests are killed.
+// Example for JUnit 5 with kafka-clients. The cluster stops when its stdin closes, even if the tests are killed.
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;

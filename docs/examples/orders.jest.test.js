@@ -1,4 +1,4 @@
-// jest, as it comes, with kafkajs. The cluster's processes end with the test runner, however that ends.
+// Example for jest with kafkajs. The cluster's processes exit with the test runner, even if it is killed.
 const { startCluster } = require('highwater');
 const { Kafka } = require('kafkajs');
 

@@ -1,4 +1,4 @@
-// Go, with franz-go. The cluster ends when its standard input closes, also when the test binary is killed.
+// Example for Go with franz-go. The cluster stops when its stdin closes, even if the test binary is killed.
 package orders
 
 import (

@@ -1,4 +1,4 @@
-# pytest, with confluent-kafka. The cluster ends when its standard input closes, also when pytest is killed.
+# Example for pytest with confluent-kafka. The cluster stops when its stdin closes, even if pytest is killed.
 import json, subprocess
 import pytest
 from confluent_kafka import Consumer, Producer

@@ -1,4 +1,4 @@
-/* The one function that Rust's programs want of bcryptprimitives.dll, for a Wine that has no such library. Tests only. */
+/* For tests under Wine, which lacks bcryptprimitives.dll: the one function that Rust programs need from it. */
 #include <windows.h>
 #include <ntsecapi.h>
 

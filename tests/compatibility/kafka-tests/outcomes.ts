@@ -52,7 +52,7 @@ export function linesOf(className: string, outcomes: readonly Outcome[]): string
   const others = [
     ...(failed === 0 ? [] : [`${failed} FAILED`]),
     ...(differs === 0 ? [] : [`${differs} differ`]),
-    ...(inside === 0 ? [] : [`${inside} need Kafka's insides`]),
+    ...(inside === 0 ? [] : [`${inside} need Kafka's internals`]),
   ];
   return [
     `${simpleName(className)}: ${[`${passed} passed`, ...others].join(', ')}`,

@@ -19,7 +19,7 @@ export function page(found: readonly Outcome[]): string {
     return [
       `## ${title}`,
       '',
-      '| class | passed | failed | differs | needs insides |',
+      '| class | passed | failed | differs | needs internals |',
       '| --- | --- | --- | --- | --- |',
       ...rows,
       '',

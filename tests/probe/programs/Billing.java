@@ -1,5 +1,7 @@
-// Reads orders and writes an invoice for each, with Apache Kafka's Java client. The second argument says how:
-// before, after: when it commits; auto: the client commits, and other threads do the work; transactions: both at once.
+// Reads orders and writes an invoice for each, using Apache Kafka's Java client. The second argument is the variant:
+// - before, after: commits offsets before or after writing
+// - auto: commits automatically while other threads do the work
+// - transactions: writes and commits in one transaction
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -72,7 +74,7 @@ public final class Billing {
       producer.sendOffsetsToTransaction(done, consumer.groupMetadata());
       producer.commitTransaction();
     } catch (KafkaException error) {
-      // Whatever runs the service starts it again, from the last committed offsets.
+      // Exit, so that the process manager restarts the service from the last committed offsets.
       System.err.println(error);
       System.exit(1);
     }

@@ -1,5 +1,5 @@
-# Reads orders and writes an invoice for each, as people write it with confluent-kafka.
-# usage: service.py BOOTSTRAP before|after   (when it commits)
+# A typical confluent-kafka service that reads orders and writes an invoice for each.
+# Usage: confluent_service.py BOOTSTRAP before|after (commit before or after writing)
 import sys
 import time
 

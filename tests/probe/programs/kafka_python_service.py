@@ -1,5 +1,5 @@
-# Reads orders and writes an invoice for each, as people write it with kafka-python.
-# usage: kafka_python_service.py BOOTSTRAP before|after   (when it commits)
+# A typical kafka-python service that reads orders and writes an invoice for each.
+# Usage: kafka_python_service.py BOOTSTRAP before|after (commit before or after writing)
 import sys
 import time
 

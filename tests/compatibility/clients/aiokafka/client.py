@@ -1,4 +1,4 @@
-"""aiokafka as a client of the matrix (tests/compatibility/README.md)."""
+"""The aiokafka client program of the compatibility matrix (see tests/compatibility/README.md)."""
 
 import asyncio
 import sys

@@ -1,4 +1,4 @@
-"""confluent-kafka (librdkafka) as a client of the matrix (tests/compatibility/README.md)."""
+"""The confluent-kafka client program of the compatibility matrix (see tests/compatibility/README.md)."""
 
 import os
 import sys
@@ -18,7 +18,7 @@ def create(bootstrap, topic, partitions, replication_factor):
 
 
 def delete(bootstrap, topic):
-    # The future does not keep its client alive.
+    # Keep the client in a variable, because the future does not keep it alive.
     admin = AdminClient({"bootstrap.servers": bootstrap})
     admin.delete_topics([topic])[topic].result(30)
 
@@ -94,7 +94,7 @@ def consume(bootstrap, topic, group):
     settings = {"bootstrap.servers": bootstrap, "group.id": group}
     settings |= {"auto.offset.reset": "earliest", "enable.auto.commit": False}
     if os.environ.get("GROUP_PROTOCOL") == "consumer":
-        # KIP-848: sessions and heartbeats are the broker's settings; partitions come and go one by one.
+        # With KIP-848, the broker sets the session and heartbeat timeouts, and assignment is incremental.
         def assigned(member, partitions):
             member.incremental_assign(partitions)
             show(member.assignment())

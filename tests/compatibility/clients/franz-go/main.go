@@ -1,4 +1,4 @@
-// franz-go as a client of the matrix (tests/compatibility/README.md).
+// The franz-go client program of the compatibility matrix (see tests/compatibility/README.md).
 package main
 
 import (
@@ -94,7 +94,7 @@ func produce(bootstrap, topic, codec string, first, count int) error {
 		"lz4":    kgo.Lz4Compression(),
 		"zstd":   kgo.ZstdCompression(),
 	}
-	// Idempotent unless it is switched off.
+	// The producer is idempotent by default.
 	client, err := kgo.NewClient(
 		seeds(bootstrap),
 		kgo.RequiredAcks(kgo.AllISRAcks()),
@@ -129,7 +129,7 @@ func write(client *kgo.Client, topic string, values []string) error {
 	return client.ProduceSync(context.Background(), records...).FirstErr()
 }
 
-// commitWithin sends an offset within the open transaction. Only a session that consumes does that by itself.
+// commitWithin commits an offset in the open transaction. franz-go does that itself only in a consuming session.
 func commitWithin(client *kgo.Client, topic, id string, partition int32, offset int64) error {
 	producerID, epoch, err := client.ProducerID(context.Background())
 	if err != nil {
@@ -158,7 +158,7 @@ func transact(bootstrap, topic, id string) error {
 			seeds(bootstrap),
 			kgo.TransactionalID(id),
 			kgo.ProducerLinger(5*time.Millisecond),
-			// It would take snappy, which the reader that checks (kafkajs) does not have.
+			// The default is snappy, which kafkajs, the consumer that checks the result, does not support.
 			kgo.ProducerBatchCompression(kgo.NoCompression()),
 		)
 	}
@@ -196,7 +196,7 @@ func transact(bootstrap, topic, id string) error {
 		return err
 	}
 	defer second.Close()
-	// The producer id is asked for with the first record: which fences the other one.
+	// The first record triggers InitProducerId, which fences the first producer.
 	if err := write(second, topic, []string{"second"}); err != nil {
 		return err
 	}
@@ -217,7 +217,7 @@ func transact(bootstrap, topic, id string) error {
 	return nil
 }
 
-// assignment is what this member holds, shown as one line after each change.
+// assignment holds this member's partitions and prints them as one line after each change.
 type assignment struct {
 	mutex      sync.Mutex
 	partitions map[int32]bool
@@ -294,7 +294,7 @@ func consume(bootstrap, topic, group string) error {
 			return err
 		}
 	}
-	// Leaves the group.
+	// Close leaves the group.
 	client.Close()
 	return nil
 }

@@ -1,6 +1,6 @@
-// Apache Kafka's Java Admin, call by call: every answer is printed as `== CALL` and the lines that follow it, made
-// comparable (sorted, without ids made at random); a call that fails prints the error's name. What must be in an answer
-// is checked by tests/compatibility/programs/java/admin.ts. Usage: AdminWalk BOOTSTRAP
+// Exercises Apache Kafka's Java Admin client. Each call prints `== CALL` followed by its result, sorted and without
+// random ids, or by the name of its error. tests/compatibility/programs/java/admin.ts checks the output.
+// Usage: AdminWalk BOOTSTRAP
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +29,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 public final class AdminWalk {
   private static String bootstrap;
-  /** Create times of records start here. */
+  /** Timestamp of the first record. */
   private static final long FIRST_MS = System.currentTimeMillis() - 60_000;
 
   public static void main(String[] args) throws Exception {
@@ -122,7 +122,7 @@ public final class AdminWalk {
       List<String> names;
       do {
         names = admin.listTopics().names().get().stream().filter(name -> name.startsWith("walk")).toList();
-        // Brokers learn of a topic a moment after it was made.
+        // Brokers learn of a new topic shortly after it is created.
       } while (!names.contains("walk.a_b"));
       return names;
     });
@@ -135,7 +135,7 @@ public final class AdminWalk {
     say("describeTopics, a missing one", () -> admin.describeTopics(List.of("missing")).allTopicNames().get());
     say("createPartitions", () -> {
       admin.createPartitions(Map.of("walk", NewPartitions.increaseTo(3, List.of(List.of(3, 1, 2))))).all().get();
-      // Brokers learn of it a moment later.
+      // Wait until the brokers have learned of the new partitions.
       while (admin.describeTopics(List.of("walk")).topicNameValues().get("walk").get().partitions().size() < 3) Thread.onSpinWait();
       return description(admin.describeTopics(List.of("walk")).topicNameValues().get("walk").get());
     });
@@ -178,7 +178,7 @@ public final class AdminWalk {
       return "some: " + !admin.describeConfigs(List.of(loggers)).all().get().get(loggers).entries().isEmpty();
     });
     say("incrementalAlterConfigs of a broker's logger", () -> {
-      // The one that Kafka has however it is set up to log.
+      // Use the root logger, which exists in every logging configuration.
       var loggers = new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1");
       var before = admin.describeConfigs(List.of(loggers)).all().get().get(loggers).get("root").value();
       admin.incrementalAlterConfigs(Map.of(loggers, List.of(new AlterConfigOp(new ConfigEntry("root", "ERROR"), AlterConfigOp.OpType.SET)))).all().get();
@@ -193,7 +193,7 @@ public final class AdminWalk {
     say("listConfigResources", () -> admin.listConfigResources(Set.of(ConfigResource.Type.TOPIC), new ListConfigResourcesOptions()).all().get().stream().filter(each -> each.name().equals("walk")).toList());
   }
 
-  /** Where the cluster's own addresses and directories are, no value. */
+  /** Returns a config's value, hiding those that hold this cluster's addresses or directories. */
   private static String valueOf(ConfigEntry entry) {
     var isLocal = List.of("listener", "log.dir", "log.dirs", "voters", "bootstrap.servers").stream().anyMatch(entry.name()::contains);
     return isLocal || entry.name().contains("metadata.log.dir") ? "LOCAL" : entry.value();
@@ -340,7 +340,7 @@ public final class AdminWalk {
     say("createAcls, what can't be", () -> admin.createAcls(List.of(new AclBinding(new ResourcePattern(ResourceType.CLUSTER, "no", PatternType.LITERAL), new AccessControlEntry("User:walker", "*", AclOperation.WRITE, AclPermissionType.DENY)))).all().get());
     say("describeAcls", () -> {
       var filter = new AclBindingFilter(new ResourcePatternFilter(ResourceType.TOPIC, "walking", PatternType.MATCH), AccessControlEntryFilter.ANY);
-      // Brokers learn of it a moment later.
+      // Wait until the brokers have learned of the ACL.
       while (admin.describeAcls(filter).values().get().isEmpty()) Thread.onSpinWait();
       return admin.describeAcls(filter).values().get();
     });
@@ -350,7 +350,7 @@ public final class AdminWalk {
     say("alterUserScramCredentials", () -> admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("walker", scram, "secret"))).all().get());
     say("alterUserScramCredentials, too few rounds", () -> admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("walker", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 1), "secret"))).all().get());
     say("describeUserScramCredentials", () -> {
-      // Brokers learn of it a moment later.
+      // Wait until the brokers have learned of the credential.
       while (!admin.describeUserScramCredentials().users().get().contains("walker")) Thread.onSpinWait();
       return admin.describeUserScramCredentials(List.of("walker")).all().get();
     });

@@ -1,4 +1,4 @@
-// Kafka's own Java client as a client of the matrix (tests/compatibility/README.md).
+// The Java client program of the compatibility matrix (see tests/compatibility/README.md).
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,7 +132,7 @@ public final class Client {
     settings.put("auto.offset.reset", "earliest");
     settings.put("enable.auto.commit", "false");
     if ("consumer".equals(System.getenv("GROUP_PROTOCOL"))) {
-      // KIP-848: sessions and heartbeats are the broker's settings.
+      // With KIP-848, the broker sets the session and heartbeat timeouts.
       settings.put("group.protocol", "consumer");
     } else {
       settings.put("session.timeout.ms", "10000");
@@ -171,7 +171,7 @@ public final class Client {
       try {
         while (System.in.read() >= 0) continue;
       } catch (java.io.IOException closed) {
-        // As good as the end.
+        // Treat a read error as the end of the input.
       }
     }
   }

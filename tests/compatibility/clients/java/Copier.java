@@ -1,7 +1,7 @@
-// Copies records from topic to topic exactly once: reads, writes and commits its offsets in one transaction. Whatever
-// goes wrong, it begins anew from what was committed. Usage:
-//   Copier copy BOOTSTRAP IN OUT GROUP ID PROTOCOL   until its standard input ends
-//   Copier read BOOTSTRAP OUT                        the key of each committed record
+// Copies records between topics exactly once, by writing them and committing their offsets in one transaction. After
+// any error it restarts from the committed offsets. Usage:
+//   Copier copy BOOTSTRAP IN OUT GROUP ID PROTOCOL   runs until stdin closes
+//   Copier read BOOTSTRAP OUT                        prints the key of each committed record
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ public final class Copier {
       try {
         while (System.in.read() >= 0) continue;
       } catch (java.io.IOException closed) {
-        // As good as the end.
+        // Treat a read error as the end of the input.
       }
       isEnding = true;
     });
@@ -63,7 +63,7 @@ public final class Copier {
     var reading = settings(bootstrap);
     reading.put("group.id", group);
     reading.put("group.protocol", protocol);
-    // Many transactions rather than large ones.
+    // Prefer many small transactions to a few large ones.
     reading.put("max.poll.records", "50");
     if (protocol.equals("classic")) reading.put("session.timeout.ms", "6000");
     var producer = new KafkaProducer<>(writing, new StringSerializer(), new StringSerializer());

@@ -1,6 +1,6 @@
-// Kafka's share consumer (KIP-932) with explicit acknowledgement. Usage: ShareWalk BOOTSTRAP TOPIC GROUP, on a topic of
-// one partition without records. Prints `accepted VALUE`, `released VALUE`,
-// `rejected VALUE` for each delivery with the number of it, and then what two members got between them.
+// Exercises Kafka's share consumer (KIP-932) with explicit acknowledgement. It prints `accepted`, `released` or
+// `rejected` with the value and delivery count of each delivery, and then the totals for two members sharing the topic.
+// Usage: ShareWalk BOOTSTRAP TOPIC GROUP (TOPIC must be empty and have one partition)
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ public final class ShareWalk {
     };
   }
 
-  /** Every third record is released at its first delivery, every fifth is rejected; the others are accepted. */
+  /** Releases every third record on its first delivery, rejects every fifth, and accepts the others. */
   private static void explicitly() {
     var said = new ArrayList<String>();
     try (var consumer = consumer("explicit")) {

@@ -1,6 +1,6 @@
-// Updates of a few keys, many times over, for a compacted topic. Usage:
-//   Updates write BOOTSTRAP TOPIC KEYS COUNT   update n is of key n % KEYS and has the value n; all are acknowledged
-//   Updates read BOOTSTRAP TOPIC KEYS COUNT    `RECORDS records, KEYS keys, WRONG wrong`, wrong by their last value
+// Writes and verifies many updates of a small set of keys, for a compacted topic. Usage:
+//   Updates write BOOTSTRAP TOPIC KEYS COUNT   update n has key n % KEYS and value n
+//   Updates read BOOTSTRAP TOPIC KEYS COUNT    prints the counts of records, keys and wrong last values
 
 import java.time.Duration;
 import java.util.List;

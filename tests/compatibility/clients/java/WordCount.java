@@ -1,7 +1,7 @@
-// Kafka Streams counts words exactly once. Usage:
-//   WordCount count BOOTSTRAP APPLICATION IN OUT DIRECTORY PROTOCOL   until its standard input ends; says `running`
-//   WordCount feed BOOTSTRAP IN FIRST COUNT                           lines of five words each, all acknowledged
-//   WordCount read BOOTSTRAP OUT                                      `WORD COUNT` for each committed record, in order
+// A Kafka Streams word count with exactly-once processing. Usage:
+//   WordCount count BOOTSTRAP APPLICATION IN OUT DIRECTORY PROTOCOL   runs until stdin closes; prints `running`
+//   WordCount feed BOOTSTRAP IN FIRST COUNT                           produces lines of five words
+//   WordCount read BOOTSTRAP OUT                                      prints `WORD COUNT` per committed record
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -42,7 +42,7 @@ public final class WordCount {
     settings.put("group.protocol", protocol);
     settings.put("replication.factor", "3");
     settings.put("commit.interval.ms", "200");
-    // Every change of a count goes out, so that a repeated or a lost one can be seen.
+    // Disable the cache so that every count update is emitted, which exposes a duplicated or lost one.
     settings.put("statestore.cache.max.bytes", "0");
     settings.put("num.stream.threads", "2");
     settings.put("auto.offset.reset", "earliest");

@@ -1,4 +1,4 @@
-"""kafka-python as a client of the matrix (tests/compatibility/README.md)."""
+"""The kafka-python client program of the compatibility matrix (see tests/compatibility/README.md)."""
 
 import sys
 import threading

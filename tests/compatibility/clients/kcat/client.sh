@@ -1,6 +1,6 @@
 #!/bin/bash
-# kcat as a client of the matrix (tests/compatibility/README.md). It has no admin verbs: `create` is the auto-creation
-# that a producer's Metadata request asks for; topics are deleted by another client.
+# The kcat client program of the compatibility matrix (see tests/compatibility/README.md). kcat has no admin commands,
+# so `create` relies on topic auto-creation by a Metadata request, and another client deletes the topic.
 set -eu -o pipefail
 verb=$1 bootstrap=${2:-} topic=${3:-}
 
@@ -9,7 +9,7 @@ version)
   kcat -V 2>&1 | sed -n 's/^Version \([^ ]*\).*librdkafka \([^ ]*\).*/\1 (librdkafka \2)/p'
   ;;
 create)
-  # The first answer is LEADER_NOT_AVAILABLE while the topic comes into being.
+  # The first response is LEADER_NOT_AVAILABLE while the topic is being created.
   kcat -L -b "$bootstrap" -t "$topic" -X allow.auto.create.topics=true >/dev/null
   ;;
 produce)
@@ -20,7 +20,7 @@ produce)
     kcat -P -q -b "$bootstrap" -t "$topic" -K '|' -H "codec=$codec" -z "$codec" -X enable.idempotence=true -X acks=all
   ;;
 consume)
-  # Assignments stand on stderr: "% Group g rebalanced (memberid …): assigned: t [0], t [1]".
+  # kcat prints assignments to stderr: "% Group g rebalanced (memberid …): assigned: t [0], t [1]".
   kcat -b "$bootstrap" -G "$4" -u -f 'record %p %o %k %s %h\n' -X auto.offset.reset=earliest \
     -X session.timeout.ms=10000 -X heartbeat.interval.ms=300 -X auto.commit.interval.ms=100 "$topic" </dev/null \
     2> >(sed -u -n -e '/): revoked/s/.*/assigned/p' -e '/): assigned:/!b' \

@@ -1,4 +1,4 @@
-// sarama as a client of the matrix (tests/compatibility/README.md).
+// The sarama client program of the compatibility matrix (see tests/compatibility/README.md).
 package main
 
 import (

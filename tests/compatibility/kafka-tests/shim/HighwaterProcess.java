@@ -1,4 +1,4 @@
-// `highwater up` and what can be asked of it by its command line.
+// Runs `highwater up` and controls its brokers through the command line.
 package highwater;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -32,7 +32,7 @@ final class HighwaterProcess {
     private final JsonNode ready;
     private final Set<Integer> stopped = new HashSet<>();
 
-    /** Kafka numbers the brokers of its tests from 0, and gives some of them settings of their own. */
+    /** A broker to create. Kafka's tests number their brokers from 0 and may give each its own rack. */
     record Node(int id, String rack) {}
 
     HighwaterProcess(List<Node> nodes, int logDirs, Map<String, String> configs, List<String> arguments) {
@@ -45,7 +45,7 @@ final class HighwaterProcess {
             command.addAll(arguments);
             File errors = directory.resolve("up.log").toFile();
             process = new ProcessBuilder(command).redirectError(errors).start();
-            // Who stops the tests stops their clusters.
+            // Stop the cluster if the test JVM is terminated.
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
             BufferedReader output = process.inputReader();
             String line = output.readLine();
@@ -61,7 +61,7 @@ final class HighwaterProcess {
         return (secured == null || secured.isNull() ? ready.get("bootstrap") : secured).asText();
     }
 
-    /** Of every broker by its id, of the listener that the test wants. */
+    /** Returns each broker's port on the listener that the test uses, keyed by broker id. */
     Map<Integer, Integer> clientPorts() {
         Map<Integer, Integer> ports = new TreeMap<>();
         String[] addresses = bootstrap().split(",");
@@ -71,14 +71,14 @@ final class HighwaterProcess {
         return ports;
     }
 
-    /** Of every broker in the order of their ids; `which` is `port` or `controllerPort`. */
+    /** Returns every broker's port in id order. `which` is `port` or `controllerPort`. */
     List<Integer> ports(String which) {
         List<Integer> ports = new ArrayList<>();
         for (JsonNode broker : ready.get("brokers")) ports.add(broker.get(which).asInt());
         return ports;
     }
 
-    /** The properties that Kafka would be started with in this node's place. */
+    /** Returns the node's configuration as Kafka properties. */
     Map<String, String> properties(int id) {
         try {
             JsonNode file = JSON.readTree(directory.resolve("highwater/broker-" + id + ".json").toFile());
@@ -95,7 +95,7 @@ final class HighwaterProcess {
         stopped.add(id);
     }
 
-    /** Waits until it serves, unless too few are there: then it comes up once others do. */
+    /** Starts a broker. Waits until it serves only if a majority is running, since it cannot serve without a quorum. */
     void startBroker(int id) {
         Process starting = broker("start", id);
         stopped.remove(id);
@@ -124,7 +124,7 @@ final class HighwaterProcess {
         }
     }
 
-    /** In order; a cluster that does not end within half a minute is a failure of its own. */
+    /** Shuts the cluster down cleanly and deletes its files. Fails if that takes more than 30 seconds. */
     void stop() {
         process.destroy();
         try {
@@ -141,7 +141,7 @@ final class HighwaterProcess {
         }
     }
 
-    /** Brokers with the ids and racks that a test counts on; `up` finds their ports. */
+    /** Writes cluster.json with the broker ids and racks that the test expects. `highwater up` picks the ports. */
     private void writeTopology(List<Node> nodes, int logDirs) throws IOException {
         ObjectNode topology = JSON.createObjectNode();
         topology.put("formatVersion", 1).put("clusterId", clusterId).put("profile", "kafka").put("host", "127.0.0.1");

@@ -1,5 +1,5 @@
-// Stands before Kafka's class of the same name: the brokers of older tests, which bring a configuration for each, are one
-// cluster of Highwater. The controller that the test has started already is not needed.
+// Overrides Kafka's class of the same name. The older tests supply one config per broker, and this class runs those
+// brokers as one Highwater cluster. The controller that the test has already started is shut down.
 package kafka.server;
 
 import highwater.OlderHarness;

@@ -1,5 +1,5 @@
-// Tests of the older kind (KafkaServerTestHarness) make their brokers one by one and start them one by one. The first
-// that starts brings up all of them.
+// Supports the older tests (KafkaServerTestHarness), which create and start their brokers one at a time. Starting the
+// first broker starts the whole Highwater cluster.
 package highwater;
 
 import java.util.List;
@@ -18,7 +18,7 @@ import org.opentest4j.TestAbortedException;
 import scala.jdk.javaapi.CollectionConverters;
 
 public final class OlderHarness {
-    /** What `highwater up` decides. */
+    /** Configs that `highwater up` sets itself, so the test's values are ignored. */
     private static final Set<String> DECIDED = Set.of(
         "node.id", "broker.id", "process.roles", "log.dir", "log.dirs", "metadata.log.dir", "broker.rack",
         "listeners", "advertised.listeners", "listener.security.protocol.map", "inter.broker.listener.name",
@@ -30,12 +30,12 @@ public final class OlderHarness {
     private final Map<Integer, OutsideBroker> brokers = new TreeMap<>();
     private HighwaterProcess process;
 
-    /** `test`: an instance of the test class. */
+    /** `test` is the instance of the test class. */
     public OlderHarness(Object test) {
         this.test = test;
     }
 
-    /** Where a test waits until its brokers have read what the controller wrote, it has nothing to wait for. */
+    /** Returns a mock controller, with which a test's wait for brokers to catch up on metadata ends immediately. */
     public ControllerServer controller() {
         return Mockito.mock(ControllerServer.class, call -> switch (call.getMethod().getName()) {
             case "controller" -> OutsideControllers.controllerOf(brokers.values().iterator().next());

@@ -1,4 +1,4 @@
-// One broker, asked by its port and looked at in its directory. Kafka's tests hold it as a KafkaBroker.
+// Presents a Highwater broker to Kafka's tests as a KafkaBroker, using protocol requests and its log directories.
 package highwater;
 
 import java.io.File;
@@ -52,7 +52,7 @@ final class OutsideBroker {
     private final MetadataCache metadataCache;
     private boolean isShutdown;
 
-    /** `port`: of the listener that the test wants. `plainPort`: where anybody may ask. */
+    /** `port` belongs to the listener that the test uses. `plainPort` accepts unauthenticated requests. */
     OutsideBroker(HighwaterProcess process, int id, int port, int plainPort) {
         this.process = process;
         this.id = id;
@@ -90,7 +90,7 @@ final class OutsideBroker {
         isShutdown = false;
     }
 
-    /** Empty: it knows no such topic, or is down. */
+    /** Returns the topic's partitions, or an empty list if the broker is down or does not know the topic. */
     List<PartitionMetadata> partitions(String topic) {
         if (isShutdown) return List.of();
         return metadata(List.of(topic)).topicMetadata().stream()
@@ -115,7 +115,7 @@ final class OutsideBroker {
         }
     }
 
-    /** What it was started with, and what has been changed since. */
+    /** Returns the broker's static configuration, overlaid with its dynamic configs. */
     private KafkaConfig config() {
         Map<String, String> properties = process.properties(id);
         if (!isShutdown) {
@@ -190,7 +190,7 @@ final class OutsideBroker {
                     .findFirst()
                     .map(OutsideBroker::leaderAndIsr);
             case "getPartitionLeaderEndpoint":
-                // Kafka's is an object that outlives its broker.
+                // Kafka's cache stays readable after its broker stops, which cannot be emulated with requests.
                 if (isShutdown) throw inside("MetadataCache of a stopped broker", method);
                 return partitions((String) arguments[0]).stream()
                     .filter(each -> each.partition() == (int) arguments[1])
@@ -211,7 +211,7 @@ final class OutsideBroker {
         }
     }
 
-    /** With what a broker creates `__consumer_offsets`: tests do it themselves. */
+    /** Supplies the configs of `__consumer_offsets`, which some tests create themselves. */
     private static Object answerCoordinator(Method method, Object[] arguments) {
         if (!method.getName().equals("groupMetadataTopicConfigs")) throw inside("GroupCoordinator", method);
         Properties configs = new Properties();

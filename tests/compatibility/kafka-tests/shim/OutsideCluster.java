@@ -1,5 +1,5 @@
-// A cluster of Highwater as Kafka's tests ask for one. What they would look up inside the servers is answered from
-// outside where a client can know it; a test that needs more is aborted with the name of what it needs.
+// A Highwater cluster behind the ClusterInstance interface of Kafka's tests. Lookups of server internals are answered
+// with client requests where possible. A test that needs more is aborted with the name of what it needs.
 package highwater;
 
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import org.apache.kafka.test.TestUtils;
 import org.opentest4j.TestAbortedException;
 
 public final class OutsideCluster implements ClusterInstance {
-    /** Kafka's own defaults, in the place of those that `highwater up` fits to the number of brokers. */
+    /** Kafka's own defaults, replacing those that `highwater up` derives from the number of brokers. */
     static final Map<String, String> DEFAULTS = Map.of(
         "default.replication.factor", "1",
         "log.cleaner.dedupe.buffer.size", "2097152",
@@ -65,7 +65,8 @@ public final class OutsideCluster implements ClusterInstance {
             .toList();
         Map<String, String> configs = new TreeMap<>(DEFAULTS);
         configs.putAll(config.serverProperties());
-        // An empty name: the state of share groups is not kept. Ours always is, on as many brokers as there are.
+        // An empty class name disables persistence of share group state. Highwater always persists it, so use one
+        // replica, which works with any number of brokers.
         if ("".equals(configs.remove("group.share.persister.class.name"))) {
             configs.put("share.coordinator.state.topic.replication.factor", "1");
             configs.put("share.coordinator.state.topic.min.isr", "1");
@@ -88,7 +89,7 @@ public final class OutsideCluster implements ClusterInstance {
         setFeatures();
     }
 
-    /** Kafka formats a cluster with the levels that a test wants. Ours begins with the newest, and is changed at once. */
+    /** Sets the test's feature levels. Kafka formats a cluster with them, but Highwater starts at the newest levels. */
     private void setFeatures() {
         Map<String, Short> wanted = new TreeMap<>();
         config.features().forEach((feature, level) -> wanted.put(feature.featureName(), level));
@@ -110,7 +111,7 @@ public final class OutsideCluster implements ClusterInstance {
         }
     }
 
-    /** What a cluster of ours has not: the test would measure something else. */
+    /** Aborts a test that needs per-broker configs, plugins or custom listeners, which this cluster cannot provide. */
     private void refuseWhatCannotBe() {
         config.perServerOverrideProperties().forEach((id, own) -> own.keySet().forEach(name -> {
             if (!name.equals("broker.rack")) throw new TestAbortedException("outside: a broker with " + name + " of its own");
@@ -272,7 +273,7 @@ public final class OutsideCluster implements ClusterInstance {
         );
     }
 
-    /** Nobody outside sees how far a broker has read the metadata: what a test has written is seen by reading it. */
+    /** Does nothing, because clients cannot see how much metadata a broker has applied. */
     @Override
     public void ensureConsistentMetadata() {}
 

@@ -1,4 +1,4 @@
-// The controllers by their ids. Who goes through all of them waits for their own state, and finds none to wait for.
+// The controllers by id. Iterating yields none, so tests that wait on each controller's internal state skip the wait.
 package highwater;
 
 import java.util.AbstractMap;

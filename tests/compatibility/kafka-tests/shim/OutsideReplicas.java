@@ -1,4 +1,4 @@
-// What tests look up in a broker's replicas: whether it has one, whether that leads, where its log begins and ends.
+// Answers the tests' lookups of a broker's replicas: whether one exists, whether it leads, and its log offsets.
 package highwater;
 
 import java.io.File;
@@ -30,7 +30,7 @@ import org.mockito.Mockito;
 import scala.Option;
 
 final class OutsideReplicas {
-    /** Whoever asks with this id is answered by followers, too. */
+    /** Followers, too, answer ListOffsets requests that carry this replica id. */
     private static final int DEBUGGING_REPLICA = -2;
 
     private final OutsideBroker broker;
@@ -81,7 +81,9 @@ final class OutsideReplicas {
         }));
     }
 
-    /** How far a follower knows its records to be committed nobody outside can ask: its end stands for it. */
+    /**
+     * Mocks a replica's log. Clients cannot read a follower's high watermark, so its log end offset is used instead.
+     */
     private Option<UnifiedLog> log(TopicPartition name) {
         return replica(name).map(found -> Mockito.mock(UnifiedLog.class, call -> switch (call.getMethod().getName()) {
             case "logStartOffset" -> offset(name, ListOffsetsRequest.EARLIEST_TIMESTAMP);

@@ -1,4 +1,4 @@
-// Stands before Kafka's class of the same name: a test that asks for a cluster gets one of Highwater.
+// Overrides Kafka's class of the same name, so that a test that requests a cluster gets a Highwater cluster.
 package org.apache.kafka.common.test.junit;
 
 import highwater.OutsideCluster;
@@ -30,7 +30,8 @@ public final class RaftClusterInvocationContext implements TestTemplateInvocatio
 
     @Override
     public List<Extension> getAdditionalExtensions() {
-        // Nodes of ours are brokers and controllers in one: of the two kinds of cluster that a test asks for, one is run.
+        // Highwater nodes are both broker and controller. If a test requests both cluster types, run only the combined
+        // one.
         boolean isRepeated = !isCombined && config.clusterTypes().contains(Type.CO_KRAFT);
         OutsideCluster cluster = new OutsideCluster(config);
         BeforeEachCallback before = context -> {

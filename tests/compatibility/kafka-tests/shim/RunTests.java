@@ -1,5 +1,5 @@
-// Runs the classes that it is given, and says a line of JSON for each test that has ended. `highwater.tests`: those whose
-// names match, where not all are wanted.
+// Runs the given test classes and prints one line of JSON for each finished test. The system property `highwater.tests`
+// is an optional pattern that selects test methods by name.
 package highwater;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -33,7 +33,7 @@ public final class RunTests {
             .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
             .build();
         LauncherFactory.create().execute(request, new Lines());
-        // Threads that a test has left behind don't keep the others waiting.
+        // Exit explicitly, because tests may leave threads running.
         System.exit(0);
     }
 
@@ -62,7 +62,7 @@ public final class RunTests {
             boolean isFine = result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
             if (test.isContainer() && isFine) return;
             Throwable error = result.getThrowable().orElse(null);
-            // Who waits for something takes what was thrown meanwhile for a delay, and tells it as the cause of its own.
+            // Kafka's wait helpers retry on any exception and report the last one as the cause of their timeout.
             for (Throwable cause = error; cause != null; cause = cause.getCause()) {
                 if (!(cause instanceof TestAbortedException)) continue;
                 say(test, "aborted", reasonOf(cause));
@@ -88,7 +88,7 @@ public final class RunTests {
         }
     }
 
-    /** What went wrong, and the line of the test where it did. */
+    /** Describes the error and the line of the test where it occurred. */
     private static String reasonOf(Throwable error) {
         String where = Arrays.stream(error.getStackTrace())
             .filter(frame -> frame.getClassName().matches("(org\\.apache\\.)?kafka\\..*Test"))

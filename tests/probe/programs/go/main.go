@@ -1,5 +1,5 @@
-// Reads orders and writes an invoice for each, as people write it with franz-go.
-// usage: service BOOTSTRAP before|after   (when it commits)
+// A typical franz-go service that reads orders and writes an invoice for each.
+// Usage: service BOOTSTRAP before|after (commit before or after writing)
 package main
 
 import (

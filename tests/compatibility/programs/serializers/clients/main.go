@@ -22,7 +22,7 @@ import (
 //go:embed schemas.json
 var schemas []byte
 
-// Fields in the order of their names: what others print is compared with it.
+// The fields are in alphabetical order, so that the JSON output matches that of the other clients.
 type person struct {
 	Amount float64  `json:"amount" avro:"amount"`
 	Email  string   `json:"email" avro:"email"`
@@ -38,7 +38,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// The description that protoc would make of schemas.json.
+// describe builds the descriptor that protoc would generate for the Protobuf schema in schemas.json.
 func describe() protoreflect.MessageDescriptor {
 	field := func(name string, number int32, kind descriptorpb.FieldDescriptorProto_Type, label descriptorpb.FieldDescriptorProto_Label) *descriptorpb.FieldDescriptorProto {
 		return &descriptorpb.FieldDescriptorProto{Name: &name, JsonName: &name, Number: &number, Type: &kind, Label: &label}

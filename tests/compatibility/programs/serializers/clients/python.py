@@ -18,7 +18,7 @@ context = SerializationContext(f"people-{kind}", MessageField.VALUE)
 
 
 def person():
-    """The class that protoc would make of schemas.json."""
+    """Builds the class that protoc would generate for the Protobuf schema in schemas.json."""
     file = descriptor_pb2.FileDescriptorProto(name="person.proto", syntax="proto3")
     message = file.message_type.add(name="Person")
     field = descriptor_pb2.FieldDescriptorProto
