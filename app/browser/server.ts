@@ -13,7 +13,7 @@ import { localSockets } from '../../main/contract/page-policy.ts';
 import { requireUnsharedPort } from '../../main/runtime/node/shared-ports.ts';
 import { pageHeaders, rendererFile } from '../renderer-files.ts';
 import { EntryCodes } from './entry-codes.ts';
-import { boundWaitingConnections } from './waiting-connections.ts';
+import { limitUnauthenticatedConnections } from './waiting-connections.ts';
 
 export type UiServer = {
   /** The URL with the token, for the owner's terminal and for programs. It is reusable while the app runs. */
@@ -53,7 +53,7 @@ export async function serveUi(app: AppApi, options: { port: number; rendererDir:
     }
     void serveFile(request, response, options.rendererDir);
   });
-  const hasShownToken = boundWaitingConnections(server);
+  const hasShownToken = limitUnauthenticatedConnections(server);
   server.on('upgrade', (request, socket, head) => {
     // The HTTP server no longer handles this socket's errors, so a reset would otherwise crash the process.
     socket.on('error', () => socket.destroy());

@@ -8,7 +8,7 @@ import type { Duplex } from 'node:stream';
 const connectionsMax = 256;
 
 /** Returns a function that exempts a connection from the limit once it has presented the token. */
-export function boundWaitingConnections(server: Server): (socket: Duplex) => void {
+export function limitUnauthenticatedConnections(server: Server): (socket: Duplex) => void {
   const silent = new Set<Duplex>();
   const heard = new Set<Duplex>();
   const forget = (socket: Duplex): void => {

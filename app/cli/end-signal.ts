@@ -2,12 +2,12 @@
 
 export type EndSignal = { readonly whenAsked: Promise<void>; now(): void; release(): void };
 
-type Surroundings = {
+type Environment = {
   readonly process: Pick<NodeJS.Process, 'on' | 'off'> & { exit(code: number): void };
   readonly nowMs: () => number;
 };
 
-const thisProcess: Surroundings = { process, nowMs: () => performance.now() };
+const thisProcess: Environment = { process, nowMs: () => performance.now() };
 
 /**
  * Signals within this interval count as one. A single Ctrl-C can arrive several times: from the terminal, and forwarded
@@ -15,7 +15,7 @@ const thisProcess: Surroundings = { process, nowMs: () => performance.now() };
  */
 const sameKeyMs = 500;
 
-export function endSignal({ process, nowMs }: Surroundings = thisProcess): EndSignal {
+export function endSignal({ process, nowMs }: Environment = thisProcess): EndSignal {
   let askedMs: number | null = null;
   let resolveAsked: () => void = () => undefined;
   const whenAsked = new Promise<void>((resolve) => (resolveAsked = resolve));

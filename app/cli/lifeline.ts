@@ -5,13 +5,13 @@ import { isRunning, processEntry } from '../../main/runtime/node/process-table.t
 import { UsageError } from './usage.ts';
 
 /** Polling is needed because there is no portable notification of a parent's exit. */
-const lookEveryMs = 500;
+const pollIntervalMs = 500;
 /** Matches wrapper processes that only forward a command: `npx highwater`, `npm run kafka` and the shell in between. */
-const passesOn =
+const wrapperCommand =
   /^(?:npm|npx|pnpm|yarn) |\b(?:npm|npx|pnpm|yarn)(?:-cli)?\.c?js\b|^\S*sh -c \S*(?:highwater|npm|npx)\b/;
 
 /** Calls `onGone` when the program that started this one has ended. */
-export function followParent(onGone: () => void): void {
+export function watchParentExit(onGone: () => void): void {
   const direct = process.ppid;
   const starter = starterAbove(direct);
   const timer = setInterval(() => {
@@ -19,12 +19,12 @@ export function followParent(onGone: () => void): void {
     if (process.ppid === direct && isRunning(direct) && isRunning(starter)) return;
     clearInterval(timer);
     onGone();
-  }, lookEveryMs);
+  }, pollIntervalMs);
   timer.unref();
 }
 
 /** Calls `onClosed` when the other end of standard input is closed. */
-export function followInput(onClosed: () => void): void {
+export function watchStdinClose(onClosed: () => void): void {
   const input = fstatSync(0);
   if (!input.isFIFO() && !input.isSocket() && !process.stdin.isTTY) {
     throw new UsageError('--with-stdin needs a pipe on standard input that the parent process keeps open');
@@ -37,5 +37,7 @@ export function followInput(onClosed: () => void): void {
 /** Returns the first ancestor that is not a wrapper. On Windows, where ancestors cannot be inspected, returns `pid`. */
 function starterAbove(pid: number): number {
   const about = processEntry(pid);
-  return about !== null && about.parent > 1 && passesOn.test(about.commandLine) ? starterAbove(about.parent) : pid;
+  return about !== null && about.parent > 1 && wrapperCommand.test(about.commandLine)
+    ? starterAbove(about.parent)
+    : pid;
 }

@@ -27,7 +27,7 @@ const help = `  clients                rate, latency, lag and errors of the appl
   repair KIND WHERE      asks for a repair
   close                  ends the incident and shows its cause and your times`;
 
-export class OnCallDesk {
+export class OnCallPrompt {
   readonly #print: (line: string) => void;
   #onCall: OnCall | null = null;
   #lines: Interface | null = null;

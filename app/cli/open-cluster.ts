@@ -14,7 +14,7 @@ import { settingsOf } from './commands/doctor.ts';
 import { connectInProcess } from './in-process.ts';
 import { dataDir, text } from './options.ts';
 import type { Parsed } from './parse-options.ts';
-import { viewOfRunning } from './running.ts';
+import { runningClusterView } from './running.ts';
 import { UsageError } from './usage.ts';
 
 export type OpenedCluster = {
@@ -84,7 +84,7 @@ const plain = {
 const noSecrets = { password: null, privateKey: null };
 
 async function localSettings(directory: string): Promise<Given> {
-  const { brokers, schemaRegistryUrl } = await viewOfRunning(directory);
+  const { brokers, schemaRegistryUrl } = await runningClusterView(directory);
   // Use the plaintext ports rather than the view's bootstrap address, which may require a login.
   const bootstrap = brokers.map(({ host, port }) => `${host}:${port}`).join(',');
   const sockets = new ClusterDirectory(directory, nodeRuntime().disk).readRunning()?.socketDirectory;

@@ -9,7 +9,7 @@ import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 
 /** A connection for any number of requests and subscriptions. The caller closes it. Throws ClusterError. */
-export async function connectRunning(dataDir: string): Promise<ControlConnection> {
+export async function connectToRunningCluster(dataDir: string): Promise<ControlConnection> {
   const runtime = nodeRuntime();
   const running = new ClusterDirectory(dataDir, runtime.disk).readRunner(nodeProcesses());
   if (running === null) {
@@ -23,15 +23,15 @@ export async function connectRunning(dataDir: string): Promise<ControlConnection
 }
 
 /** Sends one request on a connection of its own. */
-export async function askRunning<Name extends ClusterEndpoint>(
+export async function requestRunningCluster<Name extends ClusterEndpoint>(
   dataDir: string,
   endpoint: Name,
   input: InputOf<Name>,
 ): Promise<OutputOf<Name>> {
-  const connection = await connectRunning(dataDir);
+  const connection = await connectToRunningCluster(dataDir);
   return connection.request(endpoint, input).finally(connection.close);
 }
 
-export async function viewOfRunning(dataDir: string): Promise<ClusterView> {
-  return (await askRunning(dataDir, 'cluster.snapshot', {})).view;
+export async function runningClusterView(dataDir: string): Promise<ClusterView> {
+  return (await requestRunningCluster(dataDir, 'cluster.snapshot', {})).view;
 }

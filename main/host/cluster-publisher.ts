@@ -8,7 +8,7 @@ import type { WorkspaceFigures } from '../contract/workspace-views.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { externalBootstrapOf } from '../cluster/supervisor/topology.ts';
 import type { DrillWorld } from '../rehearsal/drill-world.ts';
-import { Veil } from '../rehearsal/incidents/veil.ts';
+import { IncidentFilter } from '../rehearsal/incidents/veil.ts';
 import type { Clock, Timer } from '../runtime/runtime.ts';
 
 const deltaIntervalMs = 100;
@@ -17,7 +17,7 @@ export class ClusterPublisher {
   readonly #clock: Clock;
   readonly #supervisor: Supervisor;
   readonly #pushes: Pushes;
-  readonly #veil: Veil;
+  readonly #veil: IncidentFilter;
   readonly #recorders = new Set<(delta: ClusterDelta) => void>();
   #timer: Timer | null = null;
 
@@ -25,7 +25,7 @@ export class ClusterPublisher {
     this.#clock = clock;
     this.#supervisor = supervisor;
     this.#pushes = pushes;
-    this.#veil = new Veil(() => supervisor.brokers());
+    this.#veil = new IncidentFilter(() => supervisor.brokers());
   }
 
   view(): ClusterView {

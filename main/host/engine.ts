@@ -22,7 +22,7 @@ import { bootstrapOf } from '../cluster/supervisor/topology.ts';
 import { schemaRegistryOptions } from './schema-registry-options.ts';
 import { DrillHost } from '../rehearsal/drills/drill-host.ts';
 import type { DrillWorld } from '../rehearsal/drill-world.ts';
-import type { ClusterNeeds, FreshCluster, OpenFreshCluster } from '../rehearsal/drills/fresh-cluster.ts';
+import type { ClusterRequirements, FreshCluster, OpenFreshCluster } from '../rehearsal/drills/fresh-cluster.ts';
 import { faultHandlers } from '../cluster/supervisor/fault-handlers.ts';
 import { ProbeHost } from '../rehearsal/probe/probe-host.ts';
 import { KeyLab } from '../rehearsal/labs/key-lab.ts';
@@ -37,7 +37,7 @@ import { ClusterPublisher } from './cluster-publisher.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import { chooseDemoNames, untilDemoTopicIsKnown } from '../rehearsal/clients/demo-names.ts';
 import { DemoWorkload } from '../rehearsal/clients/demo-workload.ts';
-import { placesWith } from '../rehearsal/clients/kafkajs.ts';
+import { socketAddressResolver } from '../rehearsal/clients/kafkajs.ts';
 import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
@@ -101,7 +101,7 @@ export class Engine implements HostedCluster {
     this.#workload = new DemoWorkload({
       clock: runtime.clock,
       bootstrap: bootstrapOf(topology),
-      placeOf: placesWith(this.#socketDirectory),
+      placeOf: socketAddressResolver(this.#socketDirectory),
       replicationFactor: Math.min(3, topology.brokers.length),
       names: () => chooseDemoNames(runtime, this.#endpoints, this.supervisor.view.view().groups),
       untilKnown: (topic) => untilDemoTopicIsKnown(runtime, this.#endpoints, topic),
@@ -169,7 +169,7 @@ export class Engine implements HostedCluster {
 
   /** Starts an ephemeral cluster for one drill or probe. Throws ClusterError if it cannot start. */
   static async openFresh(
-    { brokers, profile, configs, schemaRegistry }: ClusterNeeds,
+    { brokers, profile, configs, schemaRegistry }: ClusterRequirements,
     place: Pick<EngineOptions, 'dataDir' | 'brokerScript'>,
   ): Promise<FreshCluster> {
     const needs = { brokers, profile, configs, schemaRegistry };

@@ -2,9 +2,9 @@
 
 import type { ProbeReport } from '../contract/probe-views.ts';
 import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts';
-import { makeProbeTopics, probeCluster } from '../rehearsal/probe/probe-topics.ts';
+import { createProbeTopics, probeCluster } from '../rehearsal/probe/probe-topics.ts';
 import type { DrillWorld } from '../rehearsal/drill-world.ts';
-import { OwnChanges } from '../rehearsal/drills/own-changes.ts';
+import { RunChanges } from '../rehearsal/drills/own-changes.ts';
 import { Engine } from './engine.ts';
 
 type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {
@@ -36,7 +36,7 @@ export async function runProbeOnFreshCluster(options: FreshProbeOptions): Promis
  * was interrupted.
  */
 export async function runProbeOnUsedCluster(world: DrillWorld, settings: ProbeSettings): Promise<ProbeReport> {
-  const own = new OwnChanges(world);
+  const own = new RunChanges(world);
   try {
     return await runProbe({ ...world, control: own.control }, settings);
   } finally {
@@ -46,7 +46,7 @@ export async function runProbeOnUsedCluster(world: DrillWorld, settings: ProbeSe
 
 /** Throws ClusterError when the topics can't be used. */
 async function runProbe(world: DrillWorld, options: ProbeSettings): Promise<ProbeReport> {
-  await makeProbeTopics(world, options.plan, options.partitions);
+  await createProbeTopics(world, options.plan, options.partitions);
   const run = new ProbeRun({ ...options, world });
   options.onStart?.(run);
   return run.run();

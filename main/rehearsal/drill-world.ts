@@ -5,7 +5,7 @@ import type { ClusterDelta, ClusterView, JournalEntry } from '../contract/views.
 import type { ClusterControl } from '../cluster/supervisor/cluster-control.ts';
 import type { EventId } from '../core/journal.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
-import type { Veil } from './incidents/veil.ts';
+import type { IncidentFilter } from './incidents/veil.ts';
 import type { RequestDetails, RequestsPush } from '../contract/request-views.ts';
 import type { Programs } from '../runtime/programs.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -27,7 +27,7 @@ export type DrillWorld = {
   readonly prefix: string;
   view(): ClusterView;
   /** Hides an incident's faults from the screens. */
-  readonly veil: Pick<Veil, 'over' | 'lift'>;
+  readonly veil: Pick<IncidentFilter, 'over' | 'lift'>;
   /** Returns the current view and passes later deltas to `receive` until `end` is called. */
   follow(receive: (delta: ClusterDelta) => void): { readonly snapshot: ClusterView; end(): void };
   /** Records a drill step in the cluster's journal. */

@@ -16,7 +16,7 @@
     families,
     type Family,
     familyNames,
-    readingOf,
+    eventStyleOf,
     sentenceOf,
     type Tone,
   } from '../../main/rehearsal/timeline/journal-sentences.ts';
@@ -105,7 +105,7 @@
 </script>
 
 {#snippet kindCell(row: Row)}
-  {@const reading = readingOf(row.event.entry)}
+  {@const reading = eventStyleOf(row.event.entry)}
   <StateGlyph shape={looks[reading.tone].shape} tone={looks[reading.tone].tone} size={10} />
   <span class="truncate kind {reading.tone}">{reading.label}</span>
 {/snippet}

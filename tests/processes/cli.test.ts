@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { connectRunning } from '../../app/cli/running.ts';
+import { connectToRunningCluster } from '../../app/cli/running.ts';
 import { eventually, highwater, isAlive, type Status, temporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
 
@@ -291,7 +291,7 @@ test.each([
 
 test('the control port serves requests and subscriptions, and a subscriber does not delay the shutdown', async () => {
   const cluster = await up('--ephemeral', '--brokers', '1');
-  const { request, subscribe, closed } = await connectRunning(cluster.ready.dataDir);
+  const { request, subscribe, closed } = await connectToRunningCluster(cluster.ready.dataDir);
   const created = new Promise((resolve) =>
     subscribe('cluster.delta', (delta) => delta.topics?.some(({ topic }) => topic === 'orders') && resolve('pushed')),
   );

@@ -2,7 +2,7 @@
 // delayed or dropped. Each client must receive either the true outcome or an error that says the outcome is unknown.
 
 import { afterEach, expect, test } from 'vitest';
-import { askRunning, viewOfRunning } from '../../app/cli/running.ts';
+import { requestRunningCluster, runningClusterView } from '../../app/cli/running.ts';
 import { Administrator, type RoundRobinSend } from '../../main/broker/simulated/administrator.test-kit.ts';
 import type { ActiveFault, MessageHold } from '../../main/core/faults.ts';
 import { latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
@@ -37,9 +37,9 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
     message: 'answer',
     forMs: 700,
   };
-  const faults = async (): Promise<readonly ActiveFault[]> => (await viewOfRunning(dataDir)).faults;
+  const faults = async (): Promise<readonly ActiveFault[]> => (await runningClusterView(dataDir)).faults;
   while (!isDone()) {
-    const { id } = await askRunning(dataDir, 'fault.add', { fault });
+    const { id } = await requestRunningCluster(dataDir, 'fault.add', { fault });
     let isLost = false;
     await eventually(
       'the answer went on or was lost',
@@ -47,7 +47,7 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
         const own = (await faults()).find((each) => each.id === id);
         if (own?.held !== undefined && !isLost && (counts.late + counts.lost) % lostOneIn === lostOneIn - 1) {
           isLost = true;
-          await askRunning(dataDir, 'fault.drop', { faultId: id });
+          await requestRunningCluster(dataDir, 'fault.drop', { faultId: id });
         }
         return own === undefined || isDone();
       },
@@ -56,7 +56,7 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
     if (isLost) counts.lost++;
     else counts.late++;
   }
-  await askRunning(dataDir, 'fault.clearAll', {});
+  await requestRunningCluster(dataDir, 'fault.clearAll', {});
   return counts;
 }
 

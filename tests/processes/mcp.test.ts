@@ -3,7 +3,7 @@
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { viewOfRunning } from '../../app/cli/running.ts';
+import { runningClusterView } from '../../app/cli/running.ts';
 import { cliPath, temporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 
@@ -56,7 +56,7 @@ test('lists only read-only tools by default, explains lag, reads records and run
   });
   expect(await call('run_drill', { name: 'leader-crash' })).toMatchObject({ state: 'passed', measures: { lost: 0 } });
   await expect(call('explain_lag', { group: 'nobody' })).rejects.toThrow('there is no group nobody');
-  const view = await viewOfRunning(cluster.ready.dataDir);
+  const view = await runningClusterView(cluster.ready.dataDir);
   expect(view.events.map(({ entry }) => entry)).toContainEqual({
     kind: 'assistant.called',
     tool: 'read_messages',

@@ -13,7 +13,7 @@ import {
   type RecordName,
   type StoredRecord,
   type TransactionEvent,
-  type UncleanEnd,
+  type UncleanShutdown,
 } from '../../main/rehearsal/delivery-checks/history.ts';
 
 /** The result of one fetch from one partition. */
@@ -40,7 +40,7 @@ export class HistoryRecorder {
   readonly logs: FinalLog[] = [];
   readonly inSync: InSyncFact[] = [];
   readonly diskLosses: DiskLoss[] = [];
-  readonly uncleanEnds: UncleanEnd[] = [];
+  readonly uncleanEnds: UncleanShutdown[] = [];
   readonly groupPartitions = new Map<string, number>();
   /**
    * Cases in which an idempotent producer's expected sequence number was rejected. This is not a violation: Kafka's

@@ -6,7 +6,7 @@ import { prepareCompression } from '../../main/wire/records/compression/compress
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { checkHistory } from '../../main/rehearsal/delivery-checks/check-history.ts';
-import type { History, HistoryCounts, UncleanEnd } from '../../main/rehearsal/delivery-checks/history.ts';
+import type { History, HistoryCounts, UncleanShutdown } from '../../main/rehearsal/delivery-checks/history.ts';
 import { isLossExcused, mayHaveLost } from '../../main/rehearsal/delivery-checks/loss-excuse.ts';
 import {
   ClientFleet,
@@ -310,7 +310,10 @@ class SeedRun {
   }
 
   /** Returns the ISR history, and the registrations of brokers that had shut down uncleanly. */
-  #readMetadata(): Pick<History, 'inSync'> & { readonly uncleanEnds: readonly UncleanEnd[]; readonly hasty: string[] } {
+  #readMetadata(): Pick<History, 'inSync'> & {
+    readonly uncleanEnds: readonly UncleanShutdown[];
+    readonly hasty: string[];
+  } {
     const { inSync, registrations, hasty } = this.#metadata.read();
     const uncleanEnds = registrations.filter(({ broker, atMs }) => {
       const start = this.#starts.findLast((each) => each.broker === broker && each.atMs <= atMs);

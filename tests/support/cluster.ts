@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { statusOf } from '../../app/cli/commands/status.ts';
-import { askRunning, viewOfRunning } from '../../app/cli/running.ts';
+import { requestRunningCluster, runningClusterView } from '../../app/cli/running.ts';
 import { present } from '../../main/core/assert.ts';
 import { isRunning } from '../../main/runtime/node/process-table.ts';
 import { parsePrometheusText } from './prometheus-text.ts';
@@ -97,11 +97,11 @@ export class TestCluster {
   }
 
   async broker(verb: 'start' | 'stop' | 'kill' | 'pause' | 'resume', brokerId: number): Promise<void> {
-    await askRunning(this.ready.dataDir, `broker.${verb}`, { brokerId });
+    await requestRunningCluster(this.ready.dataDir, `broker.${verb}`, { brokerId });
   }
 
   async status(): Promise<Status> {
-    return statusOf(await viewOfRunning(this.ready.dataDir));
+    return statusOf(await runningClusterView(this.ready.dataDir));
   }
 
   /** Polls the status until it satisfies the condition. */

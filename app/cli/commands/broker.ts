@@ -1,7 +1,7 @@
 // `highwater broker start|stop|kill|pause|resume|remove ID` and `highwater broker add`: control the brokers of the
 // cluster that runs in the data directory.
 
-import { askRunning } from '../running.ts';
+import { requestRunningCluster } from '../running.ts';
 import { commands } from '../command-table.ts';
 import { dataDir, text } from '../options.ts';
 import { parse, type Parsed } from '../parse-options.ts';
@@ -30,8 +30,9 @@ export async function run(args: string[]): Promise<number> {
     throw new UsageError(`broker ${verb} needs the id of one broker`);
   }
   const brokerId = Number(idText);
-  if (verb === 'remove') await askRunning(dataDir(parsed), 'broker.remove', { brokerId, waitsForMoves: true });
-  else await askRunning(dataDir(parsed), `broker.${verb}`, { brokerId });
+  if (verb === 'remove')
+    await requestRunningCluster(dataDir(parsed), 'broker.remove', { brokerId, waitsForMoves: true });
+  else await requestRunningCluster(dataDir(parsed), `broker.${verb}`, { brokerId });
   console.log(
     parsed.values['json'] === true
       ? JSON.stringify({ broker: brokerId, done: verb })
@@ -43,7 +44,7 @@ export async function run(args: string[]): Promise<number> {
 async function add(parsed: Parsed): Promise<number> {
   const takesShare = parsed.values['empty'] !== true;
   const input = { rack: text(parsed, 'rack') ?? null, takesShare, waitsForMoves: true };
-  const { brokerId } = await askRunning(dataDir(parsed), 'broker.add', input);
+  const { brokerId } = await requestRunningCluster(dataDir(parsed), 'broker.add', input);
   const share = takesShare ? 'was added; replicas were moved to it' : 'was added without replicas';
   console.log(parsed.values['json'] === true ? JSON.stringify({ broker: brokerId }) : `broker ${brokerId} ${share}`);
   return 0;

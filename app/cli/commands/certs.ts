@@ -36,7 +36,7 @@ export async function run(args: string[]): Promise<number> {
   if (isNew) {
     // Do not overwrite files such as a ca.pem that another tool created.
     const [first] = parsed.values['force'] === true ? [] : conflictingFiles(options);
-    if (first !== undefined) throw inTheWay(first);
+    if (first !== undefined) throw fileExistsError(first);
     await createCertificates(options);
     made = [...new Set([defaultClient, ...clients])];
   } else {
@@ -60,7 +60,7 @@ function refusal({ path }: TlsDirectory): ClusterError {
   );
 }
 
-function inTheWay(file: string): ClusterError {
+function fileExistsError(file: string): ClusterError {
   return new ClusterError(
     'CERTIFICATES_EXIST',
     `${file} already exists`,

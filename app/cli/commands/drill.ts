@@ -12,11 +12,11 @@ import { chooseIncident } from '../../../main/rehearsal/drills/choose-incident.t
 import { htmlReport } from '../../../main/rehearsal/drills/report/html-report.ts';
 import { junitReport } from '../../../main/rehearsal/drills/report/junit-report.ts';
 import { runFromText, runToText } from '../../../main/rehearsal/drills/run-file.ts';
-import { storyText, verdictText } from '../../../main/rehearsal/drills/report/verdict-text.ts';
+import { runLogText, verdictText } from '../../../main/rehearsal/drills/report/verdict-text.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { endSignal } from '../end-signal.ts';
-import { OnCallDesk } from '../on-call-desk.ts';
+import { OnCallPrompt } from '../on-call-desk.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, drillDirectory, integer, text } from '../options.ts';
 import { parse, type Parsed } from '../parse-options.ts';
@@ -81,11 +81,11 @@ async function runOne(subject: string, parsed: Parsed): Promise<number> {
     onStart: (started) => void end.whenAsked.then(() => started.abort()),
   });
   end.release();
-  return tell(record, parsed);
+  return reportResult(record, parsed);
 }
 
 /** Prints the verdict before writing the reports, so that an unwritable path cannot lose it. Returns the exit code. */
-function tell(record: DrillRunRecord, parsed: Parsed): number {
+function reportResult(record: DrillRunRecord, parsed: Parsed): number {
   if (parsed.values['json'] === true) console.log(JSON.stringify(summaryOf(record)));
   else if (record.verdict !== null) console.log(`\n${verdictText(record.verdict)}`);
   writeReports(record, parsed);
@@ -107,7 +107,7 @@ async function incident(subject: string | undefined, parsed: Parsed): Promise<nu
   }
   const dataDir = makeTemporaryDirectory('highwater-incident-');
   const end = endSignal();
-  const desk = new OnCallDesk((line) => console.log(line));
+  const desk = new OnCallPrompt((line) => console.log(line));
   console.log('Starting a cluster and its clients …');
   const record = await runDrillOnFreshCluster({
     plan,
@@ -123,7 +123,7 @@ async function incident(subject: string | undefined, parsed: Parsed): Promise<nu
   });
   end.release();
   desk.close();
-  return tell(record, parsed);
+  return reportResult(record, parsed);
 }
 
 function replay(path: string, parsed: Parsed): number {
@@ -134,7 +134,7 @@ function replay(path: string, parsed: Parsed): number {
     throw new ClusterError('UNREADABLE', `${path} can't be read`, 'drill run --journal FILE writes one', error);
   }
   const record = runFromText(content, path);
-  console.log(parsed.values['json'] === true ? JSON.stringify(summaryOf(record)) : storyText(record));
+  console.log(parsed.values['json'] === true ? JSON.stringify(summaryOf(record)) : runLogText(record));
   writeReports(record, parsed);
   return 0;
 }

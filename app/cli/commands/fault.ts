@@ -4,7 +4,7 @@ import { describeActive, describeFault } from '../../../main/core/fault-text.ts'
 import type { ActiveFault } from '../../../main/contract/views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { faultOf, kindOf } from '../fault-options.ts';
-import { askRunning, viewOfRunning } from '../running.ts';
+import { requestRunningCluster, runningClusterView } from '../running.ts';
 import { commands } from '../command-table.ts';
 import { dataDir, text } from '../options.ts';
 import { parse, type Parsed } from '../parse-options.ts';
@@ -38,7 +38,7 @@ async function add(parsed: Parsed, rest: readonly string[], asJson: boolean): Pr
   const kind = kindOf(name, parsed);
   if (kind === 'power-loss') return losePower(parsed, asJson);
   const fault = faultOf(kind, brokerOf(parsed), parsed);
-  const active = await askRunning(dataDir(parsed), 'fault.add', { fault });
+  const active = await requestRunningCluster(dataDir(parsed), 'fault.add', { fault });
   console.log(asJson ? JSON.stringify(active) : `${active.id}  ${describeFault(fault)}`);
   return 0;
 }
@@ -49,10 +49,10 @@ async function losePower(parsed: Parsed, asJson: boolean): Promise<number> {
   const torn = parsed.values['torn'] === true;
   const ids =
     given === 'all'
-      ? (await viewOfRunning(directory)).brokers.filter((broker) => broker.pid !== null).map((broker) => broker.id)
+      ? (await runningClusterView(directory)).brokers.filter((broker) => broker.pid !== null).map((broker) => broker.id)
       : (given ?? '').split(',').map((each) => wholeNumber(each));
   if (ids.length === 0) throw new ClusterError('BROKER_NOT_RUNNING', 'no broker is running', 'start one first');
-  await Promise.all(ids.map((brokerId) => askRunning(directory, 'broker.powerLoss', { brokerId, torn })));
+  await Promise.all(ids.map((brokerId) => requestRunningCluster(directory, 'broker.powerLoss', { brokerId, torn })));
   console.log(
     asJson
       ? JSON.stringify({ brokers: ids, done: 'power-loss' })
@@ -63,7 +63,7 @@ async function losePower(parsed: Parsed, asJson: boolean): Promise<number> {
 
 async function list(parsed: Parsed, rest: readonly string[], asJson: boolean): Promise<number> {
   if (rest.length > 0) throw new UsageError(`fault list takes options only, not "${rest.join(' ')}"`);
-  const { faults } = await viewOfRunning(dataDir(parsed));
+  const { faults } = await runningClusterView(dataDir(parsed));
   console.log(asJson ? JSON.stringify(faults) : faults.length === 0 ? 'no fault is active' : faultTable(faults));
   return 0;
 }
@@ -75,8 +75,8 @@ async function heal(parsed: Parsed, ids: readonly string[], asJson: boolean, ver
   const directory = dataDir(parsed);
   const done = `${verb}ed`;
   let count = ids.length;
-  if (all) ({ cleared: count } = await askRunning(directory, 'fault.clearAll', {}));
-  else for (const faultId of ids) await askRunning(directory, 'fault.clear', { faultId });
+  if (all) ({ cleared: count } = await requestRunningCluster(directory, 'fault.clearAll', {}));
+  else for (const faultId of ids) await requestRunningCluster(directory, 'fault.clear', { faultId });
   console.log(asJson ? JSON.stringify({ [done]: count }) : `${count} fault${count === 1 ? '' : 's'} ${done}`);
   return 0;
 }
@@ -85,7 +85,7 @@ async function heal(parsed: Parsed, ids: readonly string[], asJson: boolean, ver
 async function drop(parsed: Parsed, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
   if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give the id of one');
-  await askRunning(dataDir(parsed), 'fault.drop', { faultId });
+  await requestRunningCluster(dataDir(parsed), 'fault.drop', { faultId });
   console.log(asJson ? JSON.stringify({ dropped: faultId }) : 'message dropped; its connection was closed');
   return 0;
 }

@@ -4,19 +4,19 @@
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { endSignal } from '../end-signal.ts';
 import { assistantServer, type OpenCluster } from '../mcp/assistant-server.ts';
-import { KeptCluster } from '../mcp/kept-cluster.ts';
+import { ReconnectingCluster } from '../mcp/kept-cluster.ts';
 import { openCluster } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
 import { dataDir, text } from '../options.ts';
 import { parse, type Parsed } from '../parse-options.ts';
-import { askRunning } from '../running.ts';
+import { requestRunningCluster } from '../running.ts';
 
 declare const __HIGHWATER_VERSION__: string;
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parse(args, commands.mcp);
   const mayChange = parsed.values['allow-changes'] === true;
-  const cluster = new KeptCluster(() => open(parsed, !mayChange));
+  const cluster = new ReconnectingCluster(() => open(parsed, !mayChange));
   const server = assistantServer({
     version: __HIGHWATER_VERSION__,
     mayChange,
@@ -48,7 +48,8 @@ async function open(parsed: Parsed, readOnly: boolean): Promise<OpenCluster> {
     look: () => cluster.look(),
     note: isExternal
       ? () => Promise.resolve()
-      : (tool, subject) => askRunning(directory, 'assistant.record', { tool, subject }).then(() => undefined),
+      : (tool, subject) =>
+          requestRunningCluster(directory, 'assistant.record', { tool, subject }).then(() => undefined),
     stop: () => cluster.stop(),
   };
 }

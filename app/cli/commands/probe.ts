@@ -6,7 +6,7 @@ import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import { compileValue } from '../../../main/cluster/messages/filter-expression.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
-import { foundDrill } from '../../../main/rehearsal/probe/found-drill.ts';
+import { firstFindingDrill } from '../../../main/rehearsal/probe/found-drill.ts';
 import { programPlan, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { probeHtml } from '../../../main/rehearsal/probe/report-html.ts';
 import { reportText, resultLine } from '../../../main/rehearsal/probe/report-text.ts';
@@ -44,7 +44,7 @@ export async function run(args: string[]): Promise<number> {
       : {}),
   });
   end.release();
-  const found = foundDrill(report, plan, partitions);
+  const found = firstFindingDrill(report, plan, partitions);
   // Print the report before writing files, so that an unwritable path cannot lose minutes of work.
   console.log(isJson ? JSON.stringify(report, null, 1) : `\n${reportText(report)}`);
   const [save, html] = [text(parsed, 'save'), text(parsed, 'report')];

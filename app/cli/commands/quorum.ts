@@ -7,7 +7,7 @@ import { commands } from '../command-table.ts';
 import { dataDir } from '../options.ts';
 import { parse } from '../parse-options.ts';
 import { table } from '../output/table.ts';
-import { askRunning } from '../running.ts';
+import { requestRunningCluster } from '../running.ts';
 import { unknownSubcommand, UsageError } from '../usage.ts';
 
 const verbs = ['status', 'add-controller', 'remove-controller', 'upgrade'];
@@ -23,13 +23,14 @@ export async function run(args: string[]): Promise<number> {
   }
   const isJson = parsed.values['json'] === true;
   if (verb === 'status') {
-    const quorum = await askRunning(dataDir(parsed), 'quorum.describe', {});
+    const quorum = await requestRunningCluster(dataDir(parsed), 'quorum.describe', {});
     console.log(isJson ? JSON.stringify(statusOf(quorum)) : statusText(quorum, Date.now()));
     return 0;
   }
   const id = Number(idText);
-  if (takesId) await askRunning(dataDir(parsed), 'quorum.setVoter', { nodeId: id, isVoter: verb === 'add-controller' });
-  else await askRunning(dataDir(parsed), 'quorum.upgrade', {});
+  if (takesId)
+    await requestRunningCluster(dataDir(parsed), 'quorum.setVoter', { nodeId: id, isVoter: verb === 'add-controller' });
+  else await requestRunningCluster(dataDir(parsed), 'quorum.upgrade', {});
   if (isJson) console.log(JSON.stringify({ done: verb, ...(takesId ? { controller: id } : {}) }));
   else if (verb === 'upgrade') console.log('kraft.version is 1: voters can be added and removed');
   else console.log(verb === 'add-controller' ? `node ${id} is a voter` : `node ${id} is no longer a voter`);

@@ -2,7 +2,7 @@
 
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
-import { viewOfRunning } from '../running.ts';
+import { runningClusterView } from '../running.ts';
 import { commands } from '../command-table.ts';
 import { dataDir } from '../options.ts';
 import { parse } from '../parse-options.ts';
@@ -13,7 +13,7 @@ import { table } from '../output/table.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parse(args, commands.status);
-  const view = await viewOfRunning(dataDir(parsed));
+  const view = await runningClusterView(dataDir(parsed));
   console.log(parsed.values['json'] === true ? JSON.stringify(statusOf(view)) : statusText(view));
   return 0;
 }

@@ -17,7 +17,7 @@ import type { Workspaces } from '../../../main/host/workspaces/workspaces.ts';
 import { releaseMemoryWhenIdle, supervisorFloorBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { endSignal } from '../end-signal.ts';
 import { engineOptions } from '../engine-options.ts';
-import { followInput, followParent } from '../lifeline.ts';
+import { watchStdinClose, watchParentExit } from '../lifeline.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, dataDir, rendererDir, workspacesDir } from '../options.ts';
 import { parse, type Parsed } from '../parse-options.ts';
@@ -43,8 +43,8 @@ export async function withFailureLine(args: string[], action: () => Promise<numb
 /** The signal to shut down: Ctrl-C, and the events that --with-parent and --with-stdin add. */
 export function shutdownSignal(parsed: Parsed): ReturnType<typeof endSignal> {
   const end = endSignal();
-  if (parsed.values['with-parent'] === true) followParent(() => end.now());
-  if (parsed.values['with-stdin'] === true) followInput(() => end.now());
+  if (parsed.values['with-parent'] === true) watchParentExit(() => end.now());
+  if (parsed.values['with-stdin'] === true) watchStdinClose(() => end.now());
   return end;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { OpenCluster } from './assistant-server.ts';
-import { KeptCluster } from './kept-cluster.ts';
+import { ReconnectingCluster } from './kept-cluster.ts';
 
 /** Simulates an address at which one cluster replaces another. */
 function address() {
@@ -16,7 +16,7 @@ function address() {
       stop: () => Promise.resolve(void events.push(`stop ${clusterId}`)),
     } as unknown as OpenCluster);
   };
-  return { at, events, kept: new KeptCluster(open) };
+  return { at, events, kept: new ReconnectingCluster(open) };
 }
 
 test('reconnects when another cluster replaces the first', async () => {

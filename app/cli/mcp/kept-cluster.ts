@@ -3,7 +3,7 @@
 
 import type { OpenCluster } from './assistant-server.ts';
 
-export class KeptCluster {
+export class ReconnectingCluster {
   readonly #open: () => Promise<OpenCluster>;
   #opened: OpenCluster | null = null;
   #last: Promise<unknown> = Promise.resolve();

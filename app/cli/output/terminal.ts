@@ -4,10 +4,10 @@
 import { format } from 'node:util';
 
 /** Line feeds and tabs are exempt, because the commands' own output uses them. */
-const obeyed = /(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu;
+const controlCharacters = /(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu;
 
 export function printable(text: string): string {
-  return text.replace(obeyed, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return text.replace(controlCharacters, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /** Escapes everything printed through `log` and `error`, which all commands use. */

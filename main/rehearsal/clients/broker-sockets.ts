@@ -10,16 +10,16 @@ import { NetworkError, type Clock } from '../../runtime/runtime.ts';
 import { CheckedSocket } from './checked-socket.ts';
 
 /** Resolves the address at which a broker from the metadata is reached. */
-export type PlaceOf = (broker: { readonly host: string; readonly port: number }) => NetConnectOpts;
+export type AddressResolver = (broker: { readonly host: string; readonly port: number }) => NetConnectOpts;
 
 export class BrokerSockets {
   readonly #clock: Clock;
-  readonly #placeOf: PlaceOf;
+  readonly #placeOf: AddressResolver;
   /** Open sockets, each with the `host:port` of its broker. */
   readonly #open = new Map<Socket, string>();
   readonly #avoidedUntilMs = new Map<string, number>();
 
-  constructor(clock: Clock, placeOf: PlaceOf) {
+  constructor(clock: Clock, placeOf: AddressResolver) {
     this.#clock = clock;
     this.#placeOf = placeOf;
   }

@@ -7,11 +7,11 @@ import { FrameSplitter } from '../../wire/protocol/framing.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 
 /** Large enough for the demo topics, whose records are small. */
-const answerBytesMax = 64 * 1024 * 1024;
+const responseBytesMax = 64 * 1024 * 1024;
 const correlationIdBytes = 4;
 
 export class CheckedSocket extends Socket {
-  readonly #splitter = new FrameSplitter({ frameBytesMax: answerBytesMax });
+  readonly #splitter = new FrameSplitter({ frameBytesMax: responseBytesMax });
 
   constructor() {
     super();
@@ -22,12 +22,12 @@ export class CheckedSocket extends Socket {
   override emit(event: string | symbol, ...details: unknown[]): boolean {
     const [chunk] = details;
     if (event !== 'data' || !Buffer.isBuffer(chunk)) return super.emit(event as 'data', ...(details as [Buffer]));
-    for (const answer of this.#answersIn(chunk)) super.emit('data', answer);
+    for (const answer of this.#completeResponses(chunk)) super.emit('data', answer);
     return true;
   }
 
   /** Returns the responses that `chunk` completes, each with its length prefix. */
-  #answersIn(chunk: Buffer): readonly Buffer[] {
+  #completeResponses(chunk: Buffer): readonly Buffer[] {
     if (this.destroyed) return [];
     const answers: Buffer[] = [];
     try {

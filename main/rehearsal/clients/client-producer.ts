@@ -10,7 +10,7 @@ import { BatchBuilder, type NewRecord, type NewRecordHeader } from '../../wire/r
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { ProducerSettings } from './producer-presets.ts';
-import type { Settled } from './producer/producer-batch.ts';
+import type { SendCallback } from './producer/producer-batch.ts';
 import { RecordAccumulator } from './producer/record-accumulator.ts';
 import { Sender, type ProducerEvent } from './producer/sender.ts';
 import { StickyPartitioner } from './producer/sticky-partitioner.ts';
@@ -86,7 +86,7 @@ export class ClientProducer {
    * Queues a record and later calls `settled` exactly once, with the offset or the error. Returns false without queuing
    * the record while buffer.memory is full (await `room`) or after `close`.
    */
-  send(record: ProducerRecord, settled: Settled | null = null): boolean {
+  send(record: ProducerRecord, settled: SendCallback | null = null): boolean {
     if (this.#sender.isClosed || !this.#accumulator.hasRoom) return false;
     const { clock } = this.#options.runtime;
     const { topic, key, value, headers, timestamp = clock.wallMs() } = record;

@@ -6,12 +6,12 @@ import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import type { CopierPlan } from './client-plans.ts';
-import { Copier, originOf, type CopierOptions } from './copier.ts';
+import { Copier, parseCopyOrigin, type CopierOptions } from './copier.ts';
 
 export type CopyCount = { readonly copies: number; readonly lost: number; readonly duplicated: number };
 
 /** An input record and the offsets of its copies in the output. */
-export type CopyFate = { readonly partition: number; readonly offset: number; readonly copies: readonly number[] };
+export type CopyOutcome = { readonly partition: number; readonly offset: number; readonly copies: readonly number[] };
 
 const readLimit = 1000;
 const scanMax = 100_000;
@@ -29,7 +29,7 @@ export class CopierLoad {
   /** Null until `countCopies` has run. */
   count: CopyCount | null = null;
   /** One entry per input record, filled by `countCopies`. */
-  fates: readonly CopyFate[] = [];
+  fates: readonly CopyOutcome[] = [];
 
   constructor(options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>) {
     this.#options = options;
@@ -120,7 +120,7 @@ export class CopierLoad {
         previewBytes: valueBytes,
       });
       for (const { value, offset } of answer.messages) {
-        const origin = originOf(Buffer.from(value ?? '', 'base64').toString('utf8'));
+        const origin = parseCopyOrigin(Buffer.from(value ?? '', 'base64').toString('utf8'));
         if (origin !== null) found.set(origin, [...(found.get(origin) ?? []), offset]);
       }
       const [problem] = answer.problems;

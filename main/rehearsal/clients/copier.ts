@@ -58,7 +58,7 @@ const fencing: ReadonlySet<number> = new Set([
   ErrorCode.INVALID_PRODUCER_ID_MAPPING,
 ]);
 
-type Turn = { readonly partition: number; readonly offsets: readonly number[]; readonly next: number };
+type CopyBatch = { readonly partition: number; readonly offsets: readonly number[]; readonly next: number };
 
 export class Copier {
   readonly #options: CopierOptions;
@@ -158,7 +158,8 @@ export class Copier {
     while (this.#state === 'running') {
       try {
         await this.#begin();
-        while (this.#state === 'running') if (!(await this.#turn())) await pause(this.#options.runtime.clock, idleMs);
+        while (this.#state === 'running')
+          if (!(await this.#copyOneRound())) await pause(this.#options.runtime.clock, idleMs);
       } catch (error) {
         if (error instanceof Ended) break;
         if (error instanceof Fenced) {
@@ -202,7 +203,7 @@ export class Copier {
   }
 
   /** Copies one batch from each partition. Returns false if there was nothing to copy. */
-  async #turn(): Promise<boolean> {
+  async #copyOneRound(): Promise<boolean> {
     let any = false;
     for (const partition of [...this.#positions.keys()]) {
       if (this.#state !== 'running') return any;
@@ -219,7 +220,7 @@ export class Copier {
     return any;
   }
 
-  async #read(partition: number): Promise<Turn | null> {
+  async #read(partition: number): Promise<CopyBatch | null> {
     const { from, plan } = this.#options;
     const fetchOffset = this.#positions.get(partition) ?? 0;
     const topicId = this.#client.topic(from)?.topicId ?? '';
@@ -243,11 +244,11 @@ export class Copier {
     return last === undefined ? null : { partition, offsets, next: last + 1 };
   }
 
-  async #copy(turn: Turn): Promise<void> {
+  async #copy(turn: CopyBatch): Promise<void> {
     switch (this.#options.plan.mode) {
       case 'at-most-once':
         await this.#commit(turn);
-        await this.#between();
+        await this.#betweenWrites();
         this.#work(turn);
         // Do not retry, because a second attempt could write a duplicate.
         await this.#produceOnce(turn).catch((error: unknown) => this.#tell('error', String(error)));
@@ -255,25 +256,25 @@ export class Copier {
       case 'at-least-once':
         this.#work(turn);
         await this.#retried('Produce', () => this.#produceOnce(turn));
-        await this.#between();
+        await this.#betweenWrites();
         await this.#commit(turn);
         return;
       case 'exactly-once':
         this.#work(turn);
         await this.#writeInTransaction(turn);
-        await this.#between();
+        await this.#betweenWrites();
         await this.#transactions.end(true);
         return;
     }
   }
 
   /** Performs the side effect, which an aborted transaction does not undo. */
-  #work({ partition, offsets }: Turn): void {
+  #work({ partition, offsets }: CopyBatch): void {
     this.#options.worked(partition, offsets);
   }
 
   /** The point between the two writes at which a requested crash or freeze happens. */
-  async #between(): Promise<void> {
+  async #betweenWrites(): Promise<void> {
     if (this.#dieBetween) {
       this.#tell('crashed', 'crashed between its two writes');
       throw new Ended();
@@ -288,14 +289,14 @@ export class Copier {
     this.#tell('frozen', 'resumed: continues where it stopped');
   }
 
-  #copiesOf({ partition, offsets }: Turn) {
+  #copiesOf({ partition, offsets }: CopyBatch) {
     const { from, to, runtime } = this.#options;
     const index = partition % Math.max(1, this.#client.topic(to)?.partitions.length ?? 1);
     const values = offsets.map((offset) => copyName(from, partition, offset));
     return { index, values, timestamp: runtime.clock.wallMs() };
   }
 
-  async #produceOnce(turn: Turn): Promise<number | null> {
+  async #produceOnce(turn: CopyBatch): Promise<number | null> {
     const { to } = this.#options;
     const { index, values, timestamp } = this.#copiesOf(turn);
     const rows = values.map((value) => ({ key: null, value, timestamp }));
@@ -306,7 +307,7 @@ export class Copier {
   }
 
   /** Commits without group membership, like a consumer that assigns its partitions manually. */
-  async #commit(turn: Turn): Promise<void> {
+  async #commit(turn: CopyBatch): Promise<void> {
     const { from, identity } = this.#options;
     await this.#retried('OffsetCommit', async () => {
       const partitions = [{ partitionIndex: turn.partition, committedOffset: turn.next, committedMetadata: '' }];
@@ -320,7 +321,7 @@ export class Copier {
     });
   }
 
-  async #writeInTransaction(turn: Turn): Promise<void> {
+  async #writeInTransaction(turn: CopyBatch): Promise<void> {
     const { from, to, identity } = this.#options;
     const { index, values, timestamp } = this.#copiesOf(turn);
     await this.#transactions.produce(to, index, values, timestamp);
@@ -373,6 +374,6 @@ function copyName(topic: string, partition: number, offset: number): Buffer {
   return Buffer.from(`copy of ${topic} ${partition} ${offset}`);
 }
 
-export function originOf(value: string): string | null {
+export function parseCopyOrigin(value: string): string | null {
   return /^copy of \S+ (\d+ \d+)$/.exec(value)?.[1] ?? null;
 }

@@ -10,8 +10,8 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 
 export type DemoNames = { readonly topic: string; readonly groupId: string };
 
-export const usualNames: DemoNames = { topic: 'orders', groupId: 'billing' };
-const otherNames: DemoNames = { topic: 'demo-orders', groupId: 'demo-billing' };
+export const defaultDemoNames: DemoNames = { topic: 'orders', groupId: 'billing' };
+const fallbackDemoNames: DemoNames = { topic: 'demo-orders', groupId: 'demo-billing' };
 
 /** The fields of an order, in the order of its JSON. */
 const members = ['order', 'customer', 'items', 'totalCents', 'placedMs'] as const;
@@ -25,11 +25,11 @@ export async function chooseDemoNames(
   bootstrap: readonly NodeEndpoint[],
   groups: readonly Group[],
 ): Promise<DemoNames> {
-  const group = groups.find(({ groupId }) => groupId === usualNames.groupId);
-  if (group?.partitions.some(({ topic }) => topic !== usualNames.topic) === true) return otherNames;
+  const group = groups.find(({ groupId }) => groupId === defaultDemoNames.groupId);
+  if (group?.partitions.some(({ topic }) => topic !== defaultDemoNames.topic) === true) return fallbackDemoNames;
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-demo' });
   try {
-    return (await isFreeOrOwn(client, runtime.clock)) ? usualNames : otherNames;
+    return (await isFreeOrOwn(client, runtime.clock)) ? defaultDemoNames : fallbackDemoNames;
   } finally {
     client.close();
   }
@@ -49,7 +49,7 @@ export async function untilDemoTopicIsKnown(
 }
 
 async function isFreeOrOwn(client: ClusterClient, clock: Clock): Promise<boolean> {
-  const { topic } = usualNames;
+  const { topic } = defaultDemoNames;
   await client.refresh([topic]);
   if (client.topic(topic) === null) return true;
   // If the topic cannot be read, assume that it belongs to the user.

@@ -6,15 +6,15 @@ import type { WorkloadView } from '../../contract/views.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { CounterRates } from '../../cluster/view/counter-rates.ts';
-import { BrokerSockets, type PlaceOf } from './broker-sockets.ts';
-import { usualNames, type DemoNames, type DemoOrder } from './demo-names.ts';
+import { BrokerSockets, type AddressResolver } from './broker-sockets.ts';
+import { defaultDemoNames, type DemoNames, type DemoOrder } from './demo-names.ts';
 import { LatencyWindow } from './latency-window.ts';
 import { loadKafka, type LoadedKafka } from './kafkajs.ts';
 
 export type DemoWorkloadOptions = {
   readonly clock: Clock;
   readonly bootstrap: string;
-  readonly placeOf: PlaceOf;
+  readonly placeOf: AddressResolver;
   readonly replicationFactor: number;
   /** Called on the first start. If omitted, the default names are used. */
   readonly names?: () => Promise<DemoNames>;
@@ -84,7 +84,7 @@ export class DemoWorkload {
         socketFactory: this.#sockets.connect,
         onRetriedError: (message) => (this.#lastError = message),
       });
-      this.#names ??= (await this.#options.names?.()) ?? usualNames;
+      this.#names ??= (await this.#options.names?.()) ?? defaultDemoNames;
       await createTopic(client.kafka, this.#topic, this.#options.replicationFactor);
       await this.#options.untilKnown?.(this.#topic);
       if (stops !== this.#stops) return;
@@ -103,7 +103,7 @@ export class DemoWorkload {
   }
 
   get #topic(): string {
-    return (this.#names ?? usualNames).topic;
+    return (this.#names ?? defaultDemoNames).topic;
   }
 
   async stop(): Promise<void> {
@@ -152,7 +152,7 @@ export class DemoWorkload {
   }
 
   async #startConsumer(kafka: Kafka): Promise<void> {
-    const { topic, groupId } = this.#names ?? usualNames;
+    const { topic, groupId } = this.#names ?? defaultDemoNames;
     const consumer = kafka.consumer({
       groupId,
       sessionTimeout: 10_000,

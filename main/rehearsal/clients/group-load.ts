@@ -17,7 +17,11 @@ export type GroupLoadOptions = Omit<
 };
 
 /** A partition's processing position and current owner. */
-export type Reading = { readonly partition: number; readonly nextOffset: number; readonly owner: string | null };
+export type PartitionPosition = {
+  readonly partition: number;
+  readonly nextOffset: number;
+  readonly owner: string | null;
+};
 
 type PartitionProgress = {
   nextOffset: number;
@@ -119,7 +123,7 @@ export class GroupLoad {
     return this.#members.map((member) => member.name);
   }
 
-  readings(): readonly Reading[] {
+  readings(): readonly PartitionPosition[] {
     return [...this.#partitions].map(([partition, { nextOffset, owner }]) => ({ partition, nextOffset, owner }));
   }
 

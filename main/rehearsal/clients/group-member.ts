@@ -9,7 +9,7 @@ import { ClassicMembership } from './consumer/classic-membership.ts';
 import { ConsumerMembership } from './consumer/consumer-membership.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 import { GroupSession, Rejoin } from './consumer/group-session.ts';
-import { reasonOf, type Tell } from './consumer/member-marks.ts';
+import { errorReason, type AddMark } from './consumer/member-marks.ts';
 import type { Membership } from './consumer/membership.ts';
 import { RecordReader } from './consumer/record-reader.ts';
 
@@ -116,7 +116,7 @@ export class GroupMember {
     return this.#options.runtime.clock.monotonicMs();
   }
 
-  readonly #tell: Tell = (kind, text) =>
+  readonly #tell: AddMark = (kind, text) =>
     this.#options.tell({ atMs: this.#nowMs, client: this.#options.name, kind, text });
 
   async #stayInGroup(): Promise<void> {
@@ -132,7 +132,7 @@ export class GroupMember {
         if (this.#state !== 'running') return;
         if (!(error instanceof Rejoin)) {
           this.#control.forgetCoordinator(this.#options.groupId);
-          this.#tell('error', reasonOf(error));
+          this.#tell('error', errorReason(error));
         }
         await pause(clock, retryMs);
       }

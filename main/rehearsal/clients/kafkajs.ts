@@ -3,10 +3,10 @@
 import type { ICustomPartitioner, ISocketFactory, Kafka, LogEntry } from 'kafkajs';
 import { errorMessage } from '../../core/error-message.ts';
 import { connectSocketPath } from '../../runtime/node/private-sockets.ts';
-import type { PlaceOf } from './broker-sockets.ts';
+import type { AddressResolver } from './broker-sockets.ts';
 
 /** `socketDirectory` holds the sockets of ports that only the current user account may connect to. */
-export function placesWith(socketDirectory: string): PlaceOf {
+export function socketAddressResolver(socketDirectory: string): AddressResolver {
   return ({ host, port }) => {
     const path = connectSocketPath(socketDirectory, port);
     return path === null ? { host, port } : { path };

@@ -10,7 +10,7 @@ import type { KeysSetting, ProducerPlan } from './client-plans.ts';
 import { keySource, type KeySource, plainKey } from './keys.ts';
 
 /** A sent record and its outcome. Times are on the monotonic clock. */
-export type Sending = {
+export type SentRecord = {
   readonly number: number;
   /** The key without any composite suffix, or null for a record without a key. */
   readonly key: string | null;
@@ -25,7 +25,7 @@ export type Sending = {
   isRefused: boolean;
 };
 
-export type ClientTelling = Omit<ClientMark, 'count' | 'untilMs'>;
+export type NewClientMark = Omit<ClientMark, 'count' | 'untilMs'>;
 
 export type PacedProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -34,7 +34,7 @@ export type PacedProducerOptions = {
   readonly plan: ProducerPlan;
   readonly topic: string;
   readonly history: HistoryEvent[];
-  tell(mark: ClientTelling): void;
+  tell(mark: NewClientMark): void;
 };
 
 const tickMs = 10;
@@ -48,7 +48,7 @@ const pendingMax = 20_000;
 
 export class PacedProducer {
   readonly plan: ProducerPlan;
-  readonly sendings: Sending[] = [];
+  readonly sendings: SentRecord[] = [];
   readonly #options: PacedProducerOptions;
   #producer: ClientProducer;
   /** Producers replaced by a restart that are still delivering their last records. */
@@ -208,7 +208,7 @@ export class PacedProducer {
     const value = Buffer.from(nameToText(name).padEnd(plan.valueBytes, '.'), 'latin1');
     const sentMs = this.#nowMs;
     const key = this.#nextKey();
-    const sending: Sending = {
+    const sending: SentRecord = {
       number,
       key: key === null ? null : plainKey(key),
       partition: -1,

@@ -24,7 +24,7 @@ export const nameBytesMax = 80;
  * Returns the names of the fetched records from `fromOffset` on, skipping control batches, and the next offset to
  * fetch.
  */
-export async function readNames(
+export async function readRecordNames(
   records: Buffer,
   fromOffset: number,
 ): Promise<{ names: StoredRecord[]; nextOffset: number }> {
@@ -46,7 +46,7 @@ export async function readNames(
 }
 
 /** Throws ClusterError when a partition can't be read to its end before the deadline. */
-export async function readBack(
+export async function readFinalLogs(
   client: ClusterClient,
   clock: Clock,
   topics: readonly string[],
@@ -63,7 +63,7 @@ export async function readBack(
   return logs;
 }
 
-type Place = {
+type PartitionRead = {
   readonly client: ClusterClient;
   readonly clock: Clock;
   readonly topic: string;
@@ -71,7 +71,7 @@ type Place = {
   readonly deadlineMs: number;
 };
 
-async function readPartition(place: Place): Promise<FinalLog> {
+async function readPartition(place: PartitionRead): Promise<FinalLog> {
   const { topic, partition } = place;
   const logStartOffset = await retried(place, (leader) => offsetAt(place, leader, earliest));
   const highWatermark = await retried(place, (leader) => offsetAt(place, leader, latest));
@@ -79,7 +79,7 @@ async function readPartition(place: Place): Promise<FinalLog> {
   let offset = logStartOffset;
   while (offset < highWatermark) {
     const fetched = await retried(place, (leader) => fetchFrom(place, leader, offset));
-    const { names, nextOffset } = await readNames(fetched, offset);
+    const { names, nextOffset } = await readRecordNames(fetched, offset);
     if (nextOffset === offset) throw unreadable(place, `nothing at offset ${offset}`);
     for (const name of names) if (name.offset < highWatermark) records.push(name);
     offset = nextOffset;
@@ -87,7 +87,7 @@ async function readPartition(place: Place): Promise<FinalLog> {
   return { topic, partition, logStartOffset, highWatermark, isCompacted: false, records };
 }
 
-async function retried<T>(place: Place, ask: (leader: number) => Promise<T>): Promise<T> {
+async function retried<T>(place: PartitionRead, ask: (leader: number) => Promise<T>): Promise<T> {
   const { client, clock, topic, partition, deadlineMs } = place;
   for (;;) {
     try {
@@ -102,7 +102,7 @@ async function retried<T>(place: Place, ask: (leader: number) => Promise<T>): Pr
 }
 
 export async function offsetAt(
-  { client, topic, partition }: Pick<Place, 'client' | 'topic' | 'partition'>,
+  { client, topic, partition }: Pick<PartitionRead, 'client' | 'topic' | 'partition'>,
   leader: number,
   timestamp: number,
 ): Promise<number> {
@@ -113,7 +113,11 @@ export async function offsetAt(
   return found?.offset ?? 0;
 }
 
-async function fetchFrom({ client, topic, partition }: Place, leader: number, fetchOffset: number): Promise<Buffer> {
+async function fetchFrom(
+  { client, topic, partition }: PartitionRead,
+  leader: number,
+  fetchOffset: number,
+): Promise<Buffer> {
   const partitions = [{ partition, fetchOffset, partitionMaxBytes }];
   const topicId = client.topic(topic)?.topicId ?? '';
   const answer = await client.send(leader, fetchApi, {
@@ -128,6 +132,6 @@ async function fetchFrom({ client, topic, partition }: Place, leader: number, fe
   return part?.records ?? Buffer.alloc(0);
 }
 
-function unreadable({ topic, partition }: Place, why: string, cause?: unknown): ClusterError {
+function unreadable({ topic, partition }: PartitionRead, why: string, cause?: unknown): ClusterError {
   return new ClusterError('UNREADABLE', `${topic}-${partition} could not be read back: ${why}`, null, cause);
 }

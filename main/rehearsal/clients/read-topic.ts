@@ -18,7 +18,7 @@ const fetchBytesMax = 4 * 1_048_576;
 const maxWaitMs = 500;
 const retryMs = 100;
 /** The read fails after this long without progress on a partition. */
-const patienceMs = 30_000;
+const progressTimeoutMs = 30_000;
 
 /** Returns the end offset of each partition. Throws ClusterError if a partition cannot be read. */
 export async function readTopic(
@@ -45,7 +45,7 @@ async function readPartition(
   visit: (record: RecordCursor) => void,
 ): Promise<number> {
   let offset = 0;
-  let giveUpMs = clock.monotonicMs() + patienceMs;
+  let giveUpMs = clock.monotonicMs() + progressTimeoutMs;
   let lastError = 'no leader';
   while (clock.monotonicMs() < giveUpMs) {
     const fetched = await fetchOnce(client, topic, partition, offset).catch((error: unknown) => {
@@ -58,7 +58,7 @@ async function readPartition(
     }
     if (fetched?.errorCode === ErrorCode.NONE) {
       const next = visitRecords(fetched.records, offset, visit);
-      if (next > offset) giveUpMs = clock.monotonicMs() + patienceMs;
+      if (next > offset) giveUpMs = clock.monotonicMs() + progressTimeoutMs;
       offset = next;
       if (offset >= fetched.highWatermark) return offset;
       continue;

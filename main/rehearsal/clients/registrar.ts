@@ -75,7 +75,7 @@ export class Registrar {
     for (let number = 0; !this.#isStopped; number++) {
       const sentMs = clock.monotonicMs();
       await this.#register(schemaText(this.#firstNumber + number), sentMs);
-      await this.#rest(sentMs + 1000 / plan.rate);
+      await this.#sleepUntil(sentMs + 1000 / plan.rate);
     }
   }
 
@@ -95,12 +95,12 @@ export class Registrar {
         return;
       } catch (error) {
         tell({ atMs: clock.monotonicMs(), client: plan.name, kind: 'error', text: errorMessage(error) });
-        await this.#rest(clock.monotonicMs() + retryMs);
+        await this.#sleepUntil(clock.monotonicMs() + retryMs);
       }
     }
   }
 
-  #rest(untilMs: number): Promise<void> {
+  #sleepUntil(untilMs: number): Promise<void> {
     return new Promise((resolve) => void this.#options.clock.at(untilMs, resolve));
   }
 }

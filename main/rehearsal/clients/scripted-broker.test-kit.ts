@@ -15,13 +15,13 @@ import type { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts'
 
 export type ArrivedBatch = { partition: number; sequence: number; epoch: number; values: string[]; atMs: number };
 /** Returns the error code for the n-th batch, or null to append it. */
-export type Script = (number: number, batch: ArrivedBatch) => number | null;
+export type BatchScript = (number: number, batch: ArrivedBatch) => number | null;
 
 export type ScriptedBrokerOptions = {
   readonly node: number;
   /** The nodes listed in metadata. Each listens on its {@link addressOf}. */
   readonly nodes: readonly number[];
-  readonly script?: Script;
+  readonly script?: BatchScript;
   /** The broker reports the topic as unknown until this time. */
   readonly learnsTopicAtMs?: number;
   readonly leader?: () => { readonly leaderId: number; readonly leaderEpoch: number };

@@ -75,7 +75,7 @@ class HistoryCheck {
       sent.add(`${nameOf(event)}@${keyOf(event)}`);
     }
     for (const log of logs) this.#checkLog(log, sent);
-    this.#checkAnswers();
+    this.#checkSendOutcomes();
     this.#checkReads();
     this.#checkCommits();
     for (const event of events) if (event.type === 'transaction') this.#counts.transactions[event.outcome]++;
@@ -134,7 +134,7 @@ class HistoryCheck {
 
   // Checks each acknowledgement and rejection against the final log.
 
-  #checkAnswers(): void {
+  #checkSendOutcomes(): void {
     const answered = this.#history.events.filter((event) => event.type === 'acknowledged' || event.type === 'failed');
     for (const [key, events] of groupBy(answered, keyOf)) {
       const log = this.#logs.get(key) ?? null;
@@ -164,7 +164,7 @@ class HistoryCheck {
       // Without acks=all, a record may be lost and sent again, so its offset is not guaranteed.
       if (acks !== 'all' || offset === null || copies.some((copy) => copy.offset === offset)) return;
       // The record was written twice. The acknowledged copy was excusably lost, and the other copy survived.
-      if (this.#mayStandTwice(event, copies) && this.#verdictOn(event) !== 'broken-promise') return;
+      if (this.#mayBeWrittenTwice(event, copies) && this.#verdictOn(event) !== 'broken-promise') return;
       const places = copies.map((copy) => copy.offset).join(', ');
       this.#violation('moved', log, `${nameOf(event)} was acknowledged at offset ${offset} but is stored at ${places}`);
       return;
@@ -174,7 +174,7 @@ class HistoryCheck {
     if ((event.offset ?? 0) < log.logStartOffset || log.isCompacted) return;
     this.#counts.lost[acks]++;
     if (acks !== 'all') return;
-    if (this.#isLossToldOnly(event)) return;
+    if (this.#countIfExcused(event)) return;
     const where = event.offset === null ? '' : ` at offset ${event.offset}`;
     const what = `${nameOf(event)} was acknowledged${where} at ${event.atMs.toFixed(0)} ms and is missing from the log`;
     this.#violation('lost', log, what);
@@ -185,7 +185,7 @@ class HistoryCheck {
    * other copies must be from epochs before that of the acknowledging leader: that leader did not know them, and they
    * survive only on disks that lost their truncation.
    */
-  #mayStandTwice(event: EventOf<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
+  #mayBeWrittenTwice(event: EventOf<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
     const key = keyOf(event);
     const then = this.#history.inSync.findLast((fact) => keyOf(fact) === key && fact.atMs <= event.atMs);
@@ -196,7 +196,7 @@ class HistoryCheck {
     return judgeLoss({ ...partitionOf(event), atMs: event.startMs ?? event.atMs }, this.#history);
   }
 
-  #isLossToldOnly(event: EventOf<'acknowledged'>): boolean {
+  #countIfExcused(event: EventOf<'acknowledged'>): boolean {
     const verdict = this.#verdictOn(event);
     if (verdict === 'no-disk-left') this.#counts.lostExcused++;
     if (verdict === 'given-up') this.#counts.lostGivenUp++;
@@ -235,8 +235,8 @@ class HistoryCheck {
       const lastStableOffsets = new Map<string, number>();
       for (const event of events) {
         this.#checkRead(event, seen);
-        this.#checkRises(event, 'high-watermark-fell', event.highWatermark, highWatermarks);
-        this.#checkRises(event, 'last-stable-offset-fell', event.lastStableOffset ?? null, lastStableOffsets);
+        this.#checkNeverDecreases(event, 'high-watermark-fell', event.highWatermark, highWatermarks);
+        this.#checkNeverDecreases(event, 'last-stable-offset-fell', event.lastStableOffset ?? null, lastStableOffsets);
       }
       if (log === undefined) continue;
       for (const [offset, { name, atMs, leaderEpoch }] of seen) {
@@ -289,7 +289,12 @@ class HistoryCheck {
    * Checks that an offset reported by one leader in one epoch never decreases. A new leader may start lower. Each
    * reader is checked separately, because only its own responses are ordered.
    */
-  #checkRises(event: EventOf<'read'>, rule: HistoryRule, told: number | null, known: Map<string, number>): void {
+  #checkNeverDecreases(
+    event: EventOf<'read'>,
+    rule: HistoryRule,
+    told: number | null,
+    known: Map<string, number>,
+  ): void {
     if (told === null || event.leader === null || event.leaderEpoch === null) return;
     const key = `${event.reader} ${event.leader} ${event.leaderEpoch}`;
     const before = known.get(key) ?? 0;

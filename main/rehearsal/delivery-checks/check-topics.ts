@@ -29,7 +29,7 @@ function checkLogStarts(history: History, report: ReportViolation): void {
     if (event.type !== 'read' || typeof event.logStartOffset !== 'number') continue;
     const { logStartOffset, startMs = event.atMs } = event;
     const bound = (deleted.get(placeOf(event)) ?? []).find(
-      (each) => each.atMs < startMs && each.lowWatermark > logStartOffset && wasAsked(event, each, history),
+      (each) => each.atMs < startMs && each.lowWatermark > logStartOffset && tookPartInDeletion(event, each, history),
     );
     if (bound === undefined) continue;
     if (isLossExcused({ topic: event.topic, partition: event.partition, atMs: bound.startMs }, history)) continue;
@@ -42,7 +42,11 @@ function checkLogStarts(history: History, report: ReportViolation): void {
  * Whether the broker that served a read took part in the deletion. DeleteRecords waits only for the ISR, not for
  * eligible leader replicas (KIP-966).
  */
-function wasAsked({ leader }: EventOf<'read'>, deleted: EventOf<'recordsDeleted'>, { inSync }: History): boolean {
+function tookPartInDeletion(
+  { leader }: EventOf<'read'>,
+  deleted: EventOf<'recordsDeleted'>,
+  { inSync }: History,
+): boolean {
   const then = inSync.findLast((fact) => placeOf(fact) === placeOf(deleted) && fact.atMs <= deleted.startMs);
   if (then === undefined || leader === null) return true;
   return then.inSyncReplicas.includes(leader) && then.eligibleOnly?.includes(leader) !== true;
@@ -79,7 +83,7 @@ function checkOwners(history: History, report: ReportViolation): void {
     const known = owners.get(key);
     if (known === undefined) owners.set(key, event);
     if (known === undefined || known.member === event.member) continue;
-    if (mayBeAnew(event, history)) {
+    if (mayBeRecreated(event, history)) {
       owners.set(key, event);
       continue;
     }
@@ -97,7 +101,7 @@ function checkOwners(history: History, report: ReportViolation): void {
  * Whether the group may have been recreated. An empty group without offsets is deleted by the next expiration check,
  * which resets its epochs.
  */
-function mayBeAnew({ group, atMs }: EventOf<'owned'>, { events }: History): boolean {
+function mayBeRecreated({ group, atMs }: EventOf<'owned'>, { events }: History): boolean {
   return !events.some((event) => event.type === 'committed' && event.group === group && event.atMs < atMs);
 }
 
@@ -113,7 +117,7 @@ function checkHolders(history: History, report: ReportViolation): void {
     const key = `${event.group} ${placeOf(event)}`;
     const before = owners.get(key) ?? [];
     // Ignore a late response from a frozen coordinator, which describes an older epoch.
-    const isLate = event.epoch < (before.at(-1)?.epoch ?? 0) && !mayBeAnew(event, history);
+    const isLate = event.epoch < (before.at(-1)?.epoch ?? 0) && !mayBeRecreated(event, history);
     if (!isLate) owners.set(key, [...before, event]);
   }
   for (const event of history.events) {

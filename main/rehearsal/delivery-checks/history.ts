@@ -172,7 +172,7 @@ export type InSyncFact = InPartition & {
 export type DiskLoss = { readonly atMs: number; readonly broker: number };
 
 /** A broker registered after an unclean shutdown. KIP-966 removes it from the ISR and ELR, whatever its disk holds. */
-export type UncleanEnd = { readonly atMs: number; readonly broker: number };
+export type UncleanShutdown = { readonly atMs: number; readonly broker: number };
 
 export type History = {
   readonly producers: readonly ProducerFacts[];
@@ -182,7 +182,7 @@ export type History = {
   readonly inSync: readonly InSyncFact[];
   readonly diskLosses: readonly DiskLoss[];
   /** If present, `inSync` must list every metadata change of the partitions, in order. */
-  readonly uncleanEnds?: readonly UncleanEnd[];
+  readonly uncleanEnds?: readonly UncleanShutdown[];
   /** Topics that allow unclean elections. The resulting losses are counted but are not violations. */
   readonly uncleanTopics?: readonly string[];
   /** The partition of `__consumer_offsets` that holds a group, where known. */

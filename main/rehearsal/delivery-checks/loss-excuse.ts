@@ -3,7 +3,7 @@
 
 import type { DiskLoss, History, InSyncFact } from './history.ts';
 
-type Promised = {
+type GuaranteedWrite = {
   readonly topic: string;
   /** Null means any partition of the topic. */
   readonly partition: number | null;
@@ -28,11 +28,11 @@ export type LossVerdict =
 type Facts = Pick<History, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
 type Step = { readonly atMs: number; readonly fact: InSyncFact | null; readonly end: DiskLoss | null };
 
-export function isLossExcused(promise: Promised, facts: Facts): boolean {
+export function isLossExcused(promise: GuaranteedWrite, facts: Facts): boolean {
   return judgeLoss(promise, facts) !== 'broken-promise';
 }
 
-export function judgeLoss(promise: Promised, facts: Facts): LossVerdict {
+export function judgeLoss(promise: GuaranteedWrite, facts: Facts): LossVerdict {
   const { diskLosses, uncleanEnds = [], uncleanTopics = [] } = facts;
   if (diskLosses.length === 0 && uncleanEnds.length === 0 && uncleanTopics.length === 0) return 'broken-promise';
   const ofTopic = facts.inSync.filter((fact) => fact.topic === promise.topic);
@@ -56,7 +56,7 @@ export function mayHaveLost(topic: string, facts: Facts): boolean {
   return facts.inSync.some((fact) => fact.topic === topic && isExcused(fact));
 }
 
-function inOrder(promise: Promised, facts: readonly InSyncFact[], ends: readonly DiskLoss[]): Step[] {
+function inOrder(promise: GuaranteedWrite, facts: readonly InSyncFact[], ends: readonly DiskLoss[]): Step[] {
   return [
     ...facts.map((fact) => ({ atMs: fact.atMs, fact, end: null })),
     ...ends.filter((end) => end.atMs > promise.atMs).map((end) => ({ atMs: end.atMs, fact: null, end })),

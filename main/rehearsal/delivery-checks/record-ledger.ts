@@ -19,13 +19,13 @@ export type LedgerCounts = {
   readonly lostExamples: readonly number[];
 };
 
-const told = { nothing: 0, acknowledged: 1, failed: 2 } as const;
+const outcomes = { nothing: 0, acknowledged: 1, failed: 2 } as const;
 const copiesMax = 255;
 const examplesMax = 20;
 
 export class RecordLedger {
   readonly recordsMax: number;
-  readonly #told: Uint8Array;
+  readonly #outcomes: Uint8Array;
   readonly #copies: Uint8Array;
   readonly #lastByPartition = new Map<number, number>();
   #sent = 0;
@@ -34,7 +34,7 @@ export class RecordLedger {
 
   constructor(recordsMax: number) {
     this.recordsMax = recordsMax;
-    this.#told = new Uint8Array(recordsMax);
+    this.#outcomes = new Uint8Array(recordsMax);
     this.#copies = new Uint8Array(recordsMax);
   }
 
@@ -48,11 +48,11 @@ export class RecordLedger {
   }
 
   acknowledged(number: number): void {
-    this.#told[number] = told.acknowledged;
+    this.#outcomes[number] = outcomes.acknowledged;
   }
 
   failed(number: number): void {
-    this.#told[number] = told.failed;
+    this.#outcomes[number] = outcomes.failed;
   }
 
   /** Counts a record found in a partition's log. Must be called in offset order. */
@@ -73,12 +73,12 @@ export class RecordLedger {
     for (let number = 0; number < this.#sent; number++) {
       const copies = this.#copies[number] ?? 0;
       if (copies > 1) counts.duplicated += copies - 1;
-      if (this.#told[number] === told.acknowledged) {
+      if (this.#outcomes[number] === outcomes.acknowledged) {
         counts.acknowledged += 1;
         if (copies > 0) continue;
         counts.lost += 1;
         if (lostExamples.length < examplesMax) lostExamples.push(number);
-      } else if (this.#told[number] === told.failed) {
+      } else if (this.#outcomes[number] === outcomes.failed) {
         counts.failed += 1;
         if (copies > 0) counts.failedButInLog += 1;
       }

@@ -5,7 +5,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { makeFault, defaultPeer } from '../../core/fault-kinds.ts';
 import { subjectOf } from '../../core/fault-text.ts';
 import type { FaultPeer } from '../../core/faults.ts';
-import { createTopic, elect, setTopicConfigs } from './drill-admin.ts';
+import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { Action, BrokerVerb, DrillPlan, Peer } from './drill-plan.ts';
 import { removeEarlierTopic } from './earlier-run.ts';
@@ -13,7 +13,7 @@ import type { RunWorld } from './own-changes.ts';
 import type { Role } from './roles.ts';
 import { runTrial } from '../program/trial.ts';
 
-export type Done = { readonly detail: string; readonly brokerId: number | null };
+export type ActionResult = { readonly detail: string; readonly brokerId: number | null };
 
 /** Actions that do not wait for a condition or a duration. */
 export type ImmediateAction = Exclude<Action, { kind: 'wait' | 'pause' | 'rollingRestart' }>;
@@ -26,7 +26,7 @@ export type ActionContext = {
   resolve(role: Role): number;
 };
 
-export async function carryOut(action: ImmediateAction, context: ActionContext): Promise<Done> {
+export async function performAction(action: ImmediateAction, context: ActionContext): Promise<ActionResult> {
   const { world, resolve } = context;
   switch (action.kind) {
     case 'broker': {
@@ -74,7 +74,7 @@ async function actOnBroker(verb: BrokerVerb, brokerId: number, { control }: RunW
   }
 }
 
-async function heal(brokerId: number | null, { control, own }: RunWorld): Promise<Done> {
+async function heal(brokerId: number | null, { control, own }: RunWorld): Promise<ActionResult> {
   const faults = control.listFaults().filter((each) => brokerId === null || each.fault.brokerId === brokerId);
   for (const { id } of faults) await control.clearFault(id);
   const frozen = own.frozen.filter((id) => (brokerId ?? id) === id);
@@ -84,8 +84,8 @@ async function heal(brokerId: number | null, { control, own }: RunWorld): Promis
 
 type LoadAction = Exclude<ImmediateAction, { kind: 'broker' | 'fault' | 'dropMessages' | 'heal' }>;
 
-async function actOnLoad(action: LoadAction, { world, client, clients }: ActionContext): Promise<Done> {
-  const said = (detail: string): Done => ({ detail, brokerId: null });
+async function actOnLoad(action: LoadAction, { world, client, clients }: ActionContext): Promise<ActionResult> {
+  const said = (detail: string): ActionResult => ({ detail, brokerId: null });
   switch (action.kind) {
     case 'startProducer':
       await clients.startProducer(action.producer);
@@ -143,7 +143,7 @@ async function actOnLoad(action: LoadAction, { world, client, clients }: ActionC
       await setTopicConfigs(client, world.prefix + action.topic, action.set);
       return said(world.prefix + action.topic);
     case 'elect':
-      await elect(client, world.prefix + action.of.topic, action.of.partition, action.isUnclean);
+      await electLeader(client, world.prefix + action.of.topic, action.of.partition, action.isUnclean);
       return said('election requested');
   }
 }
@@ -192,7 +192,7 @@ async function actOnCopier(
  * Creates the topics and returns their ids by plan name. `onMade` is called after each topic, because the next creation
  * may fail.
  */
-export async function makeTopics(
+export async function createDrillTopics(
   plan: DrillPlan,
   { world, client, resolve }: Pick<ActionContext, 'world' | 'client' | 'resolve'>,
   onMade: (topicId: string) => void,

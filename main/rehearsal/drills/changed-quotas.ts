@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { quotaOf, setQuota } from './drill-admin.ts';
-import { NoteFile, type NotePlace } from './note-file.ts';
+import { ListFile, type ListFileLocation } from './note-file.ts';
 
 /** Bytes per second, or null if the client id has no quota of its own. */
 const quotaSchema = v.nullable(v.number());
@@ -14,11 +14,11 @@ const changeSchema = v.object({ clientId: v.string(), before: quotaSchema, given
 type Change = v.InferOutput<typeof changeSchema>;
 
 export class ChangedQuotas {
-  readonly #changes: NoteFile<Change>;
+  readonly #changes: ListFile<Change>;
 
   /** Pass null for a temporary cluster, which needs no file. */
-  constructor(place: NotePlace | null = null) {
-    this.#changes = new NoteFile(place, 'changed-quotas.json', changeSchema);
+  constructor(place: ListFileLocation | null = null) {
+    this.#changes = new ListFile(place, 'changed-quotas.json', changeSchema);
   }
 
   get isEmpty(): boolean {

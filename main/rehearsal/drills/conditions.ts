@@ -21,7 +21,7 @@ export type CopierFacts = { readonly copied: number; readonly fenced: number };
 
 export type RegistrarFacts = { readonly acknowledged: readonly unknown[] };
 
-export type Facts = {
+export type RunFacts = {
   readonly nowMs: number;
   readonly view: ClusterView;
   readonly roles: RoleContext;
@@ -30,14 +30,14 @@ export type Facts = {
   copier(name: string): CopierFacts | null;
   registrar(name: string): RegistrarFacts | null;
   /** The time of the last fault or repair, and the cluster's state just before it. */
-  readonly turn: Turn;
+  readonly turn: FaultSnapshot;
   /** Counts at the moment when the wait began. */
   readonly baseline: Baseline;
   /** Journal events since the last fault or repair, oldest first. */
   readonly events: readonly JournalEvent[];
 };
 
-export type Turn = {
+export type FaultSnapshot = {
   readonly atMs: number;
   /** Leaders by `topic-partition`. */
   readonly leaders: ReadonlyMap<string, number>;
@@ -53,9 +53,9 @@ export type Baseline = {
   readonly registered: number;
 };
 
-export type Seen = { readonly isMet: boolean; readonly seen: string };
+export type ConditionResult = { readonly isMet: boolean; readonly seen: string };
 
-export function turnOf(view: ClusterView, atMs: number): Turn {
+export function takeFaultSnapshot(view: ClusterView, atMs: number): FaultSnapshot {
   const leaders = new Map(view.partitions.map((each) => [`${each.topic}-${each.partition}`, each.leader]));
   return { atMs, leaders, quorumEpoch: view.quorum.epoch };
 }
@@ -63,7 +63,7 @@ export function turnOf(view: ClusterView, atMs: number): Turn {
 /** The baseline for conditions that are checked continuously, which count from the start of the run. */
 export const noBaseline: Baseline = { acknowledged: 0, failed: 0, refused: 0, consumed: 0, copied: 0, registered: 0 };
 
-export function baselineOf(wait: Wait, facts: Pick<Facts, 'producer' | 'group' | 'copier' | 'registrar'>): Baseline {
+export function baselineOf(wait: Wait, facts: Pick<RunFacts, 'producer' | 'group' | 'copier' | 'registrar'>): Baseline {
   if (!('by' in wait)) return noBaseline;
   const producer = facts.producer(wait.by);
   const group = facts.group(wait.by);
@@ -77,7 +77,7 @@ export function baselineOf(wait: Wait, facts: Pick<Facts, 'producer' | 'group' |
   };
 }
 
-export function checkWait(wait: Wait, facts: Facts): Seen {
+export function checkWait(wait: Wait, facts: RunFacts): ConditionResult {
   switch (wait.kind) {
     case 'acknowledged':
     case 'failed': {
@@ -154,7 +154,7 @@ type StateWait = Exclude<
   }
 >;
 
-function checkState(wait: StateWait, facts: Facts): Seen {
+function checkState(wait: StateWait, facts: RunFacts): ConditionResult {
   const { view, turn } = facts;
   switch (wait.kind) {
     case 'newLeader': {
@@ -205,7 +205,7 @@ function checkState(wait: StateWait, facts: Facts): Seen {
   }
 }
 
-function checkInSync(wait: Extract<Wait, { kind: 'inSync' }>, { view, roles }: Facts): Seen {
+function checkInSync(wait: Extract<Wait, { kind: 'inSync' }>, { view, roles }: RunFacts): ConditionResult {
   const topic = roles.topicName(wait.topic);
   const partitions = view.partitions.filter(
     (each) => each.topic === topic && (wait.partition === null || each.partition === wait.partition),
@@ -221,7 +221,10 @@ function checkInSync(wait: Extract<Wait, { kind: 'inSync' }>, { view, roles }: F
   };
 }
 
-function checkBroker(wait: { kind: 'fenced' | 'unfenced' | 'ended'; who: Role }, { view, roles }: Facts): Seen {
+function checkBroker(
+  wait: { kind: 'fenced' | 'unfenced' | 'ended'; who: Role },
+  { view, roles }: RunFacts,
+): ConditionResult {
   const id = resolveRole(wait.who, roles);
   const broker = view.brokers.find((each) => each.id === id);
   if (broker === undefined) return { isMet: false, seen: String(id) };
@@ -234,7 +237,7 @@ function checkBroker(wait: { kind: 'fenced' | 'unfenced' | 'ended'; who: Role },
   return { isMet, seen: `broker ${broker.id} is ${registration ?? 'not registered'}` };
 }
 
-function partitionOf({ view, roles }: Facts, name: PartitionName): PartitionView | undefined {
+function partitionOf({ view, roles }: RunFacts, name: PartitionName): PartitionView | undefined {
   const topic = roles.topicName(name.topic);
   return view.partitions.find((each) => each.topic === topic && each.partition === name.partition);
 }

@@ -18,7 +18,7 @@ const setOperation = 0;
 const writeQuota = 'producer_byte_rate';
 const exactMatch = 0;
 
-export async function removeTopicIfThere(client: ClusterClient, name: string): Promise<void> {
+export async function removeTopicIfExists(client: ClusterClient, name: string): Promise<void> {
   await client.refresh([name]);
   if (client.topic(name) === null) return;
   const deleted = await client.sendToAny(deleteTopicsApi, { topics: [{ name }], topicNames: [name], timeoutMs });
@@ -91,7 +91,7 @@ export async function setQuota(client: ClusterClient, clientId: string, bytesPer
   requireOk(answer.entries[0]?.errorCode, answer.entries[0]?.errorMessage ?? null);
 }
 
-export async function elect(
+export async function electLeader(
   client: ClusterClient,
   topic: string,
   partition: number,

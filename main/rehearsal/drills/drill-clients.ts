@@ -8,7 +8,7 @@ import { CopierLoad } from '../clients/copier-load.ts';
 import { GroupLoad } from '../clients/group-load.ts';
 import { PacedProducer } from '../clients/paced-producer.ts';
 import { Registrar } from '../clients/registrar.ts';
-import { Subject } from '../program/subject.ts';
+import { ProgramUnderTest } from '../program/subject.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import type { DrillWorld } from '../drill-world.ts';
 
@@ -23,7 +23,7 @@ export class DrillClients {
   readonly producers = new Map<string, PacedProducer>();
   readonly groups = new Map<string, GroupLoad>();
   readonly copiers = new Map<string, CopierLoad>();
-  readonly programs = new Map<string, Subject>();
+  readonly programs = new Map<string, ProgramUnderTest>();
   readonly registrars = new Map<string, Registrar>();
   readonly #plan: DrillPlan;
   readonly #world: DrillWorld;
@@ -32,7 +32,7 @@ export class DrillClients {
   readonly #marks: ClientMark[] = [];
   #marksTaken = 0;
   /** Indexes of already published marks whose count has increased since. */
-  readonly #countedOn = new Set<number>();
+  readonly #updatedMarks = new Set<number>();
 
   constructor(plan: DrillPlan, world: DrillWorld, seed: number, originMs: number) {
     this.#plan = plan;
@@ -47,10 +47,10 @@ export class DrillClients {
 
   /** Returns the marks that are new or whose count has increased since the last call. See `joinMarks`. */
   newMarks(): readonly ClientMark[] {
-    const again = [...this.#countedOn].flatMap((index) => this.#marks[index] ?? []);
+    const again = [...this.#updatedMarks].flatMap((index) => this.#marks[index] ?? []);
     const fresh = this.#marks.slice(this.#marksTaken);
     this.#marksTaken = this.#marks.length;
-    this.#countedOn.clear();
+    this.#updatedMarks.clear();
     return [...again, ...fresh];
   }
 
@@ -116,7 +116,7 @@ export class DrillClients {
     const plan = this.#plan.programs.find((each) => each.name === name);
     if (plan === undefined) return;
     const { clock } = this.#world.runtime;
-    const program = new Subject({
+    const program = new ProgramUnderTest({
       world: this.#world,
       plan,
       tell: (client, text) => this.note({ atMs: clock.monotonicMs(), client, kind: 'note', text }),
@@ -236,7 +236,7 @@ export class DrillClients {
       if (before === undefined || before.client !== mark.client || before.text !== mark.text) continue;
       if (atMs - before.untilMs > sameMarkMs) break;
       this.#marks[index] = { ...before, count: before.count + 1, untilMs: atMs };
-      if (index < this.#marksTaken) this.#countedOn.add(index);
+      if (index < this.#marksTaken) this.#updatedMarks.add(index);
       return;
     }
     if (this.#marks.length < marksMax) this.#marks.push({ ...mark, atMs, count: 1, untilMs: atMs });

@@ -14,8 +14,8 @@ import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillWorld } from '../drill-world.ts';
 import type { EarlierRuns } from './earlier-run.ts';
 import type { FreshCluster, OpenFreshCluster } from './fresh-cluster.ts';
-import { KeptRuns } from './kept-runs.ts';
-import { MadeTopics } from './made-topics.ts';
+import { RunStore } from './kept-runs.ts';
+import { CreatedTopics } from './made-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCall } from '../incidents/on-call.ts';
@@ -45,9 +45,9 @@ const choicesMax = 20;
 export class DrillHost {
   readonly #options: DrillHostOptions;
   readonly #library: DrillLibrary;
-  readonly #kept: KeptRuns;
+  readonly #kept: RunStore;
   /** Topics that drills created on the current cluster. */
-  readonly #made: MadeTopics;
+  readonly #made: CreatedTopics;
   readonly #quotas: ChangedQuotas;
   #current: { readonly runId: string; readonly run: DrillRun; readonly done: Promise<void> } | null = null;
   /** Set while a temporary cluster is starting for the next run. */
@@ -60,8 +60,8 @@ export class DrillHost {
     const { runsDirectory, probesDirectory, catalogDirectory } = options;
     const { disk } = options.runtime;
     this.#library = new DrillLibrary(disk, catalogDirectory);
-    this.#kept = new KeptRuns({ disk, runsDirectory, probesDirectory });
-    this.#made = new MadeTopics({ disk, directory: runsDirectory });
+    this.#kept = new RunStore({ disk, runsDirectory, probesDirectory });
+    this.#made = new CreatedTopics({ disk, directory: runsDirectory });
     this.#quotas = new ChangedQuotas({ disk, directory: runsDirectory });
   }
 

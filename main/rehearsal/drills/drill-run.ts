@@ -10,25 +10,25 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { RunNarrator } from '../timeline/run-narrator.ts';
 import type { Random } from '../../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
-import { makeTopics, startLoad } from './actions.ts';
+import { createDrillTopics, startLoad } from './actions.ts';
 import type { ChangedQuotas } from './changed-quotas.ts';
 import { ClusterRecording } from './cluster-recording.ts';
 import { DrillClients } from './drill-clients.ts';
-import { arePlaced, topicsShown } from './drill-topics.ts';
+import { areTopicsReady, displayedTopics } from './drill-topics.ts';
 import type { DrillPlan, IncidentPlan, Step } from './drill-plan.ts';
 import type { DrillWorld } from '../drill-world.ts';
 import { removeLeftovers, type EarlierRuns } from './earlier-run.ts';
 import { IncidentWatch } from './incident-watch.ts';
 import { OnCall } from '../incidents/on-call.ts';
-import { carryOutRepair } from './repairs.ts';
-import { ownWords } from '../incidents/veil.ts';
-import { OwnChanges, type RunWorld } from './own-changes.ts';
+import { performRepair } from './repairs.ts';
+import { observableMarks } from '../incidents/veil.ts';
+import { RunChanges, type RunWorld } from './own-changes.ts';
 import { RunClock } from './run-clock.ts';
 import { RunProgress } from './run-progress.ts';
-import { lastEventsMs, settle } from './settling.ts';
-import { kindOf, StepRunner } from './step-runner.ts';
+import { telemetryDelayMs, settleRun } from './settling.ts';
+import { stepKindOf, StepRunner } from './step-runner.ts';
 import { stepText, withinMsDefault } from './step-text.ts';
-import { judge } from './verdict/verdict.ts';
+import { computeVerdict } from './verdict/verdict.ts';
 
 export type DrillRunOptions = {
   readonly plan: DrillPlan;
@@ -55,7 +55,7 @@ const calmMs = { least: 3000, most: 12_000 };
 /** An incident ends after this time even if it was not closed. Producers reach their record limit slightly later. */
 const onCallMsMax = 1_200_000;
 /** How long an unattended incident lasts before it is fixed. Anything shorter would not count as a symptom. */
-const sufferingMs = 2500;
+const unattendedMs = 2500;
 /** Clients that take longer than this to stop are assumed to be waiting for an unavailable cluster. */
 const endingMs = 10_000;
 
@@ -82,20 +82,20 @@ export class DrillRun {
 
   constructor(options: DrillRunOptions) {
     const { seed, plan } = options;
-    const own = new OwnChanges(options.world, options.quotas);
+    const own = new RunChanges(options.world, options.quotas);
     const world = { ...options.world, control: own.control, own };
     this.#options = { ...options, world };
     this.#startedWallMs = world.runtime.clock.wallMs();
-    this.#clock = new RunClock(world.runtime.clock, () => this.#look());
+    this.#clock = new RunClock(world.runtime.clock, () => this.#poll());
     const { originMs } = this.#clock;
     this.#recording = new ClusterRecording(originMs);
     this.#random = seededRandom(seed, 'roles');
     const runtime = { ...world.runtime, random: seededRandom(seed, 'client') };
     this.#client = new ClusterClient({ runtime, bootstrap: world.bootstrap, clientId: 'highwater-drill' });
-    this.#narrator = new RunNarrator(topicsShown(plan, world.prefix));
+    this.#narrator = new RunNarrator(displayedTopics(plan, world.prefix));
     this.#clients = new DrillClients(plan, world, seed, originMs);
     this.#incident = plan.incident === null ? null : new IncidentWatch(plan.incident, originMs);
-    this.onCall = plan.incident !== null && options.isOnCall === true ? this.#callSomebody() : null;
+    this.onCall = plan.incident !== null && options.isOnCall === true ? this.#createOnCall() : null;
     this.#steps = new StepRunner({
       // Hide the steps from the person on call.
       world: this.onCall === null ? world : { ...world, control: world.veil.over(world.control) },
@@ -119,43 +119,43 @@ export class DrillRun {
     let failure: string | null = null;
     let logs: FinalLog[] = [];
     try {
-      this.#say('preparing', 'Creating topics and starting clients.');
+      this.#enterState('preparing', 'Creating topics and starting clients.');
       await this.#removeLeftovers();
-      const ids = await makeTopics(
+      const ids = await createDrillTopics(
         plan,
         { world, client: this.#client, resolve: (role) => this.#steps.resolve(role) },
         (topicId) => this.#options.onTopicMade?.(topicId),
       );
-      if (!(await this.#clock.until(() => arePlaced(plan, world.prefix, ids, world.view()), placementMs))) {
+      if (!(await this.#clock.until(() => areTopicsReady(plan, world.prefix, ids, world.view()), placementMs))) {
         throw new Error('the topics of the drill did not get their leaders');
       }
       await startLoad(plan, this.#clients);
-      this.#say('running');
+      this.#enterState('running');
       if (this.onCall !== null) await this.#clock.pause(calmMs.least + this.#random.below(calmMs.most - calmMs.least));
       // Skip the steps if the incident was closed before it began.
       const steps = this.onCall?.isClosed === true ? [] : plan.steps;
       for (const step of steps) await this.#step(step);
-      if (plan.incident !== null && steps.length > 0) await this.#mended(plan.incident);
+      if (plan.incident !== null && steps.length > 0) await this.#awaitIncidentEnd(plan.incident);
     } catch (error) {
       failure = errorMessage(error);
     }
     try {
       const outcome = failure === null ? 'All steps are done. ' : '';
-      this.#say('settling', `${outcome}Ending faults, waiting for the clients and reading the logs.`);
+      this.#enterState('settling', `${outcome}Ending faults, waiting for the clients and reading the logs.`);
       world.veil.lift();
       const clients = this.#clients;
-      logs = await settle({ plan, world, client: this.#client, clients, clock: this.#clock });
+      logs = await settleRun({ plan, world, client: this.#client, clients, clock: this.#clock });
     } catch (error) {
       failure ??= errorMessage(error);
       let isOver = false;
       void this.#clients.end().then(() => (isOver = true));
       await this.#clock.until(() => isOver, endingMs);
     }
-    await this.#clock.pause(lastEventsMs);
+    await this.#clock.pause(telemetryDelayMs);
     end();
     this.#client.close();
     const verdict = this.#judge(failure, logs);
-    this.#say(this.#isAborted ? 'aborted' : verdict.passed ? 'passed' : 'failed', verdict.summary);
+    this.#enterState(this.#isAborted ? 'aborted' : verdict.passed ? 'passed' : 'failed', verdict.summary);
     return this.#record(snapshot, verdict);
   }
 
@@ -169,7 +169,7 @@ export class DrillRun {
 
   async #step({ action, text, as }: Step): Promise<void> {
     this.#checkAborted();
-    const kind = kindOf(action);
+    const kind = stepKindOf(action);
     const index = this.#progress.beginStep({ text, kind, startMs: this.#clock.elapsedMs });
     if (kind !== 'wait' && this.onCall === null) this.#announce(text, index);
     if (kind === 'fault' || 'group' in action || action.kind === 'restartClient') this.#clients.countRebalances();
@@ -189,7 +189,7 @@ export class DrillRun {
     world.record({ kind: 'drill.step', drill: plan.name, step: index + 1, text });
   }
 
-  #callSomebody(): OnCall {
+  #createOnCall(): OnCall {
     const { world, plan } = this.#options;
     const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name);
     return new OnCall({
@@ -208,7 +208,7 @@ export class DrillRun {
       nowMs: () => Math.round(this.#clock.elapsedMs),
       tell: (text) => this.#clients.note({ atMs: this.#clock.nowMs, client: 'on call', kind: 'note', text }),
       repair: (repair, place) =>
-        carryOutRepair(repair, place, {
+        performRepair(repair, place, {
           control: world.control,
           clients: this.#clients,
           isThere: (id) => world.view().brokers.some((each) => each.id === id && each.pid !== null),
@@ -217,19 +217,19 @@ export class DrillRun {
   }
 
   /** Resolves when the incident is closed and its outcome is known. With no one on call, the `cure` steps fix it. */
-  async #mended(incident: IncidentPlan): Promise<void> {
+  async #awaitIncidentEnd(incident: IncidentPlan): Promise<void> {
     const { world } = this.#options;
     const isTopic = causes[incident.cause].at === 'topic';
-    const lastDeed = this.#progress.steps.findLast(({ kind }) => kind !== 'wait');
+    const lastAction = this.#progress.steps.findLast(({ kind }) => kind !== 'wait');
     const places = incident.at.map((at) => {
       if (typeof at !== 'string') return String(this.#steps.resolve(at));
       return isTopic ? world.prefix + at : at;
     });
-    this.#incident?.broke(this.#clock.originMs + (lastDeed?.startMs ?? 0), places);
+    this.#incident?.broke(this.#clock.originMs + (lastAction?.startMs ?? 0), places);
     const { onCall } = this;
     if (onCall === null) {
       await this.#step(waitStep('unwell', incident));
-      await this.#clock.pause(sufferingMs);
+      await this.#clock.pause(unattendedMs);
       for (const step of incident.cure) await this.#step(step);
       await this.#step(waitStep('well', incident));
     } else await this.#clock.until(() => onCall.isClosed, onCallMsMax);
@@ -237,14 +237,14 @@ export class DrillRun {
   }
 
   /** Called during every wait: checks for an abort, takes samples and publishes progress. */
-  #look(): void {
+  #poll(): void {
     this.#checkAborted();
     const { nowMs } = this.#clock;
     if (nowMs < this.#nextSampleMs) return;
     this.#nextSampleMs = nowMs + sampleMs;
     this.#progress.addSample(this.#clients.sample(nowMs, this.#options.world.view()));
     if (this.#progress.state === 'running') this.#incident?.look(this.#steps.facts());
-    this.#tell();
+    this.#publishProgress();
   }
 
   #checkAborted(): void {
@@ -253,7 +253,7 @@ export class DrillRun {
 
   #judge(failure: string | null, logs: readonly FinalLog[]): DrillVerdict {
     const { plan, world, predictions = [] } = this.#options;
-    return judge({
+    return computeVerdict({
       plan,
       prefix: world.prefix,
       originMs: this.#clock.originMs,
@@ -279,12 +279,12 @@ export class DrillRun {
     }
   }
 
-  #say(state: RunState, narration?: string): void {
+  #enterState(state: RunState, narration?: string): void {
     this.#progress.enter(state, narration);
-    this.#tell();
+    this.#publishProgress();
   }
 
-  #tell(): void {
+  #publishProgress(): void {
     const { plan, runId, world, onProgress } = this.#options;
     if (onProgress === undefined) return;
     const onCall = this.onCall?.view() ?? null;
@@ -292,12 +292,12 @@ export class DrillRun {
     onProgress({
       runId,
       originMs: this.#clock.originMs,
-      topics: topicsShown(plan, world.prefix),
+      topics: displayedTopics(plan, world.prefix),
       elapsedMs: Math.round(this.#clock.elapsedMs),
       ...this.#progress.takeNews(),
       ...(onCall === null
         ? { drill: plan.name, title: plan.title, marks, onCall }
-        : { drill: 'incident', title: 'On call', marks: ownWords(marks), onCall, steps: [] }),
+        : { drill: 'incident', title: 'On call', marks: observableMarks(marks), onCall, steps: [] }),
     });
   }
 
@@ -317,7 +317,7 @@ export class DrillRun {
       steps: this.#progress.steps,
       samples: this.#progress.samples,
       marks: this.#clients.marks,
-      topics: topicsShown(plan, world.prefix),
+      topics: displayedTopics(plan, world.prefix),
       verdict,
       source: plan.source,
       profile: view.profile ?? '',

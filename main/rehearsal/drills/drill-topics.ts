@@ -5,18 +5,18 @@ import { schemasTopic } from '../../core/internal-topics.ts';
 import type { DrillPlan } from './drill-plan.ts';
 
 /** Prepends `prefix`, except to the schemas topic. */
-export function topicNameIn(prefix: string, name: string): string {
+export function clusterTopicName(prefix: string, name: string): string {
   return name === schemasTopic ? name : prefix + name;
 }
 
 /** Returns the cluster names of the topics that a run displays. */
-export function topicsShown(plan: Pick<DrillPlan, 'topics' | 'registrars'>, prefix: string): readonly string[] {
+export function displayedTopics(plan: Pick<DrillPlan, 'topics' | 'registrars'>, prefix: string): readonly string[] {
   const own = plan.topics.map(({ name }) => prefix + name);
   return plan.registrars.length === 0 ? own : [...own, schemasTopic];
 }
 
 /** Whether every partition of the drill has a leader and a full ISR. `ids` maps plan names to topic ids. */
-export function arePlaced(
+export function areTopicsReady(
   plan: Pick<DrillPlan, 'topics'>,
   prefix: string,
   ids: ReadonlyMap<string, string>,

@@ -7,9 +7,9 @@ import { firstMessages } from '../../cluster/messages/first-messages.ts';
 import type { MessageView } from '../../contract/endpoints/messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { originOf } from '../clients/copier.ts';
+import { parseCopyOrigin } from '../clients/copier.ts';
 import { nameFromText } from '../delivery-checks/history.ts';
-import { removeGroupIfEmpty, removeTopicIfThere, removeTopics } from './drill-admin.ts';
+import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
 /** What is known about earlier runs on the current cluster. */
 export type EarlierRuns = {
@@ -33,7 +33,7 @@ export async function removeEarlierTopic(client: ClusterClient, clock: Clock, na
       'give the topic another name in the drill file, or delete it yourself',
     );
   }
-  await removeTopicIfThere(client, name);
+  await removeTopicIfExists(client, name);
 }
 
 /**
@@ -88,5 +88,5 @@ async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: stri
 
 function isDrillRecord({ value }: MessageView): boolean {
   const text = Buffer.from(value ?? '', 'base64').toString('latin1');
-  return nameFromText(text) !== null || originOf(text) !== null;
+  return nameFromText(text) !== null || parseCopyOrigin(text) !== null;
 }

@@ -3,7 +3,7 @@
 import type { DrillPlan } from './drill-plan.ts';
 import type { DrillWorld } from '../drill-world.ts';
 
-export type ClusterNeeds = Pick<DrillPlan, 'brokers' | 'profile' | 'configs' | 'schemaRegistry'>;
+export type ClusterRequirements = Pick<DrillPlan, 'brokers' | 'profile' | 'configs' | 'schemaRegistry'>;
 
 export type FreshCluster = {
   readonly world: DrillWorld;
@@ -11,4 +11,4 @@ export type FreshCluster = {
 };
 
 /** Throws ClusterError when it can't be started. */
-export type OpenFreshCluster = (needs: ClusterNeeds) => Promise<FreshCluster>;
+export type OpenFreshCluster = (needs: ClusterRequirements) => Promise<FreshCluster>;

@@ -2,7 +2,7 @@
 // and repairs of the person on call.
 
 import { remedies, type IncidentReport, type OnCallView } from '../../contract/incident-views.ts';
-import { checkWait, type Facts } from './conditions.ts';
+import { checkWait, type RunFacts } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
 import type { RunClock } from './run-clock.ts';
 import { Symptoms } from '../incidents/symptoms.ts';
@@ -37,7 +37,7 @@ export class IncidentWatch {
     this.#places = places;
   }
 
-  look(facts: Facts): void {
+  look(facts: RunFacts): void {
     const { well } = this.#plan;
     const isWell = checkWait({ kind: 'well', all: well }, facts).isMet;
     const lag = well.reduce((sum, wait) => sum + (wait.kind === 'lag' ? (facts.group(wait.of)?.lag() ?? 0) : 0), 0);

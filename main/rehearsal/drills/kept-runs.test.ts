@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { KeptRuns } from './kept-runs.ts';
+import { RunStore } from './kept-runs.ts';
 
 const run = (runId: string, startedWallMs: number) =>
   ({
@@ -26,7 +26,7 @@ test('keeps a run in memory until the next one ends when the disk is full', () =
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const options = { disk, runsDirectory: '/drills', probesDirectory: '/probes' };
-  const runs = new KeptRuns(options);
+  const runs = new RunStore(options);
   runs.keep(run('full-disk-1', 1));
   const room = world.disk(1).capacityBytes;
   world.disk(1).capacityBytes = world.disk(1).usedBytes;
@@ -36,18 +36,18 @@ test('keeps a run in memory until the next one ends when the disk is full', () =
   world.disk(1).capacityBytes = room;
   runs.keep(run('full-disk-3', 3));
   expect(runs.list().map(({ runId }) => runId)).toEqual(['full-disk-3', 'full-disk-1']);
-  expect(new KeptRuns(options).list().map(({ runId }) => runId)).toEqual(['full-disk-3', 'full-disk-1']);
+  expect(new RunStore(options).list().map(({ runId }) => runId)).toEqual(['full-disk-3', 'full-disk-1']);
 });
 
 test('does not delete an older run when the new one cannot be saved', () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const options = { disk, runsDirectory: '/drills', probesDirectory: '/probes' };
-  const runs = new KeptRuns(options);
+  const runs = new RunStore(options);
   for (let number = 1; number <= 45; number++) runs.keep(run(`full-disk-${number}`, number));
-  const kept = new KeptRuns(options).list();
+  const kept = new RunStore(options).list();
   expect(kept).toHaveLength(40);
   world.disk(1).capacityBytes = world.disk(1).usedBytes;
   runs.keep(run('full-disk-46', 46));
-  expect(new KeptRuns(options).list()).toEqual(kept);
+  expect(new RunStore(options).list()).toEqual(kept);
 });

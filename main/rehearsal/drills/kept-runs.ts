@@ -8,15 +8,15 @@ import { isMomentRun, runFileEnding, runFromText, runToText } from './run-file.t
 /** The oldest runs beyond this limit are deleted. */
 const runsKeptMax = 40;
 
-export type KeptRunsOptions = {
+export type RunStoreOptions = {
   readonly disk: Disk;
   readonly runsDirectory: string;
   /** The directory of saved probe trials. */
   readonly probesDirectory: string;
 };
 
-export class KeptRuns {
-  readonly #options: KeptRunsOptions;
+export class RunStore {
+  readonly #options: RunStoreOptions;
   /** Newest first; null until the directory was read. */
   #summaries: DrillRunSummary[] | null = null;
   /** The cluster names of the topics of all saved runs. */
@@ -24,7 +24,7 @@ export class KeptRuns {
   /** The last run, if it could not be written. It stays readable until the next run ends. */
   #unwritten: DrillRunRecord | null = null;
 
-  constructor(options: KeptRunsOptions) {
+  constructor(options: RunStoreOptions) {
     this.#options = options;
   }
 

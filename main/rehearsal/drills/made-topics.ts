@@ -2,13 +2,13 @@
 // after a restart. Unlike names, ids can never match a user's topic.
 
 import * as v from 'valibot';
-import { NoteFile, type NotePlace } from './note-file.ts';
+import { ListFile, type ListFileLocation } from './note-file.ts';
 
-export class MadeTopics {
-  readonly #ids: NoteFile<string>;
+export class CreatedTopics {
+  readonly #ids: ListFile<string>;
 
-  constructor(place: NotePlace) {
-    this.#ids = new NoteFile(place, 'made-topics.json', v.string());
+  constructor(place: ListFileLocation) {
+    this.#ids = new ListFile(place, 'made-topics.json', v.string());
   }
 
   has(topicId: string): boolean {

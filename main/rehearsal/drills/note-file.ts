@@ -3,17 +3,17 @@
 import * as v from 'valibot';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 
-export type NotePlace = { readonly disk: Disk; readonly directory: string };
+export type ListFileLocation = { readonly disk: Disk; readonly directory: string };
 
-export class NoteFile<Note> {
-  readonly #place: NotePlace | null;
+export class ListFile<Note> {
+  readonly #place: ListFileLocation | null;
   readonly #name: string;
   readonly #schema: v.GenericSchema<Note>;
   /** Null until the file was read. */
   #notes: readonly Note[] | null = null;
 
   /** If `place` is null, the list is kept only in memory. */
-  constructor(place: NotePlace | null, name: string, schema: v.GenericSchema<Note>) {
+  constructor(place: ListFileLocation | null, name: string, schema: v.GenericSchema<Note>) {
     this.#place = place;
     this.#name = name;
     this.#schema = schema;

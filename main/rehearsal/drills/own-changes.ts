@@ -12,7 +12,7 @@ import type { DrillWorld } from '../drill-world.ts';
 type Broker = Pick<BrokerView, 'id' | 'process'>;
 type Cluster = { readonly control: ClusterControl; view(): { readonly brokers: readonly Broker[] } };
 
-export class OwnChanges {
+export class RunChanges {
   /**
    * A ClusterControl that records changes and rejects them after `heal`. It lists and clears only this run's faults.
    */
@@ -24,12 +24,12 @@ export class OwnChanges {
   /** Compared by identity, since the cluster keeps the same objects. */
   readonly #faults = new Set<Fault>();
   /** Brokers that the run stopped, killed or froze. */
-  readonly #struck = new Set<number>();
+  readonly #stoppedByRun = new Set<number>();
   /**
    * Changes that may still be in progress. An abort does not wait for the current step, so a broker may still be
    * stopping.
    */
-  readonly #underWay: Promise<void>[] = [];
+  readonly #pendingChanges: Promise<void>[] = [];
   readonly #quotas: ChangedQuotas;
   /**
    * Before its first quota change, a run restores those of an interrupted run, so that all recorded changes are its
@@ -55,7 +55,7 @@ export class OwnChanges {
   /** The brokers that the run froze and that are still frozen. */
   get frozen(): readonly number[] {
     return this.#view().brokers.flatMap(({ id, process }) =>
-      process === 'paused' && this.#struck.has(id) ? [id] : [],
+      process === 'paused' && this.#stoppedByRun.has(id) ? [id] : [],
     );
   }
 
@@ -65,11 +65,11 @@ export class OwnChanges {
   }
 
   async #changeQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
-    this.#requireGoingOn();
+    this.#requireActive();
     if (!this.#hasSetQuota) await this.#quotas.takeBackLeft(client);
     this.#hasSetQuota = true;
     await this.#quotas.note(client, clientId, bytesPerSecond);
-    this.#requireGoingOn();
+    this.#requireActive();
     await setQuota(client, clientId, bytesPerSecond);
   }
 
@@ -86,9 +86,9 @@ export class OwnChanges {
     this.#isOver = true;
     await this.control.clearFaults();
     for (const id of this.frozen) await this.#cluster.resume(id);
-    await Promise.allSettled(this.#underWay);
+    await Promise.allSettled(this.#pendingChanges);
     // Include crashed brokers, since a fault such as a full disk can crash one.
-    const isOurs = ({ id, process }: Broker) => this.#struck.has(id) || process === 'crashed';
+    const isOurs = ({ id, process }: Broker) => this.#stoppedByRun.has(id) || process === 'crashed';
     const down = this.#view().brokers.filter(
       (broker) => isOurs(broker) && isDown(broker.process) && !this.#idle.has(broker.id),
     );
@@ -98,13 +98,13 @@ export class OwnChanges {
 
   #over(control: ClusterControl): ClusterControl {
     const struck = (brokerId: number): number => {
-      this.#requireGoingOn();
-      this.#struck.add(brokerId);
+      this.#requireActive();
+      this.#stoppedByRun.add(brokerId);
       return brokerId;
     };
     const mended = (brokerId: number): number => {
-      this.#requireGoingOn();
-      this.#struck.delete(brokerId);
+      this.#requireActive();
+      this.#stoppedByRun.delete(brokerId);
       return brokerId;
     };
     const listFaults = () => control.listFaults().filter(({ fault }) => this.#faults.has(fault));
@@ -116,7 +116,7 @@ export class OwnChanges {
       pause: (id) => control.pause(struck(id)),
       powerLoss: (id, how) => this.#noted(control.powerLoss(struck(id), how)),
       addFault: (fault) => {
-        this.#requireGoingOn();
+        this.#requireActive();
         this.#faults.add(fault);
         return control.addFault(fault);
       },
@@ -132,18 +132,18 @@ export class OwnChanges {
   }
 
   #noted(change: Promise<void>): Promise<void> {
-    this.#underWay.push(change);
+    this.#pendingChanges.push(change);
     return change;
   }
 
   /** Rejects changes from an abandoned step, which would never be undone. */
-  #requireGoingOn(): void {
+  #requireActive(): void {
     if (this.#isOver) throw new ClusterError('RUN_OVER', 'the run is over and can’t make further changes');
   }
 }
 
 /** A DrillWorld together with the run's changes to it. */
-export type RunWorld = DrillWorld & { readonly own: OwnChanges };
+export type RunWorld = DrillWorld & { readonly own: RunChanges };
 
 function isDown(process: Broker['process']): boolean {
   return process === 'stopped' || process === 'killed' || process === 'crashed';

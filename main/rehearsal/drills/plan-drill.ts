@@ -4,9 +4,9 @@
 import { causes } from '../../contract/incident-views.ts';
 import { DrillFileError, parseDrillFile, type FilePath, type FileWait } from './drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
-import { FileNames, type TellProblem } from './planning/file-names.ts';
+import { DrillNames, type ReportProblem } from './planning/file-names.ts';
 import { planCopiers, planGroups, planProducers, planPrograms, planTopics } from './planning/load.ts';
-import { texts, type Planning } from './planning/planning.ts';
+import { stringifyValues, type PlanningContext } from './planning/planning.ts';
 import { planSteps } from './planning/steps.ts';
 import { planWait } from './planning/waits.ts';
 import type { Role } from './roles.ts';
@@ -16,9 +16,9 @@ export function planDrill(text: string, where: string): DrillPlan {
   const located = parseDrillFile(text, where);
   const { file } = located;
   const problems: string[] = [];
-  const problem: TellProblem = (path, message) =>
+  const problem: ReportProblem = (path, message) =>
     void problems.push(`${located.at(path)}: ${path.join('.')}: ${message}`);
-  const names = new FileNames(file, problem);
+  const names = new DrillNames(file, problem);
   const planning = { file, names, problem };
   const { cluster, predict, name, title, teaches, story, level, tags, registrars } = file;
   const plan: DrillPlan = {
@@ -31,7 +31,7 @@ export function planDrill(text: string, where: string): DrillPlan {
     brokers: cluster.brokers ?? 3,
     profile: cluster.profile ?? 'laptop',
     schemaRegistry: names.hasRegistry,
-    configs: texts(cluster.configs ?? {}),
+    configs: stringifyValues(cluster.configs ?? {}),
     topics: planTopics(planning),
     producers: planProducers(planning),
     groups: planGroups(planning),
@@ -51,7 +51,7 @@ export function planDrill(text: string, where: string): DrillPlan {
   return plan;
 }
 
-function planIncident(planning: Planning): IncidentPlan | null {
+function planIncident(planning: PlanningContext): IncidentPlan | null {
   const { incident } = planning.file;
   if (incident === undefined) return null;
   const { cause, why, signals } = incident;
@@ -75,7 +75,7 @@ function planIncident(planning: Planning): IncidentPlan | null {
   };
 }
 
-function causePlace(kind: 'broker' | 'topic' | 'client', at: string, names: FileNames): Role | string | null {
+function causePlace(kind: 'broker' | 'topic' | 'client', at: string, names: DrillNames): Role | string | null {
   const path = ['incident', 'cause', 'at'];
   if (kind === 'broker') return names.role(at, path);
   if (kind === 'topic') names.topic(at, path);

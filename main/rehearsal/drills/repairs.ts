@@ -13,7 +13,7 @@ export type RepairContext = {
   isThere(brokerId: number): boolean;
 };
 
-export async function carryOutRepair(
+export async function performRepair(
   repair: RepairKind,
   place: string,
   { control, clients, isThere }: RepairContext,

@@ -3,7 +3,7 @@
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
-const lookMs = 20;
+const pollIntervalMs = 20;
 
 export class RunClock {
   readonly originMs: number;
@@ -35,7 +35,7 @@ export class RunClock {
     for (;;) {
       if (isSo()) return true;
       if (this.nowMs >= deadlineMs) return false;
-      await this.#turn();
+      await this.#pollAndSleep();
     }
   }
 
@@ -45,12 +45,12 @@ export class RunClock {
       isDone = true;
     });
     settled.catch(() => undefined);
-    while (!isDone) await this.#turn();
+    while (!isDone) await this.#pollAndSleep();
     return settled;
   }
 
-  async #turn(): Promise<void> {
+  async #pollAndSleep(): Promise<void> {
     this.#look();
-    await pause(this.#clock, lookMs);
+    await pause(this.#clock, pollIntervalMs);
   }
 }

@@ -1,7 +1,7 @@
 // The progress of a run: its steps, samples and current narration. Subscribers receive only the changes.
 
 import type { DrillProgress, DrillSample, DrillStepRecord, RunState } from '../../contract/drill-views.ts';
-import type { Told } from '../timeline/run-narrator.ts';
+import type { Narration } from '../timeline/run-narrator.ts';
 
 /** A sentence stays for this long before a less important one may replace it. */
 const readingMs = 1500;
@@ -12,9 +12,9 @@ export class RunProgress {
   readonly #samples: DrillSample[] = [];
   #narration = '';
   /** The weight and time of the current narration. */
-  #said = { weight: 0, atMs: -Infinity };
+  #narrated = { weight: 0, atMs: -Infinity };
   /** The number of steps and samples that were published and have not changed since. */
-  #told = { steps: 0, samples: 0 };
+  #published = { steps: 0, samples: 0 };
 
   get steps(): readonly DrillStepRecord[] {
     return this.#steps;
@@ -37,9 +37,9 @@ export class RunProgress {
     this.#narration = narration;
   }
 
-  narrate({ sentence, weight }: Told, nowMs: number): void {
-    if (weight < this.#said.weight && nowMs - this.#said.atMs < readingMs) return;
-    this.#said = { weight, atMs: nowMs };
+  narrate({ sentence, weight }: Narration, nowMs: number): void {
+    if (weight < this.#narrated.weight && nowMs - this.#narrated.atMs < readingMs) return;
+    this.#narrated = { weight, atMs: nowMs };
     this.#narration = sentence;
   }
 
@@ -58,14 +58,14 @@ export class RunProgress {
     const step = this.#steps[index];
     if (step === undefined) return;
     this.#steps[index] = { ...step, ...end };
-    this.#told.steps = Math.min(this.#told.steps, index);
+    this.#published.steps = Math.min(this.#published.steps, index);
   }
 
   /** Returns the changes since the last call. A running step is included until it has ended. */
   takeNews(): Pick<DrillProgress, 'state' | 'narration' | 'steps' | 'samples' | 'isOver'> {
-    const { steps, samples } = this.#told;
+    const { steps, samples } = this.#published;
     const running = this.#steps.findIndex((step) => step.outcome === 'running');
-    this.#told = { steps: running >= 0 ? running : this.#steps.length, samples: this.#samples.length };
+    this.#published = { steps: running >= 0 ? running : this.#steps.length, samples: this.#samples.length };
     return {
       state: this.state,
       narration: this.#narration,

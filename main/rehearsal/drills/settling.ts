@@ -1,14 +1,14 @@
 // The last phase of a run: ends all faults, lets every client finish and reads the logs.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { readBack } from '../clients/read-back.ts';
+import { readFinalLogs } from '../clients/read-back.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import type { RunWorld } from './own-changes.ts';
 import type { RunClock } from './run-clock.ts';
 
-export type SettlingOptions = {
+export type SettleOptions = {
   readonly plan: DrillPlan;
   readonly world: RunWorld;
   readonly client: ClusterClient;
@@ -19,10 +19,10 @@ export type SettlingOptions = {
 const drainMs = 30_000;
 const readBackMs = 30_000;
 /** Telemetry arrives ten times per second, so the last events have arrived after this delay. */
-export const lastEventsMs = 300;
+export const telemetryDelayMs = 300;
 
 /** Returns the final logs of the drill's topics. Throws if a client cannot finish or a log cannot be read. */
-export async function settle(options: SettlingOptions): Promise<FinalLog[]> {
+export async function settleRun(options: SettleOptions): Promise<FinalLog[]> {
   const { plan, world, client, clients, clock } = options;
   clients.stopSending();
   await clock.meanwhile(world.own.takeBack(client));
@@ -35,7 +35,7 @@ export async function settle(options: SettlingOptions): Promise<FinalLog[]> {
   await clock.meanwhile(clients.stopCopiers());
   await clock.meanwhile(restPrograms(clients));
   const topics = plan.topics.map((topic) => world.prefix + topic.name);
-  const logs = await clock.meanwhile(readBack(client, world.runtime.clock, topics, clock.nowMs + readBackMs));
+  const logs = await clock.meanwhile(readFinalLogs(client, world.runtime.clock, topics, clock.nowMs + readBackMs));
   for (const copier of clients.copiers.values()) {
     await clock.meanwhile(copier.countCopies(client, world.runtime.clock, logs));
   }
@@ -43,19 +43,19 @@ export async function settle(options: SettlingOptions): Promise<FinalLog[]> {
   return logs;
 }
 
-async function untilRead({ clients, clock }: SettlingOptions): Promise<void> {
+async function untilRead({ clients, clock }: SettleOptions): Promise<void> {
   const groups = [...clients.groups.values()];
   if (groups.length === 0) return;
   let quietSinceMs = clock.nowMs;
   await clock.until(() => {
     if (groups.some((group) => group.lag() > 0)) quietSinceMs = clock.nowMs;
     // Wait for telemetry to deliver the final high watermarks.
-    return clock.nowMs - quietSinceMs >= lastEventsMs;
+    return clock.nowMs - quietSinceMs >= telemetryDelayMs;
   }, drainMs);
 }
 
 /** Waits until all remaining input is copied, starting a new process where none is running. */
-async function untilCopied({ clients, clock }: SettlingOptions): Promise<void> {
+async function untilCopied({ clients, clock }: SettleOptions): Promise<void> {
   const copiers = [...clients.copiers.values()];
   for (const copier of copiers) copier.beginDrain();
   const isDone = await clock.until(() => copiers.every((copier) => copier.isDrained), drainMs);
@@ -69,7 +69,7 @@ async function restPrograms(clients: DrillClients): Promise<void> {
 }
 
 /** Imports the registry code lazily, since few drills need it. */
-async function readSchemas({ world, client, clients }: SettlingOptions): Promise<void> {
+async function readSchemas({ world, client, clients }: SettleOptions): Promise<void> {
   const { registrars } = clients;
   if (registrars.size === 0) return;
   const { findLostSchemas } = await import('../clients/registered-schemas.ts');

@@ -4,12 +4,19 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillStepKind } from '../../contract/drill-views.ts';
 import type { Random } from '../../runtime/runtime.ts';
-import { carryOut, type Done } from './actions.ts';
+import { performAction, type ActionResult } from './actions.ts';
 import type { ClusterRecording } from './cluster-recording.ts';
-import { baselineOf, checkWait, noBaseline, turnOf, type Facts, type Turn } from './conditions.ts';
+import {
+  baselineOf,
+  checkWait,
+  noBaseline,
+  takeFaultSnapshot,
+  type RunFacts,
+  type FaultSnapshot,
+} from './conditions.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { Action, TimedWait } from './drill-plan.ts';
-import { topicNameIn } from './drill-topics.ts';
+import { clusterTopicName } from './drill-topics.ts';
 import type { RunWorld } from './own-changes.ts';
 import { resolveRole, roleText, type Role, type RoleContext } from './roles.ts';
 import type { RunClock } from './run-clock.ts';
@@ -27,21 +34,21 @@ export class StepRunner {
   readonly #options: StepRunnerOptions;
   /** Broker ids by the names defined with `as`. */
   readonly #remembered = new Map<string, number>();
-  #turn: Turn;
+  #turn: FaultSnapshot;
 
   constructor(options: StepRunnerOptions) {
     this.#options = options;
-    this.#turn = turnOf(options.world.view(), options.clock.originMs);
+    this.#turn = takeFaultSnapshot(options.world.view(), options.clock.originMs);
   }
 
   /** `as` is the name by which later steps can refer to this step's broker. */
-  async act(action: Action, as: string | null): Promise<Done> {
+  async act(action: Action, as: string | null): Promise<ActionResult> {
     const done = await this.#carryOut(action, as);
     if (as !== null && done.brokerId !== null) this.#remembered.set(as, done.brokerId);
     return done;
   }
 
-  async #carryOut(action: Action, as: string | null): Promise<Done> {
+  async #carryOut(action: Action, as: string | null): Promise<ActionResult> {
     const { world, client, clients, clock } = this.#options;
     switch (action.kind) {
       case 'wait':
@@ -52,24 +59,24 @@ export class StepRunner {
       case 'rollingRestart':
         return this.#rollingRestart(action.between);
       default: {
-        const kind = kindOf(action);
+        const kind = stepKindOf(action);
         const resolve = (role: Role): number => {
           const brokerId = this.resolve(role);
           // Register the name immediately, because the same step may also refer to "the other follower".
           if (as !== null && !this.#remembered.has(as)) this.#remembered.set(as, brokerId);
           return brokerId;
         };
-        if (kind === 'fault' || kind === 'repair') this.#turn = turnOf(world.view(), clock.nowMs);
-        return clock.meanwhile(carryOut(action, { world, client, clients, resolve }));
+        if (kind === 'fault' || kind === 'repair') this.#turn = takeFaultSnapshot(world.view(), clock.nowMs);
+        return clock.meanwhile(performAction(action, { world, client, clients, resolve }));
       }
     }
   }
 
-  async #rollingRestart(between: TimedWait | null): Promise<Done> {
+  async #rollingRestart(between: TimedWait | null): Promise<ActionResult> {
     const { world, clock } = this.#options;
     const ids = world.own.brokerIds;
     for (const brokerId of ids) {
-      this.#turn = turnOf(world.view(), clock.nowMs);
+      this.#turn = takeFaultSnapshot(world.view(), clock.nowMs);
       await clock.meanwhile(world.control.stop(brokerId));
       await clock.meanwhile(world.control.start(brokerId));
       if (between !== null) await this.#wait(between);
@@ -103,7 +110,7 @@ export class StepRunner {
       view: world.view(),
       remembered: this.#remembered,
       random,
-      topicName: (name) => topicNameIn(world.prefix, name),
+      topicName: (name) => clusterTopicName(world.prefix, name),
       groupName: (name) => world.prefix + name,
     };
   }
@@ -116,7 +123,7 @@ export class StepRunner {
   };
 
   /** Returns the current state, against which conditions are checked. */
-  facts(baseline: Facts['baseline'] = noBaseline): Facts {
+  facts(baseline: RunFacts['baseline'] = noBaseline): RunFacts {
     const { clock, recording } = this.#options;
     const roles = this.#roles();
     return {
@@ -131,7 +138,7 @@ export class StepRunner {
   }
 }
 
-export function kindOf(action: Action): DrillStepKind {
+export function stepKindOf(action: Action): DrillStepKind {
   switch (action.kind) {
     case 'wait':
     case 'pause':

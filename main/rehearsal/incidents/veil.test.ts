@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ActiveFault, BrokerView, ClusterView, Fault, JournalEntry, JournalEvent } from '../../contract/views.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
-import { ownWords, Veil } from './veil.ts';
+import { observableMarks, IncidentFilter } from './veil.ts';
 
 const event = (entry: JournalEntry): JournalEvent => {
   return { id: 'supervisor:1', source: 'supervisor', sequence: 1, wallMs: 0, monotonicMs: 0, cause: null, entry };
@@ -34,7 +34,7 @@ function cluster() {
       faults: [...faults],
       events: [...events],
     }) as unknown as ClusterView;
-  const veil = new Veil(() => [...processes].map(([id, state]) => ({ id, state })));
+  const veil = new IncidentFilter(() => [...processes].map(([id, state]) => ({ id, state })));
   return { control, view, veil, processes, events };
 }
 
@@ -84,7 +84,7 @@ test('stops filtering a broker once it has been restarted', async () => {
 
 test('removes the marks of a frozen client', () => {
   const said = { atMs: 1, client: 'refunder', text: '', count: 1, untilMs: 1 };
-  const marks = ownWords([
+  const marks = observableMarks([
     { ...said, kind: 'error' },
     { ...said, kind: 'frozen' },
   ]);

@@ -6,18 +6,18 @@ import type { ClientMark } from '../../contract/drill-views.ts';
 import type { ActiveFault, BrokerView, ClusterDelta, ClusterView, Fault, JournalEvent } from '../../contract/views.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 
-type Deed = 'paused' | 'killed' | 'stopped';
+type ProcessAction = 'paused' | 'killed' | 'stopped';
 type Process = { readonly id: number; readonly state: BrokerView['process'] };
 
 /** The journal event that would reveal each hidden action. */
 const eventOf = { paused: 'process.paused', killed: 'process.killed', stopped: 'process.stopping' } as const;
 
-export class Veil {
+export class IncidentFilter {
   /** Returns the true process states from the supervisor. */
   readonly #processes: () => readonly Process[];
   /** Compared by identity, since the journal and the fault list hold the same objects. */
   readonly #faults = new Set<Fault>();
-  readonly #brokers = new Map<number, Deed>();
+  readonly #brokers = new Map<number, ProcessAction>();
 
   constructor(processes: () => readonly Process[]) {
     this.#processes = processes;
@@ -43,21 +43,21 @@ export class Veil {
     };
   }
 
-  #note(brokerId: number, deed: Deed): number {
-    this.#brokers.set(brokerId, deed);
+  #note(brokerId: number, action: ProcessAction): number {
+    this.#brokers.set(brokerId, action);
     return brokerId;
   }
 
   /** Stops hiding. Returns false if nothing was hidden. */
   lift(): boolean {
-    const hid = !this.#isNothing;
+    const hid = !this.#isEmpty;
     this.#faults.clear();
     this.#brokers.clear();
     return hid;
   }
 
   view(view: ClusterView): ClusterView {
-    if (this.#isNothing) return view;
+    if (this.#isEmpty) return view;
     return {
       ...view,
       state: this.state(view.state),
@@ -68,7 +68,7 @@ export class Veil {
   }
 
   delta(delta: ClusterDelta): ClusterDelta {
-    if (this.#isNothing) return delta;
+    if (this.#isEmpty) return delta;
     const { cluster, brokers, events } = delta;
     const told = {
       ...delta,
@@ -90,9 +90,9 @@ export class Veil {
 
   /** Shows a secretly frozen broker as running without metrics, and a secretly killed or stopped one as crashed. */
   broker<Shown extends Pick<BrokerView, 'id' | 'process'>>(broker: Shown): Shown {
-    const deed = this.#brokers.get(broker.id);
-    if (deed === 'paused' && broker.process === 'paused') return { ...broker, process: 'running', ...noFigures };
-    if (deed !== undefined && (broker.process === 'killed' || broker.process === 'stopped')) {
+    const action = this.#brokers.get(broker.id);
+    if (action === 'paused' && broker.process === 'paused') return { ...broker, process: 'running', ...noFigures };
+    if (action !== undefined && (broker.process === 'killed' || broker.process === 'stopped')) {
       return { ...broker, process: 'crashed', problem: `the process of broker ${broker.id} has ended` };
     }
     return broker;
@@ -105,7 +105,7 @@ export class Veil {
     return this.#processes().every(isThere) ? 'ready' : state;
   }
 
-  get #isNothing(): boolean {
+  get #isEmpty(): boolean {
     return this.#faults.size === 0 && this.#brokers.size === 0;
   }
 
@@ -122,10 +122,11 @@ export class Veil {
     const { entry } = event;
     if ('fault' in entry) return this.#faults.has(entry.fault) ? [] : [event];
     if (!('brokerId' in entry)) return [event];
-    const deed = this.#brokers.get(entry.brokerId);
-    if (deed === undefined) return [event];
-    if (entry.kind === eventOf[deed] || entry.kind === 'process.powerLost') return [];
-    if (entry.kind === 'process.exited' && deed !== 'paused') return [{ ...event, entry: { ...entry, wanted: false } }];
+    const action = this.#brokers.get(entry.brokerId);
+    if (action === undefined) return [event];
+    if (entry.kind === eventOf[action] || entry.kind === 'process.powerLost') return [];
+    if (entry.kind === 'process.exited' && action !== 'paused')
+      return [{ ...event, entry: { ...entry, wanted: false } }];
     return [event];
   }
 }
@@ -140,6 +141,6 @@ const noFigures = {
 };
 
 /** Removes the marks that a real client could not log, such as being frozen. */
-export function ownWords(marks: readonly ClientMark[]): readonly ClientMark[] {
+export function observableMarks(marks: readonly ClientMark[]): readonly ClientMark[] {
   return marks.filter(({ kind }) => kind !== 'frozen');
 }

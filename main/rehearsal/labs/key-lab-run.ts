@@ -8,7 +8,7 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
 import { GroupLoad } from '../clients/group-load.ts';
-import { createTopic, removeTopicIfThere } from '../drills/drill-admin.ts';
+import { createTopic, removeTopicIfExists } from '../drills/drill-admin.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -111,11 +111,11 @@ export class KeyLabRun {
       this.#problem = errorMessage(error);
     }
     this.#state = 'ending';
-    this.#tell([]);
+    this.#publish([]);
     await this.#changing;
     await this.#cleanUp();
     this.#state = 'ended';
-    this.#tell([]);
+    this.#publish([]);
   }
 
   end(): void {
@@ -143,7 +143,7 @@ export class KeyLabRun {
     const { partitions, members } = this.#layout;
     const replicationFactor = Math.min(3, this.#client.nodeIds.length);
     const plan = { name: topic, partitions, replicationFactor, configs: {}, leadBy: null, without: null };
-    await removeTopicIfThere(this.#client, topic);
+    await removeTopicIfExists(this.#client, topic);
     await createTopic(this.#client, topic, plan, null);
     await pollUntil(this.#options.runtime.clock, () => this.#hasLeaders(partitions));
     for (let count = 0; count < members; count++) this.#group.addMember();
@@ -242,7 +242,7 @@ export class KeyLabRun {
     // Refresh the leaders. If that fails, keep the last known ones.
     await this.#client.refresh([topic]).catch(() => undefined);
     this.#measure();
-    this.#tell([sample]);
+    this.#publish([sample]);
   }
 
   #lagOf(isWanted: (owner: string | null) => boolean): number {
@@ -270,7 +270,7 @@ export class KeyLabRun {
     return this.#elapsedMs > last.atMs + last.drainedMs + calmMs;
   }
 
-  #tell(samples: readonly KeyLabSample[]): void {
+  #publish(samples: readonly KeyLabSample[]): void {
     this.#options.onView(this.#view(samples));
   }
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { turnsOf } from './preset-measurements.ts';
+import { rotateForRound } from './preset-measurements.ts';
 import { medianOf } from './preset-trial.ts';
 
 test('rotates the order of the presets in every round', () => {
   const presets = ['a', 'b', 'c'];
-  expect([1, 2, 3, 4].map((round) => turnsOf(presets, round).join(''))).toEqual(['abc', 'bca', 'cab', 'abc']);
+  expect([1, 2, 3, 4].map((round) => rotateForRound(presets, round).join(''))).toEqual(['abc', 'bca', 'cab', 'abc']);
 });
 
 test('the median ignores one disturbed round', () => {

@@ -129,7 +129,7 @@ export class PresetMeasurements {
         await inTurn(trials, (trial) => trial.warmUp());
         const forMs = Math.max(roundMsMin, (how.seconds * 1000) / rounds);
         for (round = 1; round <= rounds; round++) {
-          await inTurn(turnsOf(trials, round), (trial) => trial.measureRound(forMs));
+          await inTurn(rotateForRound(trials, round), (trial) => trial.measureRound(forMs));
         }
         if (how.withKill) await inTurn(trials, (trial) => trial.measureKill());
       } finally {
@@ -160,7 +160,7 @@ export class PresetMeasurements {
 }
 
 /** Rotates the order for each round, so that no preset is always measured first or last. */
-export function turnsOf<T>(all: readonly T[], round: number): readonly T[] {
+export function rotateForRound<T>(all: readonly T[], round: number): readonly T[] {
   const from = (round - 1) % Math.max(1, all.length);
   return [...all.slice(from), ...all.slice(0, from)];
 }

@@ -11,7 +11,7 @@ import { readTopic } from '../clients/read-topic.ts';
 import { RecordLedger } from '../delivery-checks/record-ledger.ts';
 import { LatencySample } from './latency-sample.ts';
 import type { ProducerPreset } from '../clients/producer-presets.ts';
-import { numberOf, TrialLoad, type TrialLoadOptions } from './trial-load.ts';
+import { recordNumberOf, TrialLoad, type TrialLoadOptions } from './trial-load.ts';
 import { createTrialTopic, deleteTrialTopic, minInSyncReplicas, trialPartitions } from './trial-topic.ts';
 
 export type TrialOptions = TrialLoadOptions & {
@@ -159,7 +159,9 @@ async function measureKill(options: TrialOptions): Promise<NonNullable<TrialResu
     await sending;
     await load.producer.close(settleTimeoutMs);
     options.onPhase('counting');
-    await readTopic(client, clock, topic, (partition, record) => ledger.found(partition, numberOf(record.value())));
+    await readTopic(client, clock, topic, (partition, record) =>
+      ledger.found(partition, recordNumberOf(record.value())),
+    );
     await electPreferred(client);
     return { ...ledger.count(), brokerId: victim, longestSilenceMs: load.longestSilenceAfter(killedMs) };
   } finally {

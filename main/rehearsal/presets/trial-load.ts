@@ -18,7 +18,7 @@ export type TrialLoadOptions = {
 };
 
 /** Optional recorders for each record's latency and outcome. */
-export type Notes = { readonly latencies?: LatencySample; readonly ledger?: RecordLedger };
+export type TrialRecorders = { readonly latencies?: LatencySample; readonly ledger?: RecordLedger };
 
 const tickMs = 5;
 const burstRecords = 500;
@@ -40,7 +40,7 @@ export class TrialLoad {
   /** Periods in which a partition acknowledged nothing. */
   readonly #gaps: { readonly fromMs: number; readonly ms: number }[] = [];
 
-  private constructor(options: TrialLoadOptions, topic: string, notes: Notes) {
+  private constructor(options: TrialLoadOptions, topic: string, notes: TrialRecorders) {
     this.#options = options;
     this.#topic = topic;
     this.#latencies = notes.latencies ?? null;
@@ -52,7 +52,7 @@ export class TrialLoad {
   }
 
   /** Resolves when the producer has the topic's metadata. */
-  static async start(options: TrialLoadOptions, topic: string, notes: Notes = {}): Promise<TrialLoad> {
+  static async start(options: TrialLoadOptions, topic: string, notes: TrialRecorders = {}): Promise<TrialLoad> {
     const load = new TrialLoad(options, topic, notes);
     await load.producer.start([topic]);
     return load;
@@ -137,6 +137,6 @@ function orderFiller(recordBytes: number): string {
 }
 
 /** Returns the record number stored in a value, or −1 for a null value. */
-export function numberOf(value: Buffer | null): number {
+export function recordNumberOf(value: Buffer | null): number {
   return value === null ? -1 : Number(value.toString('latin1', numberAt, numberAt + numberDigits));
 }

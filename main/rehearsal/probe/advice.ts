@@ -126,7 +126,7 @@ const texts: Readonly<Record<CauseName, (context: Context) => Omit<Finding, 'cau
   }),
 };
 
-export function adviceFor(cause: CauseName, context: Context): Omit<Finding, 'cause' | 'moments'> {
+export function explainCause(cause: CauseName, context: Context): Omit<Finding, 'cause' | 'moments'> {
   return texts[cause](context);
 }
 

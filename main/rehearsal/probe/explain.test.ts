@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { Moment, RecordFate } from '../../contract/probe-views.ts';
 import type { Commit } from '../program/conversation.ts';
-import { causeOf, habitOf, type Evidence } from './explain.ts';
-import type { FedRecord } from '../program/record-feed.ts';
-import type { Copy } from '../program/results.ts';
+import { causeOf, detectCommitOrder, type Evidence } from './explain.ts';
+import type { InputRecord } from '../program/record-feed.ts';
+import type { ProgramResult } from '../program/results.ts';
 
 const killed: Moment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
-const fed = (offset: number): FedRecord => ({ id: `r${offset}`, number: offset, partition: 0, sentMs: 0, offset });
-const copy = (atMs: number, producerId = 7): Copy => ({ partition: 0, offset: 0, atMs, producerId });
+const fed = (offset: number): InputRecord => ({ id: `r${offset}`, number: offset, partition: 0, sentMs: 0, offset });
+const copy = (atMs: number, producerId = 7): ProgramResult => ({ partition: 0, offset: 0, atMs, producerId });
 const commit = (atMs: number, offset: number, isTransactional = false): Commit => ({
   atMs,
   topic: 'orders',
@@ -43,11 +43,11 @@ test('habitOf decides by the majority of records, so one early commit does not c
     ['r2', [copy(30)]],
   ]);
   const after = [commit(12, 1), commit(19, 2), commit(33, 3)];
-  expect(habitOf(records, copies, after, 'orders')).toBe('writes first');
+  expect(detectCommitOrder(records, copies, after, 'orders')).toBe('writes first');
   const before = [commit(8, 1), commit(18, 2), commit(33, 3)];
-  expect(habitOf(records, copies, before, 'orders')).toBe('commits first');
-  expect(habitOf(records, copies, [], 'orders')).toBe('never commits');
-  expect(habitOf(records, copies, [commit(12, 1, true)], 'orders')).toBe('in transactions');
+  expect(detectCommitOrder(records, copies, before, 'orders')).toBe('commits first');
+  expect(detectCommitOrder(records, copies, [], 'orders')).toBe('never commits');
+  expect(detectCommitOrder(records, copies, [commit(12, 1, true)], 'orders')).toBe('in transactions');
 });
 
 test('attributes the loss of a record committed before the kill to commits-first', () => {

@@ -3,19 +3,19 @@
 
 import type { Finding, Moment, MomentResult, RecordFate } from '../../contract/probe-views.ts';
 import type { Commit } from '../program/conversation.ts';
-import { adviceFor, type CauseName } from './advice.ts';
+import { explainCause, type CauseName } from './advice.ts';
 import { momentText } from '../timeline/probe-words.ts';
-import type { FedRecord } from '../program/record-feed.ts';
-import type { Copy } from '../program/results.ts';
+import type { InputRecord } from '../program/record-feed.ts';
+import type { ProgramResult } from '../program/results.ts';
 
 /** The order in which the undisturbed program writes results and commits offsets. */
-export type Habit = 'commits first' | 'writes first' | 'in transactions' | 'never commits';
+export type CommitOrder = 'commits first' | 'writes first' | 'in transactions' | 'never commits';
 
 export type Evidence = {
-  readonly habit: Habit;
+  readonly habit: CommitOrder;
   readonly from: string;
   readonly commits: readonly Commit[];
-  readonly copies: ReadonlyMap<string, readonly Copy[]>;
+  readonly copies: ReadonlyMap<string, readonly ProgramResult[]>;
   /** The wall-clock time at which the program was killed, or otherwise at which the request was caught. */
   readonly lastMs: number;
 };
@@ -23,12 +23,12 @@ export type Evidence = {
 /** Record timestamps have a resolution of one millisecond. */
 const clockGrainMs = 1;
 
-export function habitOf(
-  records: Iterable<FedRecord>,
-  copies: ReadonlyMap<string, readonly Copy[]>,
+export function detectCommitOrder(
+  records: Iterable<InputRecord>,
+  copies: ReadonlyMap<string, readonly ProgramResult[]>,
   commits: readonly Commit[],
   from: string,
-): Habit {
+): CommitOrder {
   if (commits.some(({ isTransactional }) => isTransactional)) return 'in transactions';
   let [first, after] = [0, 0];
   for (const { id, partition, offset } of records) {
@@ -101,7 +101,7 @@ export function findingsOf(moments: readonly MomentResult[], clients: readonly s
     return {
       cause,
       moments: indexes,
-      ...adviceFor(cause, { when, clients, lastWords: first?.lastWords ?? null }),
+      ...explainCause(cause, { when, clients, lastWords: first?.lastWords ?? null }),
     };
   });
   return found.sort((a, b) => b.moments.length - a.moments.length);

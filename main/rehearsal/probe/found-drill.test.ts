@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { planDrill } from '../drills/plan-drill.ts';
-import { foundDrill } from './found-drill.ts';
-import { recordDefault, type ProgramPlan } from '../program/program-plan.ts';
+import { firstFindingDrill } from './found-drill.ts';
+import { defaultRecordTemplate, type ProgramPlan } from '../program/program-plan.ts';
 import { probeHtml } from './report-html.ts';
 import { reportText } from './report-text.ts';
 
@@ -15,7 +15,7 @@ const plan: ProgramPlan = {
   to: 'invoices_1',
   match: 'value.for',
   check: null,
-  record: recordDefault,
+  record: defaultRecordTemplate,
   ready: null,
   restarts: true,
 };
@@ -73,7 +73,7 @@ const report: ProbeReport = {
 };
 
 test('saves the first finding as a valid drill file that repeats its moment', () => {
-  const drill = planDrill(foundDrill(report, plan, 2) ?? '', 'found.yaml');
+  const drill = planDrill(firstFindingDrill(report, plan, 2) ?? '', 'found.yaml');
   expect(drill.programs).toEqual([plan]);
   expect(drill.steps.map(({ action }) => action)).toEqual([
     {
@@ -84,7 +84,7 @@ test('saves the first finding as a valid drill file that repeats its moment', ()
     },
   ]);
   expect(drill.expectations.map(({ measure }) => measure)).toEqual(['recordsLost', 'standstills']);
-  expect(foundDrill({ ...report, findings: [] }, plan, 2)).toBeNull();
+  expect(firstFindingDrill({ ...report, findings: [] }, plan, 2)).toBeNull();
 });
 
 test('text and HTML reports include the finding, the fix, the losses and the untried moments', () => {

@@ -3,16 +3,16 @@
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { momentText } from '../timeline/probe-words.ts';
-import { recordDefault, type ProgramPlan } from '../program/program-plan.ts';
+import { defaultRecordTemplate, type ProgramPlan } from '../program/program-plan.ts';
 
-export const promisedBounds: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
+export const guaranteeBounds: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
   'at-least-once': { recordsLost: 0, standstills: 0 },
   'exactly-once': { recordsLost: 0, recordsTwice: 0, standstills: 0 },
   'at-most-once': { recordsTwice: 0, standstills: 0 },
 };
 
 /** Returns the drill for the first moment of the first finding, or null if there are no findings. */
-export function foundDrill(report: ProbeReport, plan: ProgramPlan, partitions: number): string | null {
+export function firstFindingDrill(report: ProbeReport, plan: ProgramPlan, partitions: number): string | null {
   const first = report.findings[0]?.moments[0];
   return first === undefined ? null : momentDrill(report, plan, partitions, first);
 }
@@ -28,7 +28,7 @@ export function momentDrill(report: ProbeReport, plan: ProgramPlan, partitions: 
   return stringify(
     {
       name: 'found',
-      title: sentence(momentText(found.moment)),
+      title: capitalize(momentText(found.moment)),
       teaches: finding === undefined ? kept : `${finding.title}.`,
       story: finding === undefined ? kept : `${finding.why} ${finding.advice}`,
       topics: { [from]: topic, ...(to === null ? {} : { [to]: topic }) },
@@ -41,13 +41,13 @@ export function momentDrill(report: ProbeReport, plan: ProgramPlan, partitions: 
           ...(to === null ? {} : { to }),
           ...(match === null ? {} : { match }),
           ...(check === null ? {} : { check }),
-          ...(record === recordDefault ? {} : { record }),
+          ...(record === defaultRecordTemplate ? {} : { record }),
           ...(ready === null ? {} : { ready }),
           ...(restarts ? {} : { restarts }),
         },
       },
       steps: [{ disturb: disturbStep(name, found, report) }],
-      expect: promisedBounds[report.promise],
+      expect: guaranteeBounds[report.promise],
     },
     { lineWidth: 120, aliasDuplicateObjects: false },
   );
@@ -59,6 +59,6 @@ function disturbStep(program: string, { moment }: MomentResult, { conversation }
   return { program, by: disturbance, when, request: api, ...(isAtStart ? { atStart: true } : {}) };
 }
 
-export function sentence(text: string): string {
+export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { KeptProbes } from './kept-probes.ts';
+import { ProbeStore } from './kept-probes.ts';
 import { momentRunId } from '../drills/run-file.ts';
 import { programPlan } from '../program/program-plan.ts';
 
@@ -10,7 +10,7 @@ test('keeps the last ten probes with their runs, and leaves foreign files alone'
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   disk.makeDirectory('/probes');
   disk.writeFileAtomic('/probes/notes.txt', Buffer.from('mine'));
-  const kept = new KeptProbes(disk, '/probes');
+  const kept = new ProbeStore(disk, '/probes');
   const plan = programPlan('program', { command: ['node'], from: 'orders' });
   const report = { command: ['node'], moments: [], notTried: [], failure: null } as unknown as ProbeReport;
   const runOf = (runId: string) =>
@@ -31,7 +31,7 @@ test('keeps the last ten probes with their runs, and leaves foreign files alone'
 test('keeps a report in memory until the next probe ends when the disk is full', () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
-  const kept = new KeptProbes(disk, '/probes');
+  const kept = new ProbeStore(disk, '/probes');
   const plan = programPlan('program', { command: ['node'], from: 'orders' });
   const reportOf = (failure: string) =>
     ({ command: ['node'], moments: [], notTried: [], failure }) as unknown as ProbeReport;

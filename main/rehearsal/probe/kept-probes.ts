@@ -9,7 +9,7 @@ import { runFileEnding, runToText } from '../drills/run-file.ts';
 import { verdictLine } from '../timeline/probe-words.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 
-export type KeptProbe = {
+export type SavedProbe = {
   readonly report: ProbeReport;
   readonly plan: ProgramPlan;
   readonly partitions: number;
@@ -21,11 +21,11 @@ const ending = '.hwprobe.json';
 const keptMax = 10;
 const fileSchema = v.looseObject({ format: v.literal(format) });
 
-export class KeptProbes {
+export class ProbeStore {
   readonly #disk: Disk;
   readonly #directory: string;
   /** The last probe, if it could not be written. It stays readable until the next probe ends. */
-  #unwritten: { readonly probeId: string; readonly probe: KeptProbe } | null = null;
+  #unwritten: { readonly probeId: string; readonly probe: SavedProbe } | null = null;
 
   constructor(disk: Disk, directory: string) {
     this.#disk = disk;
@@ -37,7 +37,7 @@ export class KeptProbes {
     this.#write(`${this.#directory}/${run.runId}${runFileEnding}`, runToText(run));
   }
 
-  keep(probeId: string, probe: KeptProbe): void {
+  keep(probeId: string, probe: SavedProbe): void {
     const isWritten = this.#write(this.#path(probeId), `${JSON.stringify({ format, ...probe }, null, 1)}\n`);
     this.#unwritten = isWritten ? null : { probeId, probe };
     if (!isWritten) return;
@@ -58,14 +58,14 @@ export class KeptProbes {
     });
   }
 
-  read(probeId: string): KeptProbe {
+  read(probeId: string): SavedProbe {
     if (this.#unwritten?.probeId === probeId) return this.#unwritten.probe;
     const path = this.#path(probeId);
     if (!this.#disk.exists(path)) throw new ClusterError('UNKNOWN_PROBE', `there is no probe ${probeId}`);
     const text = Buffer.from(this.#disk.readFile(path)).toString('utf8');
     const parsed = v.safeParse(fileSchema, parse(text));
     if (!parsed.success) throw new ClusterError('BAD_PROBE', `${path} is not the report of a probe`);
-    return parsed.output as unknown as KeptProbe;
+    return parsed.output as unknown as SavedProbe;
   }
 
   /** Returns false on a disk error. */

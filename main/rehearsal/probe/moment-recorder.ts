@@ -15,10 +15,10 @@ import { ClusterRecording } from '../drills/cluster-recording.ts';
 import type { DrillWorld } from '../drill-world.ts';
 import { electionsOf } from '../drills/verdict/elections.ts';
 import { costText, momentText } from '../timeline/probe-words.ts';
-import { promisedBounds, sentence } from './found-drill.ts';
+import { guaranteeBounds, capitalize } from './found-drill.ts';
 import type { ProbeObserver } from './probe-run.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
-import type { Subject } from '../program/subject.ts';
+import type { ProgramUnderTest } from '../program/subject.ts';
 
 export type MomentRecorderOptions = {
   readonly world: Pick<DrillWorld, 'runtime' | 'follow' | 'view'>;
@@ -60,7 +60,7 @@ export class MomentRecorder implements ProbeObserver {
     this.#recording = { cluster, startedWallMs, snapshot: { ...snapshot, events: [] }, samples: [], marks: [], end };
   }
 
-  look({ results, feed, instances }: Subject): void {
+  look({ results, feed, instances }: ProgramUnderTest): void {
     const recording = this.#recording;
     if (recording === null) return;
     const { samples } = recording;
@@ -104,7 +104,7 @@ export class MomentRecorder implements ProbeObserver {
     const verdict = this.#judge(result, { recording, steps, topics });
     keep({
       drill: 'probe',
-      title: sentence(momentText(result.moment)),
+      title: capitalize(momentText(result.moment)),
       seed: 0,
       state: verdict.passed ? 'passed' : 'failed',
       startedWallMs,
@@ -141,7 +141,7 @@ export class MomentRecorder implements ProbeObserver {
       recordsTwice: twice,
       standstills: stoodStill ? 1 : 0,
     };
-    const expectations = Object.entries(promisedBounds[promise]).map(([measure, most]): ExpectationResult => {
+    const expectations = Object.entries(guaranteeBounds[promise]).map(([measure, most]): ExpectationResult => {
       const actual = measures[measure] ?? null;
       return { measure, expected: String(most), actual, passed: actual === most };
     });
@@ -176,7 +176,7 @@ export class MomentRecorder implements ProbeObserver {
 function stepsOf(result: MomentResult, struckAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
   const strike: DrillStepRecord = {
     index: 0,
-    text: sentence(momentText(result.moment)),
+    text: capitalize(momentText(result.moment)),
     kind: 'fault',
     startMs: struckAtMs ?? elapsedMs,
     endMs: struckAtMs ?? elapsedMs,

@@ -9,12 +9,12 @@ import type { ProbeReport, ProbeView } from '../../contract/probe-views.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { OpenFreshCluster } from '../drills/fresh-cluster.ts';
-import { foundDrill, momentDrill } from './found-drill.ts';
-import { KeptProbes } from './kept-probes.ts';
+import { firstFindingDrill, momentDrill } from './found-drill.ts';
+import { ProbeStore } from './kept-probes.ts';
 import { momentRunId } from '../drills/run-file.ts';
 import { MomentRecorder } from './moment-recorder.ts';
 import { ProbeRun } from './probe-run.ts';
-import { makeProbeTopics, probeCluster } from './probe-topics.ts';
+import { createProbeTopics, probeCluster } from './probe-topics.ts';
 import { programPlan, type ProgramPlan } from '../program/program-plan.ts';
 import { probeHtml } from './report-html.ts';
 
@@ -35,7 +35,7 @@ const pushMs = 100;
 
 export class ProbeHost {
   readonly #options: ProbeHostOptions;
-  readonly #kept: KeptProbes;
+  readonly #kept: ProbeStore;
   #view: ProbeView | null = null;
   #run: ProbeRun | null = null;
   #isStopped = false;
@@ -44,7 +44,7 @@ export class ProbeHost {
 
   constructor(options: ProbeHostOptions) {
     this.#options = options;
-    this.#kept = new KeptProbes(options.runtime.disk, options.directory);
+    this.#kept = new ProbeStore(options.runtime.disk, options.directory);
   }
 
   handlers(): Pick<EndpointHandlers, ProbeEndpoint> {
@@ -90,8 +90,8 @@ export class ProbeHost {
       failure: null,
     };
     this.#done = this.#probe(probeId, plan, input).then(
-      () => this.#tell({ isOver: true }),
-      (error: unknown) => this.#tell({ isOver: true, failure: errorMessage(error) }),
+      () => this.#updateView({ isOver: true }),
+      (error: unknown) => this.#updateView({ isOver: true, failure: errorMessage(error) }),
     );
     return { probeId };
   }
@@ -120,7 +120,7 @@ export class ProbeHost {
   async #probe(probeId: string, plan: ProgramPlan, { partitions, promise, forMs }: Start): Promise<void> {
     const { world, close } = await this.#options.openCluster(probeCluster);
     try {
-      await makeProbeTopics(world, plan, partitions);
+      await createProbeTopics(world, plan, partitions);
       let count = 0;
       const recorder = new MomentRecorder({
         world,
@@ -135,11 +135,11 @@ export class ProbeHost {
         forMs,
         only: null,
         observer: recorder,
-        onProgress: (progress) => this.#tell({ progress }),
-        onResult: (result) => this.#tell({ moments: [...(this.#view?.moments ?? []), result] }),
+        onProgress: (progress) => this.#updateView({ progress }),
+        onResult: (result) => this.#updateView({ moments: [...(this.#view?.moments ?? []), result] }),
         onOutput: (instance, text, kind) => {
           recorder.tell(instance, text, kind);
-          if (kind === 'output') this.#tell({ output: [...(this.#view?.output ?? []), text].slice(-outputMax) });
+          if (kind === 'output') this.#updateView({ output: [...(this.#view?.output ?? []), text].slice(-outputMax) });
         },
       });
       this.#run = run;
@@ -152,7 +152,7 @@ export class ProbeHost {
   }
 
   /** Updates the view. Pushes are throttled, because a program may print thousands of lines per second. */
-  #tell(news: Partial<ProbeView>): void {
+  #updateView(news: Partial<ProbeView>): void {
     if (this.#view === null) return;
     this.#view = { ...this.#view, ...news };
     const { clock } = this.#options.runtime;
@@ -184,7 +184,8 @@ export class ProbeHost {
 }
 
 function drillOf(report: ProbeReport, plan: ProgramPlan, partitions: number, index: number | null): string {
-  const text = index === null ? foundDrill(report, plan, partitions) : momentDrill(report, plan, partitions, index);
+  const text =
+    index === null ? firstFindingDrill(report, plan, partitions) : momentDrill(report, plan, partitions, index);
   if (text === null) throw new ClusterError('NOTHING_FOUND', 'this probe found nothing that breaks the program');
   return text;
 }

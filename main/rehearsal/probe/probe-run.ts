@@ -9,14 +9,14 @@ import type {
   ProbeProgress,
   ProbeReport,
 } from '../../contract/probe-views.ts';
-import { causeOf, findingsOf, habitOf, type Habit } from './explain.ts';
-import { keeps } from '../program/judge.ts';
+import { causeOf, findingsOf, detectCommitOrder, type CommitOrder } from './explain.ts';
+import { meetsGuarantee } from '../program/judge.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import { momentsOf } from './moments.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
-import { Subject, type ProbeWorld } from '../program/subject.ts';
+import { ProgramUnderTest, type ProbeWorld } from '../program/subject.ts';
 import { runTrial } from '../program/trial.ts';
-import { untriedReason } from './untried.ts';
+import { whyNotDisturbed } from './untried.ts';
 
 export type ProbeRunOptions = {
   readonly world: ProbeWorld;
@@ -36,7 +36,7 @@ export type ProbeRunOptions = {
 export type ProbeObserver = {
   trying(): void;
   /** Called many times per second while the program runs. */
-  look(subject: Subject): void;
+  look(subject: ProgramUnderTest): void;
   /** `struckMs` is the wall-clock time at which the request was caught, or null if it never arrived. */
   tried(result: MomentResult, struckMs: number | null): void;
 };
@@ -50,21 +50,21 @@ class TimeOver extends Error {}
 
 export class ProbeRun {
   readonly #options: ProbeRunOptions;
-  readonly #subject: Subject;
+  readonly #subject: ProgramUnderTest;
   readonly #startedMs: number;
   readonly #results: MomentResult[] = [];
   #isAborted = false;
-  #habit: Habit = 'never commits';
+  #habit: CommitOrder = 'never commits';
   /** The requests of the undisturbed program. */
   #conversation: readonly ConversationStep[] = [];
   /** All moments that apply to this program, before filtering by `only`. */
-  #heard: readonly Moment[] = [];
+  #possibleMoments: readonly Moment[] = [];
 
   constructor(options: ProbeRunOptions) {
     const { world, plan, onOutput } = options;
     this.#options = options;
     this.#startedMs = world.runtime.clock.monotonicMs();
-    this.#subject = new Subject({
+    this.#subject = new ProgramUnderTest({
       world,
       plan,
       ...(onOutput === undefined ? {} : { tell: onOutput }),
@@ -88,18 +88,18 @@ export class ProbeRun {
     let failure: string | null = null;
     let left: readonly Moment[] = [];
     try {
-      this.#tell(0, 0, 'starting the program');
+      this.#reportProgress(0, 0, 'starting the program');
       await subject.start();
-      this.#tell(0, 0, 'observing the program');
+      this.#reportProgress(0, 0, 'observing the program');
       await this.#listen();
       const { only } = this.#options;
       const { canFreeze } = this.#options.world.programs;
-      this.#heard = momentsOf(this.#conversation, canFreeze);
-      left = this.#heard.filter((moment) => momentText(moment).includes(only ?? ''));
+      this.#possibleMoments = momentsOf(this.#conversation, canFreeze);
+      left = this.#possibleMoments.filter((moment) => momentText(moment).includes(only ?? ''));
       const planned = left.length;
       for (const moment of left) {
         if (this.#elapsedMs >= this.#options.forMs) break;
-        this.#tell(this.#results.length, planned, momentText(moment));
+        this.#reportProgress(this.#results.length, planned, momentText(moment));
         const result = await this.#try(moment);
         this.#results.push(result);
         left = left.slice(1);
@@ -110,7 +110,13 @@ export class ProbeRun {
     }
     await subject.stop();
     const { only } = this.#options;
-    failure ??= untriedReason({ results: this.#results, left, only, isAborted: this.#isAborted, heard: this.#heard });
+    failure ??= whyNotDisturbed({
+      results: this.#results,
+      left,
+      only,
+      isAborted: this.#isAborted,
+      heard: this.#possibleMoments,
+    });
     return this.#report(startedWallMs, failure, left);
   }
 
@@ -125,7 +131,12 @@ export class ProbeRun {
     while (!isHeard()) await this.#subject.look();
     await this.#subject.rest();
     this.#conversation = conversation.steps(this.#subject.workingMs);
-    this.#habit = habitOf(feed.records.values(), results.copies, conversation.commits, this.#options.plan.from);
+    this.#habit = detectCommitOrder(
+      feed.records.values(),
+      results.copies,
+      conversation.commits,
+      this.#options.plan.from,
+    );
   }
 
   async #try(moment: Moment): Promise<MomentResult> {
@@ -138,7 +149,7 @@ export class ProbeRun {
       this.#isAtStart(moment),
     );
     const { records, lost, twice, outOfOrder, slowestMs } = counts;
-    const isSound = struckMs === null || (!stoodStill && keeps(this.#options.promise, counts));
+    const isSound = struckMs === null || (!stoodStill && meetsGuarantee(this.#options.promise, counts));
     const evidence = {
       habit: this.#habit,
       from: this.#options.plan.from,
@@ -190,7 +201,7 @@ export class ProbeRun {
     };
   }
 
-  #tell(tried: number, planned: number, text: string): void {
+  #reportProgress(tried: number, planned: number, text: string): void {
     this.#options.onProgress?.({ tried, planned, text });
   }
 

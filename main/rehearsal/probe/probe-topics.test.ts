@@ -7,7 +7,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
-import { makeProbeTopics } from './probe-topics.ts';
+import { createProbeTopics } from './probe-topics.ts';
 import { programPlan } from '../program/program-plan.ts';
 
 const address = { host: '127.0.0.1', port: 9092 };
@@ -55,7 +55,7 @@ async function probed(answer: (atMs: number) => { readonly errorCode: number; re
   const runtime = world.runtimeFor(2);
   const view = () => ({ brokers: [] }) as never;
   const plan = programPlan('service', { command: ['true'], from: 'orders' });
-  return world.settle(makeProbeTopics({ runtime, bootstrap: [address], view }, plan, 2));
+  return world.settle(createProbeTopics({ runtime, bootstrap: [address], view }, plan, 2));
 }
 
 test("rejects a topic if a partition's end offset cannot be read", async () => {

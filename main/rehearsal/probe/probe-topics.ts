@@ -9,7 +9,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopic } from '../drills/drill-admin.ts';
 import type { DrillWorld } from '../drill-world.ts';
-import type { ClusterNeeds } from '../drills/fresh-cluster.ts';
+import type { ClusterRequirements } from '../drills/fresh-cluster.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import { probeClientId } from '../program/record-feed.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -17,15 +17,15 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 /** The ListOffsets timestamp that requests the end of a log. */
 const latest = -1;
 /** How long to retry, since a newly elected leader does not know its high watermark immediately. */
-const patienceMs = 5000;
+const listOffsetsTimeoutMs = 5000;
 
-export const probeCluster: ClusterNeeds = { brokers: 3, profile: 'laptop', configs: {}, schemaRegistry: false };
+export const probeCluster: ClusterRequirements = { brokers: 3, profile: 'laptop', configs: {}, schemaRegistry: false };
 
 /**
  * Creates the topics that are missing. Existing topics must be empty, because other records would be mistaken for the
  * program's. Throws ClusterError otherwise.
  */
-export async function makeProbeTopics(
+export async function createProbeTopics(
   { runtime, bootstrap, view }: Pick<DrillWorld, 'runtime' | 'bootstrap' | 'view'>,
   { name: program, from, to }: ProgramPlan,
   partitions: number,
@@ -62,7 +62,7 @@ async function requireUnused(client: ClusterClient, clock: Clock, places: readon
     ends = await listOffsets(client, places, { timestamp: latest });
     return ends.every(isRead);
   };
-  await pollUntil(clock, look, patienceMs);
+  await pollUntil(clock, look, listOffsetsTimeoutMs);
   const used = ends.find(({ offset }) => offset > 0);
   const advice = 'a probe needs two topics of its own';
   if (used !== undefined) throw new ClusterError('TOPIC_HAS_RECORDS', `${used.topic} has records`, advice);

@@ -5,7 +5,7 @@ import type { ConversationStep, Finding, MomentResult, ProbeReport } from '../..
 import { escapeMarkup as text } from '../escape-markup.ts';
 import { reportPage, reportTime } from '../report-page.ts';
 import { formatDuration, plural } from '../timeline/format.ts';
-import { costText, momentText, requestText, shortText, verdictLine } from '../timeline/probe-words.ts';
+import { costText, momentText, requestText, disturbanceLabel, verdictLine } from '../timeline/probe-words.ts';
 
 const style = `
 code,pre{font:12px/1.5 ui-monospace,monospace;overflow-wrap:anywhere}
@@ -67,7 +67,7 @@ function stepHtml({ api, count }: ConversationStep, results: readonly MomentResu
         const kind = outcome === 'broken' ? 'broken' : outcome === 'sound' ? '' : 'none';
         const cost = outcome === 'broken' ? `: ${costText(result).split(', slowest')[0] ?? ''}` : '';
         const sign = outcome === 'broken' ? '✗' : outcome === 'sound' ? '✓' : '·';
-        return `<span class="mark ${kind}" title="${text(momentText(moment))}">${sign} ${text(shortText(moment) + cost)}</span>`;
+        return `<span class="mark ${kind}" title="${text(momentText(moment))}">${sign} ${text(disturbanceLabel(moment) + cost)}</span>`;
       })
       .join('');
   return `<tr><td class="who">${text(requestText(api))}<br><span class="soft">${text(api)}, ${plural(count, 'request')}</span></td><td class="wire">${arrows}</td><td class="marks"><div>${marks('before')}</div><div>${marks('after')}</div></td></tr>`;

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Moment } from '../../contract/probe-views.ts';
-import { untriedReason, type Untried } from './untried.ts';
+import { whyNotDisturbed, type ProbeAttempt } from './untried.ts';
 
 const moment: Moment = { disturbance: 'kill', when: 'after', api: 'OffsetCommit' };
-const nothing: Untried = { results: [], left: [], only: null, isAborted: false, heard: [moment] };
+const nothing: ProbeAttempt = { results: [], left: [], only: null, isAborted: false, heard: [moment] };
 
-test.each<[string, Partial<Untried>, RegExp | null]>([
+test.each<[string, Partial<ProbeAttempt>, RegExp | null]>([
   ['a moment that was tried', { results: [{ outcome: 'sound' }], isAborted: true }, null],
   [
     'a filter that matches no moment',
@@ -21,7 +21,7 @@ test.each<[string, Partial<Untried>, RegExp | null]>([
   ],
   ['a program that only reads files', { heard: [] }, /sent no request/],
 ])('untriedReason handles %s', (_what, change, reason) => {
-  const told = untriedReason({ ...nothing, ...change });
+  const told = whyNotDisturbed({ ...nothing, ...change });
   if (reason === null) expect(told).toBeNull();
   else expect(told).toMatch(reason);
 });

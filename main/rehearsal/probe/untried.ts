@@ -3,7 +3,7 @@
 import type { Moment, MomentResult } from '../../contract/probe-views.ts';
 import { momentText } from '../timeline/probe-words.ts';
 
-export type Untried = {
+export type ProbeAttempt = {
   readonly results: readonly Pick<MomentResult, 'outcome'>[];
   readonly left: readonly Moment[];
   readonly only: string | null;
@@ -13,7 +13,7 @@ export type Untried = {
 };
 
 /** Returns why the program was never disturbed, or null if it was. */
-export function untriedReason({ results, left, only, isAborted, heard }: Untried): string | null {
+export function whyNotDisturbed({ results, left, only, isAborted, heard }: ProbeAttempt): string | null {
   if (results.some(({ outcome }) => outcome !== 'not reached')) return null;
   if (isAborted) return 'it was stopped before the program was disturbed';
   if (results.length > 0) return 'the program repeated none of its requests, so it was not disturbed';

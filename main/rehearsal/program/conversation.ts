@@ -15,7 +15,7 @@ export type Commit = {
 
 const commits = ['OffsetCommit', 'TxnOffsetCommit'];
 
-export class Conversation {
+export class RequestLog {
   /** The latest state of each request, by id. */
   readonly requests = new Map<number, RequestView>();
   readonly commits: Commit[] = [];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Program, ProgramExit } from '../../runtime/programs.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { Instances } from './instances.ts';
+import { ProgramInstances } from './instances.ts';
 import { programPlan } from './program-plan.ts';
 
 test('stop leaves no process running when a restart is in progress', async () => {
@@ -20,7 +20,7 @@ test('stop leaves no process running when a restart is in progress', async () =>
     running.add(program);
     return program;
   };
-  const instances = new Instances({
+  const instances = new ProgramInstances({
     clock: new SimulatedWorld({ seed: 1 }).runtimeFor(1).clock,
     programs: { canFreeze: true, start },
     plan: programPlan('program', { command: ['service'], from: 'orders', to: 'receipts' }),

@@ -3,9 +3,9 @@
 
 import type { Program, ProgramExit, Programs } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { filledIn, type ProgramPlan } from './program-plan.ts';
+import { fillPlaceholders, type ProgramPlan } from './program-plan.ts';
 
-export type InstancesOptions = {
+export type ProgramInstancesOptions = {
   readonly clock: Clock;
   readonly programs: Programs;
   readonly plan: ProgramPlan;
@@ -32,8 +32,8 @@ const linesKept = 12;
 const shortLifeMs = 10_000;
 const shortLivesMax = 6;
 
-export class Instances {
-  readonly #options: InstancesOptions;
+export class ProgramInstances {
+  readonly #options: ProgramInstancesOptions;
   readonly #all: Instance[] = [];
   #shortLives = 0;
   #isOver = false;
@@ -47,7 +47,7 @@ export class Instances {
   /** The most recent lines of output. */
   readonly lastLines: string[] = [];
 
-  constructor(options: InstancesOptions) {
+  constructor(options: ProgramInstancesOptions) {
     this.#options = options;
   }
 
@@ -66,7 +66,7 @@ export class Instances {
     const { clock, programs, plan, bootstrap, tell } = this.#options;
     const name = `${plan.name}-${this.#all.length + 1}`;
     const program = programs.start({
-      command: plan.command.map((part) => filledIn(part, { bootstrap })),
+      command: plan.command.map((part) => fillPlaceholders(part, { bootstrap })),
       env: { ...plan.env, HIGHWATER_BOOTSTRAP: bootstrap },
       directory: plan.directory,
     });

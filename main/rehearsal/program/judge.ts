@@ -1,10 +1,10 @@
 // Determines the outcome of each record that was written during a trial.
 
 import type { DeliveryGuarantee, RecordFate } from '../../contract/probe-views.ts';
-import type { FedRecord } from './record-feed.ts';
-import type { Copy } from './results.ts';
+import type { InputRecord } from './record-feed.ts';
+import type { ProgramResult } from './results.ts';
 
-export type Counts = {
+export type OutcomeCounts = {
   readonly records: number;
   readonly lost: readonly RecordFate[];
   readonly twice: readonly RecordFate[];
@@ -13,11 +13,11 @@ export type Counts = {
 };
 
 /** `before` holds the result counts of the records from before the trial, which may also be processed again. */
-export function countFates(
-  fed: readonly FedRecord[],
-  copies: ReadonlyMap<string, readonly Copy[]>,
+export function countOutcomes(
+  fed: readonly InputRecord[],
+  copies: ReadonlyMap<string, readonly ProgramResult[]>,
   before: ReadonlyMap<string, number>,
-): Counts {
+): OutcomeCounts {
   const lost: RecordFate[] = [];
   const twice: RecordFate[] = [];
   let slowestMs: number | null = null;
@@ -37,7 +37,7 @@ export function countFates(
   return { records, lost, twice, slowestMs, outOfOrder: outOfOrder(fed, copies, before) };
 }
 
-function fateOf({ id, partition, offset, sentMs }: FedRecord, copies: readonly Copy[]): RecordFate {
+function fateOf({ id, partition, offset, sentMs }: InputRecord, copies: readonly ProgramResult[]): RecordFate {
   const first = copies[0];
   const handledMs = first === undefined ? null : Math.max(0, first.atMs - sentMs);
   return { id, partition, offset, copies: copies.length, handledMs };
@@ -45,8 +45,8 @@ function fateOf({ id, partition, offset, sentMs }: FedRecord, copies: readonly C
 
 /** Counts the results that are stored after the result of a later record from the same partition. */
 function outOfOrder(
-  fed: readonly FedRecord[],
-  copies: ReadonlyMap<string, readonly Copy[]>,
+  fed: readonly InputRecord[],
+  copies: ReadonlyMap<string, readonly ProgramResult[]>,
   before: ReadonlyMap<string, number>,
 ): number {
   const last = new Map<string, number>();
@@ -62,7 +62,10 @@ function outOfOrder(
   return count;
 }
 
-export function keeps(promise: DeliveryGuarantee, { lost, twice }: Pick<Counts, 'lost' | 'twice'>): boolean {
+export function meetsGuarantee(
+  promise: DeliveryGuarantee,
+  { lost, twice }: Pick<OutcomeCounts, 'lost' | 'twice'>,
+): boolean {
   if (promise !== 'at-most-once' && lost.length > 0) return false;
   return promise === 'at-least-once' || twice.length === 0;
 }

@@ -22,7 +22,7 @@ export type ProgramPlan = {
   readonly restarts: boolean;
 };
 
-export const recordDefault = '{"id":"{id}","number":{number}}';
+export const defaultRecordTemplate = '{"id":"{id}","number":{number}}';
 
 /** A program's settings as the user gives them, with the optional ones omitted. */
 export type ProgramInput = Pick<ProgramPlan, 'command' | 'from'> &
@@ -30,10 +30,10 @@ export type ProgramInput = Pick<ProgramPlan, 'command' | 'from'> &
 
 export function programPlan(name: string, input: ProgramInput): ProgramPlan {
   const { command, from, env = {}, directory = null, to = null, match = null, check = null } = input;
-  const { record = recordDefault, ready = null, restarts = true } = input;
+  const { record = defaultRecordTemplate, ready = null, restarts = true } = input;
   return { name, command, env, directory, from, to, match, check, record, ready, restarts };
 }
 
-export function filledIn(text: string, values: Readonly<Record<string, string>>): string {
+export function fillPlaceholders(text: string, values: Readonly<Record<string, string>>): string {
   return text.replace(/\{(\w+)\}/g, (whole, name: string) => values[name] ?? whole);
 }

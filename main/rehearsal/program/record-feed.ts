@@ -5,9 +5,9 @@ import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { ClientProducer } from '../clients/client-producer.ts';
 import { presetNamed } from '../clients/producer-presets.ts';
-import { filledIn } from './program-plan.ts';
+import { fillPlaceholders } from './program-plan.ts';
 
-export type FedRecord = {
+export type InputRecord = {
   readonly id: string;
   readonly number: number;
   readonly partition: number;
@@ -42,7 +42,7 @@ export class RecordFeed {
   readonly #options: RecordFeedOptions;
   readonly #producer: ClientProducer;
   /** The records by id, in write order. */
-  readonly records = new Map<string, FedRecord>();
+  readonly records = new Map<string, InputRecord>();
   #timer: Timer | null = null;
   #turn = 0;
   /** The result counts at the ticks of the last second. */
@@ -101,8 +101,8 @@ export class RecordFeed {
     for (let count = 0; count < burst; count++) {
       const number = this.records.size + 1;
       const id = `record-${String(number).padStart(5, '0')}`;
-      const fed: FedRecord = { id, number, partition, sentMs: runtime.clock.wallMs(), offset: null };
-      const value = Buffer.from(filledIn(template, { id, number: String(number) }));
+      const fed: InputRecord = { id, number, partition, sentMs: runtime.clock.wallMs(), offset: null };
+      const value = Buffer.from(fillPlaceholders(template, { id, number: String(number) }));
       this.records.set(id, fed);
       this.#producer.send({ topic, partition, key: Buffer.from(id), value }, (outcome) => {
         if (outcome.type === 'acknowledged') fed.offset = outcome.offset;

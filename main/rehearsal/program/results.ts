@@ -10,7 +10,7 @@ import type { Program, Programs } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
-export type Copy = {
+export type ProgramResult = {
   /** −1 for a result outside Kafka. */
   readonly partition: number;
   readonly offset: number;
@@ -22,7 +22,7 @@ export type Copy = {
 
 export type Results = {
   /** The results in order of appearance, by input record id. */
-  readonly copies: ReadonlyMap<string, readonly Copy[]>;
+  readonly copies: ReadonlyMap<string, readonly ProgramResult[]>;
   /** The number of results that match no input record. */
   readonly foreign: number;
   /** Fetches new results. */
@@ -45,7 +45,7 @@ const readOptions = {
 } as const;
 
 export class TopicResults implements Results {
-  readonly copies = new Map<string, Copy[]>();
+  readonly copies = new Map<string, ProgramResult[]>();
   foreign = 0;
   readonly #reader: MessageReader;
   readonly #client: ClusterClient;
@@ -107,7 +107,7 @@ export class TopicResults implements Results {
 }
 
 export class CommandResults implements Results {
-  readonly copies = new Map<string, Copy[]>();
+  readonly copies = new Map<string, ProgramResult[]>();
   foreign = 0;
   readonly #clock: Clock;
   readonly #programs: Programs;
@@ -168,7 +168,7 @@ export class CommandResults implements Results {
 const checkEveryMs = 400;
 const checkMsMax = 15_000;
 
-function add(copies: Map<string, Copy[]>, id: string, copy: Copy): void {
+function add(copies: Map<string, ProgramResult[]>, id: string, copy: ProgramResult): void {
   const known = copies.get(id);
   if (known === undefined) copies.set(id, [copy]);
   else known.push(copy);

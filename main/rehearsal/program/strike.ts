@@ -3,7 +3,7 @@
 
 import type { Moment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
-import type { Subject } from './subject.ts';
+import type { ProgramUnderTest } from './subject.ts';
 
 /** Long enough to catch a request from a program that commits every 5 s, as many do. */
 const reachMsMax = 12_000;
@@ -16,14 +16,18 @@ const refusedMs = 12_000;
  * Returns the wall-clock time at which the request was caught, or null if the program never sent it. `isAtStart` means
  * that the request is sent only at startup.
  */
-export async function strike(subject: Subject, moment: Moment, isAtStart: boolean): Promise<number | null> {
+export async function injectDisturbance(
+  subject: ProgramUnderTest,
+  moment: Moment,
+  isAtStart: boolean,
+): Promise<number | null> {
   const caught = await catchMessage(subject, moment, isAtStart);
   if (caught?.held === undefined) return null;
   await act(subject, moment, caught);
   return caught.held.sinceWallMs;
 }
 
-async function act(subject: Subject, { disturbance, when }: Moment, caught: ActiveFault): Promise<void> {
+async function act(subject: ProgramUnderTest, { disturbance, when }: Moment, caught: ActiveFault): Promise<void> {
   const { control } = subject.world;
   const { brokerId } = caught.fault;
   switch (disturbance) {
@@ -36,7 +40,7 @@ async function act(subject: Subject, { disturbance, when }: Moment, caught: Acti
     case 'drop':
       return control.dropMessage(caught.id);
     case 'late':
-      await lookFor(subject, lateMs);
+      await pollFor(subject, lateMs);
       return control.clearFault(caught.id);
     case 'refuse':
       return refuse(subject, caught);
@@ -57,14 +61,14 @@ async function act(subject: Subject, { disturbance, when }: Moment, caught: Acti
   }
 }
 
-async function lookFor(subject: Subject, ms: number): Promise<void> {
+async function pollFor(subject: ProgramUnderTest, ms: number): Promise<void> {
   const { clock } = subject.world.runtime;
   const untilMs = clock.monotonicMs() + ms;
   while (clock.monotonicMs() < untilMs) await subject.look();
 }
 
 /** Drops this write and all further ones, including retries, for `refusedMs`. */
-async function refuse(subject: Subject, first: ActiveFault): Promise<void> {
+async function refuse(subject: ProgramUnderTest, first: ActiveFault): Promise<void> {
   const { control, view, runtime } = subject.world;
   const { fault } = first;
   await control.dropMessage(first.id);
@@ -91,7 +95,11 @@ async function refuse(subject: Subject, first: ActiveFault): Promise<void> {
 }
 
 /** Holds the next matching client request or response on any broker. Returns null on timeout. */
-async function catchMessage(subject: Subject, { api, when }: Moment, isAtStart: boolean): Promise<ActiveFault | null> {
+async function catchMessage(
+  subject: ProgramUnderTest,
+  { api, when }: Moment,
+  isAtStart: boolean,
+): Promise<ActiveFault | null> {
   const { control, view, runtime } = subject.world;
   const message = when === 'before' ? 'request' : 'answer';
   const arm = (brokerId: number): Promise<ActiveFault> =>

@@ -4,23 +4,23 @@
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { DrillWorld } from '../drill-world.ts';
-import { Conversation } from './conversation.ts';
-import { exitText, Instances } from './instances.ts';
+import { RequestLog } from './conversation.ts';
+import { exitText, ProgramInstances } from './instances.ts';
 import { endSessions, groupsOfProgram } from './members.ts';
-import { countFates, type Counts } from './judge.ts';
+import { countOutcomes, type OutcomeCounts } from './judge.ts';
 import type { ProgramPlan } from './program-plan.ts';
-import { probeClientId, RecordFeed, type FedRecord } from './record-feed.ts';
+import { probeClientId, RecordFeed, type InputRecord } from './record-feed.ts';
 import { CommandResults, TopicResults, type Results } from './results.ts';
 import { pause } from '../../runtime/pause.ts';
 
 export type ProbeWorld = Pick<DrillWorld, 'runtime' | 'control' | 'bootstrap' | 'view' | 'programs' | 'requests'>;
 
-export type SubjectOptions = {
+export type ProgramUnderTestOptions = {
   readonly world: ProbeWorld;
   readonly plan: ProgramPlan;
   readonly tell?: (instance: string, text: string, kind: 'output' | 'life') => void;
   /** Called many times per second. Throw from it to end the run. */
-  readonly onLook?: (subject: Subject) => void;
+  readonly onLook?: (subject: ProgramUnderTest) => void;
 };
 
 const pollMs = 25;
@@ -28,12 +28,12 @@ const startMsMax = 60_000;
 /** The program counts as idle after this long without progress. */
 const quietMs = 350;
 /** Longer than any client's default session timeout, so that a dead member has expired by then. */
-const patienceMs = 50_000;
+const stallTimeoutMs = 50_000;
 /** A working client sends requests more often than this, even when there are no records. */
 const silenceMs = 15_000;
 
 /** The program cannot be observed, because it does not start or its results cannot be found. */
-export class SubjectError extends Error {
+export class ProgramNotReadyError extends Error {
   override readonly name = 'ClusterError';
   readonly code = 'PROGRAM_NOT_READY';
   readonly advice: string | null;
@@ -43,15 +43,15 @@ export class SubjectError extends Error {
   }
 }
 
-export class Subject {
+export class ProgramUnderTest {
   readonly world: ProbeWorld;
   readonly plan: ProgramPlan;
   readonly feed: RecordFeed;
   readonly results: Results;
-  readonly conversation: Conversation;
-  readonly instances: Instances;
+  readonly conversation: RequestLog;
+  readonly instances: ProgramInstances;
   readonly #client: ClusterClient;
-  readonly #onLook: (subject: Subject) => void;
+  readonly #onLook: (subject: ProgramUnderTest) => void;
   /** Groups that had members before the program started. */
   #earlierGroups: ReadonlySet<string> = new Set();
   /** The wall-clock time at which the first result was seen. */
@@ -59,7 +59,7 @@ export class Subject {
   /** The number of times that the program stalled and had to be restarted. */
   standstills = 0;
 
-  constructor({ world, plan, tell = () => undefined, onLook = () => undefined }: SubjectOptions) {
+  constructor({ world, plan, tell = () => undefined, onLook = () => undefined }: ProgramUnderTestOptions) {
     this.world = world;
     this.plan = plan;
     this.#onLook = onLook;
@@ -79,9 +79,9 @@ export class Subject {
       plan.check !== null
         ? new CommandResults(clock, programs, plan, plan.check, isKnown)
         : new TopicResults(this.#client, clock, plan.to ?? '', plan.match, isKnown);
-    this.conversation = new Conversation(world.requests);
+    this.conversation = new RequestLog(world.requests);
     const address = bootstrap.map(({ host, port }) => `${host}:${port}`).join(',');
-    this.instances = new Instances({
+    this.instances = new ProgramInstances({
       clock,
       programs,
       plan,
@@ -124,9 +124,9 @@ export class Subject {
   }
 
   /** Returns the outcomes of all records written since the first result. */
-  counts(): Counts {
+  counts(): OutcomeCounts {
     const fed = [...this.feed.records.values()].filter(({ sentMs }) => sentMs >= this.workingMs);
-    return countFates(fed, this.results.copies, new Map());
+    return countOutcomes(fed, this.results.copies, new Map());
   }
 
   /** Polls for results once, then sleeps briefly. */
@@ -179,7 +179,7 @@ export class Subject {
       seen = count;
       const neededMs = this.#missing().length > 0 ? Math.max(graceMs, quietMs) : quietMs;
       if (this.#nowMs - quietSinceMs >= neededMs && !this.conversation.isWriting) return true;
-      if (this.#nowMs - quietSinceMs >= patienceMs) return true;
+      if (this.#nowMs - quietSinceMs >= stallTimeoutMs) return true;
       await this.look();
     }
   }
@@ -191,13 +191,13 @@ export class Subject {
   async #until(isMet: () => boolean): Promise<boolean> {
     let seen = -1;
     let movedMs = this.#nowMs;
-    const deadlineMs = movedMs + 2 * patienceMs;
+    const deadlineMs = movedMs + 2 * stallTimeoutMs;
     while (!isMet()) {
       const count = this.#progress;
       if (count !== seen) movedMs = this.#nowMs;
       seen = count;
       const isSilent = this.#nowMs - movedMs > silenceMs && this.conversation.silentMs(this.#wallMs) > silenceMs;
-      if (isSilent || this.#nowMs - movedMs > patienceMs || this.#nowMs > deadlineMs || this.instances.isHopeless)
+      if (isSilent || this.#nowMs - movedMs > stallTimeoutMs || this.#nowMs > deadlineMs || this.instances.isHopeless)
         return false;
       await this.look();
     }
@@ -210,7 +210,7 @@ export class Subject {
     return count;
   }
 
-  #missing(): readonly FedRecord[] {
+  #missing(): readonly InputRecord[] {
     return [...this.feed.records.values()].filter(
       ({ id, sentMs }) => sentMs >= this.workingMs && !this.results.copies.has(id),
     );
@@ -224,33 +224,34 @@ export class Subject {
     return handled.size >= Math.max(1, this.feed.partitionCount);
   }
 
-  #notReady(): SubjectError {
+  #notReady(): ProgramNotReadyError {
     const { lastExit, lastLines } = this.instances;
     const { from, to } = this.plan;
     const output =
       lastLines.length === 0 ? '' : `\nits last output:\n${lastLines.map((line) => `  ${line}`).join('\n')}`;
-    if (lastExit?.problem) return new SubjectError(`the program could not be started: ${lastExit.problem}`, null);
+    if (lastExit?.problem)
+      return new ProgramNotReadyError(`the program could not be started: ${lastExit.problem}`, null);
     if (this.instances.isHopeless && lastExit !== null) {
-      return new SubjectError(`the program keeps exiting (${exitText(lastExit)})${output}`, null);
+      return new ProgramNotReadyError(`the program keeps exiting (${exitText(lastExit)})${output}`, null);
     }
     const requests = [...this.conversation.requests.values()];
     if (requests.length === 0) {
-      return new SubjectError(
+      return new ProgramNotReadyError(
         `the program did not connect to the cluster within ${startMsMax / 1000} s${output}`,
         'give it the address: {bootstrap} in its command, or the environment variable HIGHWATER_BOOTSTRAP',
       );
     }
     if (this.results.foreign > 0) {
-      return new SubjectError(
+      return new ProgramNotReadyError(
         `${to ?? 'the check'} has ${this.results.foreign} results, but none contains the id of an input record`,
         'results are matched by their key; specify where the id is with --match, like --match value.orderId',
       );
     }
     if (!requests.some(({ api, subject }) => api === 'Fetch' && subject.includes(from))) {
-      return new SubjectError(`the program connected but read nothing from ${from}${output}`, 'is --in right?');
+      return new ProgramNotReadyError(`the program connected but read nothing from ${from}${output}`, 'is --in right?');
     }
     const where = to === null ? 'the check found no result' : `nothing was written to ${to}`;
-    return new SubjectError(`the program reads ${from}, but ${where}${output}`, 'is --out right?');
+    return new ProgramNotReadyError(`the program reads ${from}, but ${where}${output}`, 'is --out right?');
   }
 
   get #nowMs(): number {

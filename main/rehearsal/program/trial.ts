@@ -2,9 +2,9 @@
 // drill's `disturb` step runs one.
 
 import type { Moment } from '../../contract/probe-views.ts';
-import { countFates, type Counts } from './judge.ts';
-import { strike } from './strike.ts';
-import type { Subject } from './subject.ts';
+import { countOutcomes, type OutcomeCounts } from './judge.ts';
+import { injectDisturbance } from './strike.ts';
+import type { ProgramUnderTest } from './subject.ts';
 
 export type Trial = {
   /** The wall-clock time at which the request was caught, or null if it never arrived. */
@@ -20,19 +20,19 @@ export type Trial = {
   readonly ended: number;
   /** The last line of output before a stall. */
   readonly lastWords: string | null;
-  readonly counts: Counts;
+  readonly counts: OutcomeCounts;
 };
 
 /** How long to wait for the program's client to retry a failed write. */
 const retryMs = 8000;
 const deadMs = 1200;
 
-export async function runTrial(subject: Subject, moment: Moment, isAtStart: boolean): Promise<Trial> {
+export async function runTrial(subject: ProgramUnderTest, moment: Moment, isAtStart: boolean): Promise<Trial> {
   const { instances, feed, results } = subject;
   const ended = instances.ended;
   const before = new Map([...feed.records.keys()].map((id) => [id, results.copies.get(id)?.length ?? 0]));
   feed.flow();
-  const struckMs = await strike(subject, moment, isAtStart);
+  const struckMs = await injectDisturbance(subject, moment, isAtStart);
   const lastMs = Math.max(struckMs ?? 0, moment.disturbance === 'kill' ? instances.killedMs : 0);
   const graceMs = moment.disturbance === 'kill' ? deadMs : retryMs;
   const isBack = await subject.recover(struckMs === null ? 0 : graceMs);
@@ -43,6 +43,6 @@ export async function runTrial(subject: Subject, moment: Moment, isAtStart: bool
     await subject.restart();
     await subject.recover(deadMs);
   }
-  const counts = countFates([...feed.records.values()], results.copies, before);
+  const counts = countOutcomes([...feed.records.values()], results.copies, before);
   return { struckMs, lastMs, stoodStill: !isBack, ended: instances.ended - ended, lastWords, counts };
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../contract/views.ts';
-import { readingOf, sentenceOf } from './journal-sentences.ts';
+import { eventStyleOf, sentenceOf } from './journal-sentences.ts';
 
 const told = (entry: JournalEntry): string =>
   sentenceOf({ id: 'broker-2:1', source: 'broker-2', sequence: 1, wallMs: 0, monotonicMs: 0, cause: null, entry });
@@ -23,7 +23,7 @@ test('warns about a partition without a leader and about an unclean election', (
   expect(told({ ...elected, leader: -1, inSyncReplicas: [2] })).toBe(
     'orders-3 has no leader: no replica in its ISR [2] is alive.',
   );
-  expect(readingOf({ ...elected, leader: -1 }).tone).toBe('bad');
+  expect(eventStyleOf({ ...elected, leader: -1 }).tone).toBe('bad');
   expect(told({ ...elected, unclean: true })).toContain('records may be lost');
 });
 
@@ -51,10 +51,10 @@ test('distinguishes a requested exit from a crash', () => {
   const exit: JournalEntry = { kind: 'process.exited', brokerId: 1, pid: 9, signal: null, code: 0, wanted: true };
   expect(told(exit)).toBe('The process of broker 1 ended, as requested.');
   expect(told({ ...exit, wanted: false, code: 1 })).toBe('Broker 1 died: exit code 1.');
-  expect(readingOf({ ...exit, wanted: false }).label).toBe('Crashed');
+  expect(eventStyleOf({ ...exit, wanted: false }).label).toBe('Crashed');
 });
 
 test('falls back to a generic label for an unknown event kind', () => {
-  expect(readingOf({ kind: 'newer.kind' } as unknown as JournalEntry).label).toBe('Event');
+  expect(eventStyleOf({ kind: 'newer.kind' } as unknown as JournalEntry).label).toBe('Event');
   expect(told({ kind: 'newer.kind' } as unknown as JournalEntry)).toBe('Event');
 });

@@ -37,7 +37,7 @@ export const familyNames: Readonly<Record<Family, string>> = {
 /** `bad`: something failed or was lost. `warn`: less safe than before. `good`: recovered. `plain`: anything else. */
 export type Tone = 'bad' | 'warn' | 'good' | 'plain';
 
-type Reading = {
+type EventStyle = {
   readonly family: Family;
   readonly label: string;
   readonly tone: Tone;
@@ -45,7 +45,7 @@ type Reading = {
   readonly weight: 0 | 1 | 2;
 };
 
-const readings: Readonly<Record<JournalKind, Reading>> = {
+const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
   'quorum.prospective': { family: 'quorum', label: 'Prospective', tone: 'warn', weight: 2 },
   'quorum.candidate': { family: 'quorum', label: 'Candidate', tone: 'warn', weight: 1 },
   'quorum.voteAsked': { family: 'quorum', label: 'Vote requested', tone: 'plain', weight: 0 },
@@ -105,12 +105,12 @@ const readings: Readonly<Record<JournalKind, Reading>> = {
   'client.recovered': { family: 'client', label: 'Client recovered', tone: 'good', weight: 2 },
 };
 
-const unknownReading: Reading = { family: 'data', label: 'Event', tone: 'plain', weight: 0 };
+const unknownEventStyle: EventStyle = { family: 'data', label: 'Event', tone: 'plain', weight: 0 };
 
-export function readingOf(entry: JournalEntry): Reading {
+export function eventStyleOf(entry: JournalEntry): EventStyle {
   // A newer engine may know kinds that this page does not.
-  const reading: Reading | undefined = readings[entry.kind];
-  if (reading === undefined) return unknownReading;
+  const reading: EventStyle | undefined = eventStyles[entry.kind];
+  if (reading === undefined) return unknownEventStyle;
   if (entry.kind === 'process.exited')
     return entry.wanted ? { ...reading, tone: 'plain', weight: 0 } : { ...reading, label: 'Crashed', weight: 2 };
   if (entry.kind === 'partition.leaderElected' && (entry.leader < 0 || entry.unclean))
@@ -121,7 +121,7 @@ export function readingOf(entry: JournalEntry): Reading {
 }
 
 export function familyOf(event: JournalEvent): Family {
-  return readingOf(event.entry).family;
+  return eventStyleOf(event.entry).family;
 }
 
 /** Returns a past-tense clause without a full stop, to follow a phrase such as "412 ms after". */
@@ -132,7 +132,7 @@ export function faultClause(entry: JournalEntry): string {
   if (entry.kind === 'process.exited') return `broker ${entry.brokerId} died`;
   if (entry.kind === 'process.powerLost') return `broker ${entry.brokerId} lost power`;
   if (entry.kind === 'fault.added') return describeFault(entry.fault);
-  return readingOf(entry).label.toLowerCase();
+  return eventStyleOf(entry).label.toLowerCase();
 }
 
 export function sentenceOf(event: JournalEvent): string {
@@ -283,7 +283,7 @@ function processSentence(entry: JournalEntry): string {
     case 'client.recovered':
       return `Writes resumed after ${formatDuration(entry.unavailableMs)}.`;
     default:
-      return readingOf(entry).label;
+      return eventStyleOf(entry).label;
   }
 }
 

@@ -4,7 +4,7 @@ import type { Moment, MomentResult, ProbeReport } from '../../contract/probe-vie
 import { formatCount, formatDuration } from './format.ts';
 
 /** What a program does with each request, as present and past tense phrases. */
-const doings: Readonly<Record<string, readonly [string, string]>> = {
+const requestPhrases: Readonly<Record<string, readonly [string, string]>> = {
   OffsetCommit: ['commits its offsets', 'committed its offsets'],
   TxnOffsetCommit: ['adds its offsets to the transaction', 'added its offsets to the transaction'],
   Produce: ['writes a result', 'wrote a result'],
@@ -23,18 +23,18 @@ const doings: Readonly<Record<string, readonly [string, string]>> = {
 };
 
 function doing(api: string, when: Moment['when']): string {
-  const [present, past] = doings[api] ?? [`sends ${api}`, `sent ${api}`];
+  const [present, past] = requestPhrases[api] ?? [`sends ${api}`, `sent ${api}`];
   return `${when} it ${when === 'before' ? present : past}`;
 }
 
 /** Describes a request, such as `Commits its offsets`. */
 export function requestText(api: string): string {
-  const [present] = doings[api] ?? [`sends ${api}`];
+  const [present] = requestPhrases[api] ?? [`sends ${api}`];
   return present.charAt(0).toUpperCase() + present.slice(1);
 }
 
 /** Returns a short label for a disturbance, to be shown beside its request. */
-export function shortText({ disturbance, when }: Moment): string {
+export function disturbanceLabel({ disturbance, when }: Moment): string {
   switch (disturbance) {
     case 'kill':
       return `killed ${when} the request`;

@@ -2,7 +2,7 @@
 
 import { pictureOf, type RebalancePicture } from './rebalance-picture.ts';
 import {
-  type Deaths,
+  type MemberCrashTimes,
   historyOf,
   longestUnownedMs,
   movedCount,
@@ -12,7 +12,7 @@ import {
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 
-export type GroupTurn = {
+export type GroupRebalance = {
   readonly groupId: string;
   readonly rounds: number;
   /** All rounds merged into one rebalance. */
@@ -40,8 +40,8 @@ export function compareRebalances(
   events: readonly JournalEvent[],
   sinceMs: number,
   endMs: number,
-  deaths: Deaths = new Map(),
-): readonly GroupTurn[] {
+  deaths: MemberCrashTimes = new Map(),
+): readonly GroupRebalance[] {
   const seen = events.filter(({ wallMs }) => wallMs <= endMs);
   const turns = groupIds.flatMap((groupId) => {
     const { rebalances, lanes } = historyOf(groupId, 'consumer', seen, deaths);
@@ -71,7 +71,7 @@ export function compareRebalances(
  * Returns each group's rebalances after the run's first load step. A crashed member's partitions count as unassigned
  * from the crash.
  */
-export function rebalancesOfRun(run: DrillRunRecord): readonly GroupTurn[] {
+export function rebalancesOfRun(run: DrillRunRecord): readonly GroupRebalance[] {
   const [first] = run.events;
   const step = run.steps.find(({ kind }) => kind === 'load');
   if (first === undefined || step === undefined) return [];

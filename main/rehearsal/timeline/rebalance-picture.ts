@@ -1,6 +1,6 @@
 // Lays out one rebalance as member lanes over time, with the partitions that each held and those that were unassigned.
 
-import type { Holding, MemberLane, PartitionMove, Rebalance } from './rebalances.ts';
+import type { OwnershipSpan, MemberLane, PartitionMove, Rebalance } from './rebalances.ts';
 
 type Edges = { readonly fromMs: number; readonly toMs: number };
 
@@ -72,7 +72,7 @@ export function axisOf({ fromMs, toMs }: Edges, triggerMs: number): PictureAxis 
   return { percentOf, ticks: Array.from({ length: count }, (_, index) => (index - before) * step) };
 }
 
-export function isSeenIn({ fromMs, toMs }: Edges, holding: Holding): boolean {
+export function overlapsPicture({ fromMs, toMs }: Edges, holding: OwnershipSpan): boolean {
   return holding.fromMs <= toMs && (holding.toMs ?? Infinity) >= fromMs;
 }
 

@@ -41,7 +41,7 @@ export type Rebalance = {
 };
 
 /** The partitions that a member held during one period. */
-export type Holding = {
+export type OwnershipSpan = {
   readonly fromMs: number;
   /** Null while the member still holds them. */
   readonly toMs: number | null;
@@ -53,7 +53,7 @@ export type Holding = {
 export type MemberLane = {
   readonly memberId: string;
   readonly name: string;
-  readonly holdings: readonly Holding[];
+  readonly holdings: readonly OwnershipSpan[];
   readonly joinedMs: number | null;
   readonly removed: { readonly atMs: number; readonly reason: string } | null;
 };
@@ -79,14 +79,14 @@ export function movedCount({ moves }: Pick<Rebalance, 'moves'>): number {
 }
 
 /** The wall-clock times at which members crashed, by client id. The coordinator cannot know these. */
-export type Deaths = ReadonlyMap<string, number>;
+export type MemberCrashTimes = ReadonlyMap<string, number>;
 
 /** `protocolType` comes from the group's view. */
 export function historyOf(
   groupId: string,
   protocolType: string,
   events: readonly JournalEvent[],
-  deaths: Deaths = new Map(),
+  deaths: MemberCrashTimes = new Map(),
 ): GroupHistory {
   const fold = new HistoryFold(protocolType, deaths);
   for (const event of events) {
@@ -103,7 +103,7 @@ type OpenRebalance = Writable<Omit<Rebalance, 'joined' | 'removed' | 'moves'>> &
 };
 type OpenLane = Writable<Omit<MemberLane, 'holdings' | 'name'>> & {
   readonly clientId: string;
-  readonly holdings: Writable<Holding>[];
+  readonly holdings: Writable<OwnershipSpan>[];
 };
 type Holds = Extract<JournalEntry, { kind: 'group.memberHolds' }>;
 type Lost = { readonly from: string; readonly atMs: number; readonly during: OpenRebalance };
@@ -112,7 +112,7 @@ const newerTypes: ReadonlySet<string> = new Set(['consumer', 'share', 'streams']
 
 class HistoryFold {
   readonly #protocolType: string;
-  readonly #deaths: Deaths;
+  readonly #deaths: MemberCrashTimes;
   readonly #rebalances: OpenRebalance[] = [];
   readonly #lanes = new Map<string, OpenLane>();
   readonly #held = new Map<string, ReadonlySet<string>>();
@@ -122,7 +122,7 @@ class HistoryFold {
   #open: OpenRebalance | null = null;
   #next: OpenRebalance = newRebalance();
 
-  constructor(protocolType: string, deaths: Deaths) {
+  constructor(protocolType: string, deaths: MemberCrashTimes) {
     this.#protocolType = protocolType;
     this.#deaths = deaths;
   }

@@ -5,7 +5,7 @@ import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { formatDuration, plural } from './format.ts';
 import { faultClause } from './journal-sentences.ts';
 
-export type Told = {
+export type Narration = {
   readonly sentence: string;
   /** 3: central to the drill. 2: worth knowing. 1: incidental. */
   readonly weight: 1 | 2 | 3;
@@ -40,7 +40,7 @@ export class RunNarrator {
   }
 
   /** Call once per event, in journal order. Returns null if the event is not worth narrating. */
-  tell(event: JournalEvent): Told | null {
+  tell(event: JournalEvent): Narration | null {
     const { entry, id } = event;
     if (entry.kind === 'broker.fenced' || entry.kind === 'broker.controlledShutdown') this.#reasons.set(id, entry);
     if (faults.includes(entry.kind)) this.#fault = event;
@@ -49,7 +49,7 @@ export class RunNarrator {
     return this.#aboutPartition(event) ?? this.#aboutQuorum(event) ?? aboutBroker(entry) ?? this.#aboutGroup(event);
   }
 
-  #aboutPartition(event: JournalEvent): Told | null {
+  #aboutPartition(event: JournalEvent): Narration | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'partition.leaderElected': {
@@ -80,7 +80,7 @@ export class RunNarrator {
     }
   }
 
-  #aboutQuorum(event: JournalEvent): Told | null {
+  #aboutQuorum(event: JournalEvent): Narration | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'quorum.prospective':
@@ -100,7 +100,7 @@ export class RunNarrator {
     }
   }
 
-  #aboutGroup(event: JournalEvent): Told | null {
+  #aboutGroup(event: JournalEvent): Narration | null {
     const { entry } = event;
     if ('transactionalId' in entry && entry.kind !== 'transaction.fenced')
       this.#transactional.add(entry.transactionalId);
@@ -135,7 +135,7 @@ export class RunNarrator {
   }
 
   /** Appends the event's cause and the time since the last fault to the sentence. */
-  #because(event: JournalEvent, sentence: string, weight: Told['weight']): Told {
+  #because(event: JournalEvent, sentence: string, weight: Narration['weight']): Narration {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
     const why = reason === undefined ? '' : `: ${reasonText(reason)}`;
     const sinceMs = this.#fault === null ? Infinity : event.monotonicMs - this.#fault.monotonicMs;
@@ -153,7 +153,7 @@ function reasonText(reason: Reason): string {
     : `broker ${reason.brokerId} shuts down`;
 }
 
-function aboutBroker(entry: JournalEntry): Told | null {
+function aboutBroker(entry: JournalEntry): Narration | null {
   switch (entry.kind) {
     case 'process.killed':
       return told(`Broker ${entry.brokerId} was killed; the controller notices when its session ends`, 3);
@@ -176,7 +176,7 @@ function aboutBroker(entry: JournalEntry): Told | null {
   }
 }
 
-const told = (sentence: string, weight: Told['weight']): Told => ({
+const told = (sentence: string, weight: Narration['weight']): Narration => ({
   sentence: `${sentence.replace(/\.$/, '')}.`,
   weight,
 });

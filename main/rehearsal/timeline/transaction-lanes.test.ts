@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { JournalEntry } from '../../contract/views.ts';
 import type { TimedEvent } from './lane-types.ts';
-import { transactionLanes, withOpen } from './transaction-lanes.ts';
+import { transactionLanes, withOpenTransactions } from './transaction-lanes.ts';
 
 const timed = (...entries: [number, JournalEntry][]): TimedEvent[] =>
   entries.map(([atMs, entry], sequence) => ({
@@ -60,7 +60,7 @@ it('withOpen adds open transactions that have no begin event in the journal', ()
       [200, { kind: 'transaction.began', ...identity, transactionalId: 'told', partitions }],
     ),
   });
-  const lanes = withOpen(told, [
+  const lanes = withOpenTransactions(told, [
     { transactionalId: 'drill-exact', fromMs: 300 },
     { transactionalId: 'told', fromMs: 199 },
     { transactionalId: 'since yesterday', fromMs: -80_000 },

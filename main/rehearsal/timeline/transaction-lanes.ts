@@ -33,7 +33,7 @@ export type OpenTransaction = { readonly transactionalId: string; readonly fromM
  * Adds the transactions that coordinators report as open. The journal omits begin events for busy ids, which would hide
  * a transaction that never ends.
  */
-export function withOpen(lanes: readonly Lane[], open: readonly OpenTransaction[]): readonly Lane[] {
+export function withOpenTransactions(lanes: readonly Lane[], open: readonly OpenTransaction[]): readonly Lane[] {
   const byId = new Map(lanes.map((lane) => [lane.id, lane]));
   for (const { transactionalId, fromMs } of open) {
     const lane = byId.get(laneIdOf(transactionalId)) ?? laneOf(transactionalId, []);

@@ -3,7 +3,7 @@
   import type { JournalEvent } from '../../../main/contract/views.ts';
   import { formatDateTime } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { readingOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import { eventStyleOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { timeOf } from '../../state/bursts.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -35,7 +35,7 @@
 </script>
 
 <aside aria-label="Chosen event">
-  <PanelHead title={readingOf(event.entry).label}>
+  <PanelHead title={eventStyleOf(event.entry).label}>
     {#snippet facts()}<span class="caption mono truncate">{event.id}</span>{/snippet}
     {#snippet actions()}
       <CopyButton text={JSON.stringify(event, null, 2)} label="Copy as JSON" />

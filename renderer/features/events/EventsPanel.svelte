@@ -9,7 +9,12 @@
   import { burstSentence } from './burst-sentences.ts';
   import { formatMoment } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { families, familyNames, readingOf, type Tone } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import {
+    families,
+    familyNames,
+    eventStyleOf,
+    type Tone,
+  } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import Menu from '../../ui/Menu.svelte';
   import Panel from '../../ui/Panel.svelte';
   import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';
@@ -150,7 +155,7 @@
         {#each bursts.slice(visible.first, visible.end) as burst, offset (burst.key)}
           {@const index = visible.first + offset}
           {@const event = burst.events[0]}
-          {@const reading = readingOf(event.entry)}
+          {@const reading = eventStyleOf(event.entry)}
           {@const look = toneLooks[reading.tone]}
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div

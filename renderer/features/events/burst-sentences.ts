@@ -3,7 +3,7 @@
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import type { Burst } from '../../state/bursts.ts';
 import { formatCount, listed, plural } from '../../text/format.ts';
-import { brokers, readingOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import { brokers, eventStyleOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
 export function burstSentence(burst: Burst): string {
   const [first, ...rest] = burst.events;
@@ -64,7 +64,7 @@ function otherSum(events: Burst['events']): string {
     case 'client.error':
       return `The ${first.client} got ${first.error} ${formatCount(events.length)} times: ${first.detail}`;
     default:
-      return `${readingOf(first).label}, ${formatCount(events.length)} times.`;
+      return `${eventStyleOf(first).label}, ${formatCount(events.length)} times.`;
   }
 }
 

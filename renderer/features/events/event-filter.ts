@@ -2,7 +2,7 @@
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { countsAsInternal } from '../../../main/core/internal-topics.ts';
-import { familyOf, readingOf, sentenceOf, type Family } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import { familyOf, eventStyleOf, sentenceOf, type Family } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
 export type EventFilter = {
   /** Every word must appear in the event's description, kind, id, cause or partition name. */
@@ -62,7 +62,7 @@ export function exportCsv(events: readonly JournalEvent[]): string {
       event.id,
       event.source,
       event.entry.kind,
-      readingOf(event.entry).label,
+      eventStyleOf(event.entry).label,
       event.cause ?? '',
       sentenceOf(event),
     ]

@@ -7,7 +7,7 @@ import {
   families,
   type Family,
   faultClause,
-  readingOf,
+  eventStyleOf,
   type Tone,
 } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 import { type Burst, FaultFinder, sinceFault, toBursts } from '../../state/bursts.ts';
@@ -21,11 +21,11 @@ export type Narration = { readonly sentence: string; readonly event: JournalEven
 export function narrate(events: readonly JournalEvent[]): Narration | null {
   const recent = events.slice(-narratedEventsMax);
   const bursts = toBursts(recent, everyFamily);
-  const weighs = (weight: number) => (burst: Burst) => readingOf(burst.events[0].entry).weight === weight;
+  const weighs = (weight: number) => (burst: Burst) => eventStyleOf(burst.events[0].entry).weight === weight;
   const burst = bursts.findLast(weighs(2)) ?? bursts.findLast(weighs(1));
   if (!burst) return null;
   const [event] = burst.events;
-  return { sentence: timed(burstSentence(burst), event, recent), event, tone: readingOf(event.entry).tone };
+  return { sentence: timed(burstSentence(burst), event, recent), event, tone: eventStyleOf(event.entry).tone };
 }
 
 /** Appends the time since the preceding fault, for example "…, 412 ms after broker 2 was killed." */

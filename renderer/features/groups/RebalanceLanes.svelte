@@ -4,11 +4,11 @@
   import { formatClock, formatDuration, plural } from '../../text/format.ts';
   import {
     axisOf,
-    isSeenIn,
+    overlapsPicture,
     isWithin,
     type RebalancePicture,
   } from '../../../main/rehearsal/timeline/rebalance-picture.ts';
-  import type { Holding, MemberLane, Rebalance } from '../../../main/rehearsal/timeline/rebalances.ts';
+  import type { OwnershipSpan, MemberLane, Rebalance } from '../../../main/rehearsal/timeline/rebalances.ts';
 
   type Props = { picture: RebalancePicture; rebalance: Rebalance };
   const { picture, rebalance }: Props = $props();
@@ -29,7 +29,7 @@
     return percent < 9 ? `${count}` : plural(count, 'partition');
   }
 
-  function tipOf(lane: MemberLane, holding: Holding): string {
+  function tipOf(lane: MemberLane, holding: OwnershipSpan): string {
     const until = holding.toMs === null ? 'still' : `until ${formatClock(holding.toMs)}`;
     return `${lane.name} held ${plural(holding.count, 'partition')}: ${partitionsText(holding.partitions)}\nfrom ${formatClock(holding.fromMs)} ${until}, epoch ${holding.epoch}`;
   }
@@ -54,7 +54,7 @@
       <li>
         <span class="name truncate" data-tip={lane.memberId}>{lane.name}</span>
         <span class="lane">
-          {#each lane.holdings.filter((each) => isSeenIn(picture, each)) as holding (holding.fromMs)}
+          {#each lane.holdings.filter((each) => overlapsPicture(picture, each)) as holding (holding.fromMs)}
             <span
               class="bar"
               style:left="{axis.percentOf(holding.fromMs)}%"

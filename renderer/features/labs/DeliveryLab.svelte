@@ -7,13 +7,13 @@
   import { untrack } from 'svelte';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import {
-    consumerWays,
+    consumerVariants,
     deliveryDrill,
     deliveryDrillName,
     type DeliveryFault,
     deliveryFaults,
-    type DeliveryWay,
-    producerWays,
+    type DeliveryVariant,
+    producerVariants,
   } from '../../../main/rehearsal/labs/models/delivery-lab.ts';
   import type { DrillRunSummary, LedgerCounts } from '../../../main/contract/drill-views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
@@ -44,7 +44,7 @@
       deliveryFaults.map(({ name }) => [name, runs.value?.find(({ drill }) => drill === deliveryDrillName(name))]),
     ),
   );
-  const ledgerOf = ({ name }: DeliveryFault, { client }: DeliveryWay): LedgerCounts | undefined =>
+  const ledgerOf = ({ name }: DeliveryFault, { client }: DeliveryVariant): LedgerCounts | undefined =>
     newest.get(name)?.ledgers.find((each) => each.client === client);
   const isRunning = ({ name }: DeliveryFault): boolean => running?.drill === deliveryDrillName(name);
 
@@ -82,7 +82,7 @@
 
   const cell = $derived(router.query('cell').split('/'));
   const chosenFault = $derived(deliveryFaults.find(({ name }) => name === cell[0]));
-  const chosenWay = $derived([...producerWays, ...consumerWays].find(({ client }) => client === cell[1]));
+  const chosenWay = $derived([...producerVariants, ...consumerVariants].find(({ client }) => client === cell[1]));
   const chosenRun = $derived(chosenFault ? newest.get(chosenFault.name) : undefined);
 </script>
 
@@ -94,7 +94,7 @@
   {/if}
 {/snippet}
 
-{#snippet rows(ways: readonly DeliveryWay[], what: string)}
+{#snippet rows(ways: readonly DeliveryVariant[], what: string)}
   <tbody>
     <tr class="part"><th scope="rowgroup" colspan={deliveryFaults.length + 1}>{what}</th></tr>
     {#each ways as way (way.client)}
@@ -155,8 +155,8 @@
           {/each}
         </tr>
       </thead>
-      {@render rows(producerWays, 'Producers: four at once into one partition')}
-      {@render rows(consumerWays, 'Consumers: read a record, write a copy, commit the offset')}
+      {@render rows(producerVariants, 'Producers: four at once into one partition')}
+      {@render rows(consumerVariants, 'Consumers: read a record, write a copy, commit the offset')}
     </table>
   </div>
 {/snippet}

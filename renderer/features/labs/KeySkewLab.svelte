@@ -1,6 +1,6 @@
 <!-- The computed view of the key-skew lab: the current setup and the fixed one side by side. -->
 <script lang="ts">
-  import { loadOf, partitionsOf, plainCure } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import { loadOf, partitionsOf, findSufficientConsumers } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { getPage } from '../../state/context.ts';
   import { plainCureSentence, priceOf } from './lab-sentences.ts';
@@ -26,7 +26,8 @@
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /** Splitting keys breaks their ordering, so suggest adding consumers when that alone would be enough. */
   const cheaper = $derived.by(() => {
-    const cure = cured.keying.kind === 'composite' ? plainCure(setup, keys, cured, ranges.members[1]) : null;
+    const cure =
+      cured.keying.kind === 'composite' ? findSufficientConsumers(setup, keys, cured, ranges.members[1]) : null;
     if (cure === null) return null;
     const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${cure.members}` });
     return { sentence: plainCureSentence(cure), use };

@@ -11,7 +11,7 @@
     rebalanceDrillName,
     rebalanceEvents,
     type RebalanceEvent,
-    rebalanceWays,
+    rebalanceVariants,
   } from '../../../main/rehearsal/labs/models/rebalance-lab.ts';
   import { timeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
   import { rebalancesOfRun } from '../../../main/rehearsal/timeline/rebalance-comparison.ts';
@@ -61,7 +61,7 @@
     }
   }
   const titleOf = (groupId: string): string =>
-    rebalanceWays.find(({ group }) => groupId.endsWith(group))?.title ?? groupId;
+    rebalanceVariants.find(({ group }) => groupId.endsWith(group))?.title ?? groupId;
 </script>
 
 {#snippet actions()}

@@ -1,7 +1,12 @@
 // The key-skew lab's explanations of a load, of the drawbacks of a fix, and of a run.
 
 import type { KeyLabRunView, KeyLabSetup, Layout } from '../../../main/contract/lab-views.ts';
-import { type KeyLoad, movedKeys, type PlainCure, sentKeys } from '../../../main/rehearsal/labs/models/key-load.ts';
+import {
+  type KeyLoad,
+  movedKeys,
+  type SufficientConsumers,
+  sentKeys,
+} from '../../../main/rehearsal/labs/models/key-load.ts';
 import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { formatCount, formatDuration, formatPercent, listed, plural } from '../../text/format.ts';
 
@@ -49,7 +54,7 @@ export function priceOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: 
 }
 
 /** Suggests adding consumers, which preserves per-key ordering, as an alternative to splitting keys. */
-export function plainCureSentence({ members, busiest }: PlainCure): string {
+export function plainCureSentence({ members, busiest }: SufficientConsumers): string {
   return `Or keep the keys whole, with their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
 }
 

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import type { ConversationStep, MomentResult } from '../../../main/contract/probe-views.ts';
-  import { costText, momentText, requestText, shortText } from '../../../main/rehearsal/timeline/probe-words.ts';
+  import { costText, momentText, requestText, disturbanceLabel } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -36,7 +36,7 @@
     class="mark {look.tone}"
     href={router.href('drills', ['runs', `probe.${probeId}.${index}`])}
     data-tip="{momentText(result.moment)}: {costText(result)}. Opens the replay."
-    ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{shortText(
+    ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{disturbanceLabel(
       result.moment,
     )}{#if result.outcome === 'broken'}:
       {costText({ ...result, slowestMs: null })}{/if}</a

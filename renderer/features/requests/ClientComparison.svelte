@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { ClientView, RequestView } from '../../../main/contract/request-views.ts';
-  import { faultClause, readingOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import { faultClause, eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { timeOf } from '../../state/bursts.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatClock, formatCount, formatDuration, unknown } from '../../text/format.ts';
@@ -39,7 +39,7 @@
   const faults = $derived(
     model.current.events
       .filter((event) => {
-        const { family, tone, weight } = readingOf(event.entry);
+        const { family, tone, weight } = eventStyleOf(event.entry);
         const isTrouble = (tone === 'bad' && weight > 0) || event.entry.kind === 'process.stopping';
         return (family === 'fault' || family === 'process') && isTrouble && timeOf(event) >= firstMs;
       })

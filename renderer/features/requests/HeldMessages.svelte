@@ -6,7 +6,7 @@
   import { describeHeld, describeHoldTarget } from '../../../main/core/fault-text.ts';
   import type { MessageTree as Message, RequestView } from '../../../main/contract/request-views.ts';
   import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
-  import { readingOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import { eventStyleOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
@@ -84,7 +84,7 @@
       : model.current.events
           .filter(({ monotonicMs, wallMs, entry }) => {
             const isLater = monotonicMs > shown.held.sinceMonotonicMs && wallMs <= untilMs;
-            return isLater && readingOf(entry).weight > 0 && !entry.kind.startsWith('message.');
+            return isLater && eventStyleOf(entry).weight > 0 && !entry.kind.startsWith('message.');
           })
           .slice(-sentencesMax),
   );

@@ -3,7 +3,7 @@
   import { isOpenState, type TransactionView } from '../../../main/contract/endpoints/transactions.ts';
   import type { Lane } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { partitionsText } from '../../../main/rehearsal/timeline/partitions-text.ts';
-  import { transactionLanes, withOpen } from '../../../main/rehearsal/timeline/transaction-lanes.ts';
+  import { transactionLanes, withOpenTransactions } from '../../../main/rehearsal/timeline/transaction-lanes.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration, formatPeriod, listed, unknown } from '../../text/format.ts';
@@ -61,7 +61,7 @@
       .flatMap(({ transactionalId, startedWallMs }) =>
         startedWallMs === null ? [] : [{ transactionalId, fromMs: startedWallMs - beginMs }],
       );
-    return withOpen(transactionLanes({ events, topics: null }), open)
+    return withOpenTransactions(transactionLanes({ events, topics: null }), open)
       .map((lane) => ({
         ...lane,
         spans: lane.spans.filter(({ toMs }) => toMs === null || toMs > 0),

@@ -6,7 +6,7 @@ import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
 import { CopierLoad } from '../../../main/rehearsal/clients/copier-load.ts';
 import { GroupLoad } from '../../../main/rehearsal/clients/group-load.ts';
 import { PacedProducer } from '../../../main/rehearsal/clients/paced-producer.ts';
-import { readBack } from '../../../main/rehearsal/clients/read-back.ts';
+import { readFinalLogs } from '../../../main/rehearsal/clients/read-back.ts';
 import { readTopic } from '../../../main/rehearsal/clients/read-topic.ts';
 import type { CopierPlan, GroupPlan, ProducerPlan } from '../../../main/rehearsal/clients/client-plans.ts';
 import { type PresetName, presetNamed } from '../../../main/rehearsal/clients/producer-presets.ts';
@@ -113,7 +113,7 @@ async function run(random: Random): Promise<number> {
       await world.runFor(roundMs);
       watch.check(corrupter);
       const deadlineMs = own.clock.monotonicMs() + readMs;
-      await ask('reading back', () => readBack(client, own.clock, ['orders'], deadlineMs));
+      await ask('reading back', () => readFinalLogs(client, own.clock, ['orders'], deadlineMs));
       await ask('reading a topic', () => readTopic(client, own.clock, 'copies', () => undefined), 200_000);
       // A member may have stopped after a corrupted response, so add another.
       own.clock.soon(() => void oneOf(random, groups).addMember());

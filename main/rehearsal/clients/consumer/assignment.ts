@@ -7,7 +7,7 @@ import { offsetFetchApi } from '../../../wire/protocol/messages/offset-fetch.ts'
 import { offsetAt } from '../read-back.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import type { GroupSession } from './group-session.ts';
-import type { Tell } from './member-marks.ts';
+import type { AddMark } from './member-marks.ts';
 
 export type AssignmentOptions = Pick<
   GroupMemberOptions,
@@ -15,7 +15,7 @@ export type AssignmentOptions = Pick<
 > & {
   readonly client: ClusterClient;
   readonly session: GroupSession;
-  readonly tell: Tell;
+  readonly tell: AddMark;
 };
 
 const commitIntervalMs = 400;

@@ -9,7 +9,7 @@ import { assignCooperatively, assignRange, type Member } from './assignors.ts';
 
 const versionHeader = Buffer.from([0, 1]);
 
-export function subscriptionTo(topic: string, owned: readonly number[]): Buffer {
+export function encodeSubscription(topic: string, owned: readonly number[]): Buffer {
   const subscription = consumerProtocolSubscription.encodeToBuffer(1, {
     topics: [topic],
     ownedPartitions: owned.length === 0 ? [] : [{ topic, partitions: [...owned] }],
@@ -18,7 +18,7 @@ export function subscriptionTo(topic: string, owned: readonly number[]): Buffer 
 }
 
 /** Computes the assignments that the group leader sends in SyncGroup. */
-export function assignmentsOf(
+export function computeAssignments(
   joined: JoinGroupResponse,
   topic: string,
   partitionCount: number,

@@ -6,7 +6,7 @@ import { heartbeatApi } from '../../../wire/protocol/messages/heartbeat.ts';
 import { joinGroupApi, type JoinGroupResponse } from '../../../wire/protocol/messages/join-group.ts';
 import { leaveGroupApi } from '../../../wire/protocol/messages/leave-group.ts';
 import { syncGroupApi } from '../../../wire/protocol/messages/sync-group.ts';
-import { assignedPartitions, assignmentsOf, subscriptionTo } from './classic-assignment.ts';
+import { assignedPartitions, computeAssignments, encodeSubscription } from './classic-assignment.ts';
 import { Rejoin } from './group-session.ts';
 import { partitionsText } from './member-marks.ts';
 import type { Membership, MembershipOptions } from './membership.ts';
@@ -61,7 +61,7 @@ export class ClassicMembership implements Membership {
         rebalanceTimeoutMs: Math.max(plan.sessionTimeoutMs, 3000),
         memberId: session.memberId,
         protocolType,
-        protocols: [{ name: plan.assignor, metadata: subscriptionTo(topic, assignment.partitions) }],
+        protocols: [{ name: plan.assignor, metadata: encodeSubscription(topic, assignment.partitions) }],
       },
       { timeoutMs },
     );
@@ -82,7 +82,7 @@ export class ClassicMembership implements Membership {
     const { memberId, generation: generationId } = session;
     const partitionCount = client.topic(topic)?.partitions.length ?? 0;
     const isLeader = joined.leader === memberId;
-    const assignments = isLeader ? assignmentsOf(joined, topic, partitionCount, this.#isCooperative) : [];
+    const assignments = isLeader ? computeAssignments(joined, topic, partitionCount, this.#isCooperative) : [];
     const answer = await client.send(
       coordinator,
       syncGroupApi,

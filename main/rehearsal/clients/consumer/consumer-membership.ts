@@ -9,7 +9,7 @@ const rebalanceTimeoutMs = 5000;
 const joinEpoch = 0;
 const leaveEpoch = -1;
 
-type HeartbeatAnswer = {
+type HeartbeatResult = {
   readonly errorCode: number;
   readonly memberEpoch: number;
   readonly intervalMs: number;
@@ -59,7 +59,7 @@ export class ConsumerMembership implements Membership {
     await this.#heartbeat(leaveEpoch, null);
   }
 
-  async #heartbeat(memberEpoch: number, owned: readonly number[] | null): Promise<HeartbeatAnswer> {
+  async #heartbeat(memberEpoch: number, owned: readonly number[] | null): Promise<HeartbeatResult> {
     const { client, groupId, topic, session } = this.#options;
     const topicId = client.topic(topic)?.topicId ?? '';
     const answer = await client.send(await client.coordinatorOf(groupId), consumerGroupHeartbeatApi, {

@@ -1,7 +1,7 @@
 // A member's id and generation, and how the coordinator's error codes change them.
 
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
-import type { Tell } from './member-marks.ts';
+import type { AddMark } from './member-marks.ts';
 
 /** Signals that the member must rejoin its group. This is not a failure. */
 export class Rejoin extends Error {
@@ -14,11 +14,11 @@ export class GroupSession {
   generation = -1;
   /** Whether the member must contact the coordinator immediately, which may change its assignment. */
   mustRejoin = true;
-  readonly #tell: Tell;
+  readonly #tell: AddMark;
   readonly #onLost: () => void;
 
   /** `onLost` is called when the membership is lost and other members may already own the partitions. */
-  constructor(tell: Tell, onLost: () => void) {
+  constructor(tell: AddMark, onLost: () => void) {
     this.#tell = tell;
     this.#onLost = onLost;
   }

@@ -2,10 +2,10 @@
 
 import type { ClientMark } from '../../../contract/drill-views.ts';
 
-export type Tell = (kind: ClientMark['kind'], text: string) => void;
+export type AddMark = (kind: ClientMark['kind'], text: string) => void;
 
 /** Returns the error's message, or its code or name if the message is empty. */
-export function reasonOf(error: unknown): string {
+export function errorReason(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const { code } = error as { code?: unknown };
   return error.message !== '' ? error.message : String(code ?? error.name);

@@ -4,11 +4,11 @@ import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { pause } from '../../../runtime/pause.ts';
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../../wire/protocol/messages/fetch.ts';
-import { readNames } from '../read-back.ts';
+import { readRecordNames } from '../read-back.ts';
 import type { Assignment } from './assignment.ts';
 import { sendDeadLetter } from './dead-letter.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
-import { reasonOf, type Tell } from './member-marks.ts';
+import { errorReason, type AddMark } from './member-marks.ts';
 
 export type RecordReaderOptions = Omit<GroupMemberOptions, 'tell'> & {
   /** The client for fetches, which block in long polls. */
@@ -16,7 +16,7 @@ export type RecordReaderOptions = Omit<GroupMemberOptions, 'tell'> & {
   /** The client for requests that must not queue behind a fetch. */
   readonly control: ClusterClient;
   readonly assignment: Assignment;
-  readonly tell: Tell;
+  readonly tell: AddMark;
   /** Called on every poll. */
   readonly onPoll: () => void;
 };
@@ -116,7 +116,7 @@ export class RecordReader {
       const body = { maxWaitMs: fetchWaitMs, minBytes: 1, maxBytes, isolationLevel, topics };
       return { leader, asked, answer: await client.send(leader, fetchApi, body) };
     } catch (error) {
-      if (this.#state === 'reading') tell('error', reasonOf(error));
+      if (this.#state === 'reading') tell('error', errorReason(error));
       return null;
     }
   }
@@ -154,7 +154,7 @@ export class RecordReader {
       read(partition, [], position, highWatermark);
       return;
     }
-    const { names, nextOffset } = await readNames(records, fetchOffset);
+    const { names, nextOffset } = await readRecordNames(records, fetchOffset);
     const given = { topic, partition, reader, group: groupId, isolation: plan.isolation, leader, leaderEpoch: null };
     if (plan.worksInBackground) {
       assignment.moveTo(partition, nextOffset);

@@ -2,7 +2,7 @@
 
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
 import type { NewRecord } from '../../../wire/records/batch-builder.ts';
-import { noSequence, ProducerBatch, type Settled } from './producer-batch.ts';
+import { noSequence, ProducerBatch, type SendCallback } from './producer-batch.ts';
 
 export class PartitionQueue {
   readonly topic: string;
@@ -24,7 +24,7 @@ export class PartitionQueue {
   }
 
   /** Appends to the last batch while it has room; returns the bytes by which the queue grew. */
-  append(record: NewRecord, settled: Settled | null, nowMs: number, limits: BatchLimits): number {
+  append(record: NewRecord, settled: SendCallback | null, nowMs: number, limits: BatchLimits): number {
     const last = this.waiting.at(-1);
     const before = last?.sizeInBytes ?? 0;
     if (last !== undefined && last.attempts === 0 && before * limits.ratio + limits.recordBytes <= limits.batchSize) {

@@ -27,7 +27,7 @@ export type SendOutcome =
       readonly attempts: number;
     };
 
-export type Settled = (outcome: SendOutcome) => void;
+export type SendCallback = (outcome: SendOutcome) => void;
 
 const producerIdAt = 43;
 const producerEpochAt = 51;
@@ -39,7 +39,7 @@ export class ProducerBatch {
   readonly partition: number;
   readonly createdMs: number;
   readonly #builder: BatchBuilder;
-  readonly #settled: (Settled | null)[] = [];
+  readonly #settled: (SendCallback | null)[] = [];
   #bytes: Buffer | null = null;
   baseSequence = noSequence;
   producerEpoch = -1;
@@ -67,7 +67,7 @@ export class ProducerBatch {
     return this.#builder.sizeInBytes;
   }
 
-  append(record: NewRecord, settled: Settled | null): void {
+  append(record: NewRecord, settled: SendCallback | null): void {
     this.#builder.append(record);
     this.#settled.push(settled);
   }

@@ -8,7 +8,7 @@ import { initProducerIdApi } from '../../../wire/protocol/messages/init-producer
 import type { ProducerSettings } from '../producer-presets.ts';
 import { retryBackoffMs } from './retry-backoff.ts';
 
-export type ProducerUpkeepOptions = {
+export type ProducerMetadataOptions = {
   readonly clock: Clock;
   readonly random: Random;
   readonly client: ClusterClient;
@@ -22,8 +22,8 @@ export type ProducerUpkeepOptions = {
 const metadataMaxAgeMs = 300_000;
 const producerEpochMax = 32_767;
 
-export class ProducerUpkeep {
-  readonly #options: ProducerUpkeepOptions;
+export class ProducerMetadata {
+  readonly #options: ProducerMetadataOptions;
   #producerId = -1;
   #producerEpoch = -1;
   #isInitializing = false;
@@ -34,7 +34,7 @@ export class ProducerUpkeep {
   #fruitlessRefreshes = 0;
   #nextMs = 0;
 
-  constructor(options: ProducerUpkeepOptions) {
+  constructor(options: ProducerMetadataOptions) {
     this.#options = options;
   }
 

@@ -4,7 +4,7 @@
 import type { NewRecord } from '../../../wire/records/batch-builder.ts';
 import type { ProducerSettings } from '../producer-presets.ts';
 import { PartitionQueue } from './partition-queue.ts';
-import type { ProducerBatch, Settled } from './producer-batch.ts';
+import type { ProducerBatch, SendCallback } from './producer-batch.ts';
 
 const compressionRatioImproveStep = 0.005;
 const compressionRatioWorsenStep = 0.05;
@@ -52,7 +52,7 @@ export class RecordAccumulator {
     { topic, partition }: { readonly topic: string; readonly partition: number },
     record: NewRecord,
     recordBytes: number,
-    settled: Settled | null,
+    settled: SendCallback | null,
     nowMs: number,
   ): number | null {
     const { batchSize, compressionType: compression, lingerMs } = this.#settings;

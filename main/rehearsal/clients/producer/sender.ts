@@ -12,7 +12,7 @@ import type { ProducerSettings } from '../producer-presets.ts';
 import { LeaderSearch, type LeaderSearchEvent } from './leader-search.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import { noSequence, type ProducerBatch } from './producer-batch.ts';
-import { ProducerUpkeep } from './producer-upkeep.ts';
+import { ProducerMetadata } from './producer-upkeep.ts';
 import { ReadyNodes } from './ready-nodes.ts';
 import type { RecordAccumulator } from './record-accumulator.ts';
 import { retryBackoffMs } from './retry-backoff.ts';
@@ -58,7 +58,7 @@ export class Sender {
   readonly #options: SenderOptions;
   readonly #client: ClusterClient;
   readonly #accumulator: RecordAccumulator;
-  readonly #upkeep: ProducerUpkeep;
+  readonly #metadata: ProducerMetadata;
   readonly #nodes: ReadyNodes;
   readonly #search = new LeaderSearch();
   readonly #inFlightByNode = new Map<number, number>();
@@ -71,12 +71,12 @@ export class Sender {
     const { runtime, client, settings, accumulator } = options;
     this.#client = client;
     this.#accumulator = accumulator;
-    this.#upkeep = new ProducerUpkeep({
+    this.#metadata = new ProducerMetadata({
       ...runtime,
       client,
       settings,
       topics: () => accumulator.topics,
-      onRefreshed: () => this.#tellAll(this.#search.refreshed((topic, partition) => client.leaderOf(topic, partition))),
+      onRefreshed: () => this.#emitAll(this.#search.refreshed((topic, partition) => client.leaderOf(topic, partition))),
       wakeAt: (atMs) => this.wakeAt(atMs),
     });
     this.#nodes = new ReadyNodes({
@@ -93,7 +93,7 @@ export class Sender {
 
   /** Call when the client has read the metadata of the accumulator's topics. */
   start(): void {
-    this.#upkeep.noteFresh();
+    this.#metadata.noteFresh();
     this.wakeAt(this.#nowMs);
   }
 
@@ -135,8 +135,8 @@ export class Sender {
   #run(): void {
     const nowMs = this.#nowMs;
     this.#expire(nowMs);
-    this.#upkeep.run(nowMs);
-    if (!this.#upkeep.isReady) return;
+    this.#metadata.run(nowMs);
+    if (!this.#metadata.isReady) return;
     let sentSome = true;
     while (sentSome) {
       sentSome = false;
@@ -158,7 +158,8 @@ export class Sender {
         this.#giveUp(queue, batch, ErrorCode.REQUEST_TIMED_OUT, message);
         hasExpired = true;
       }
-      if (queue.waiting.length > 0 && this.#client.leaderOf(queue.topic, queue.partition) < 0) this.#upkeep.noteStale();
+      if (queue.waiting.length > 0 && this.#client.leaderOf(queue.topic, queue.partition) < 0)
+        this.#metadata.noteStale();
     }
     if (hasExpired) this.#accumulator.wake();
   }
@@ -191,8 +192,8 @@ export class Sender {
   }
 
   #nextMs(nowMs: number): number {
-    const upkeepMs = Math.max(this.#upkeep.nextMs, nowMs + 1);
-    let next = this.#upkeep.isStale ? upkeepMs : Infinity;
+    const upkeepMs = Math.max(this.#metadata.nextMs, nowMs + 1);
+    let next = this.#metadata.isStale ? upkeepMs : Infinity;
     for (const queue of this.#accumulator.queues()) {
       const first = queue.waiting[0];
       if (first === undefined) continue;
@@ -232,7 +233,7 @@ export class Sender {
     const request =
       acks === 0
         ? this.#client.post(node, produceApi, body).then((isSent) => this.#onPosted(node, entries, isSent))
-        : this.#client.send(node, produceApi, body).then((answer) => this.#onAnswer(node, entries, answer));
+        : this.#client.send(node, produceApi, body).then((answer) => this.#onResponse(node, entries, answer));
     void request.catch((error: unknown) => this.#onNetworkError(node, entries, error));
   }
 
@@ -248,8 +249,8 @@ export class Sender {
     batch.leaderEpoch = this.#client.leaderEpochOf(batch.topic, batch.partition);
     if (!this.#isIdempotent) return;
     const { needsNewEpoch, topic, partition } = queue;
-    if (needsNewEpoch) this.#upkeep.raiseEpoch();
-    const { producerId, producerEpoch } = this.#upkeep;
+    if (needsNewEpoch) this.#metadata.raiseEpoch();
+    const { producerId, producerEpoch } = this.#metadata;
     if (needsNewEpoch || queue.producerId < 0) queue.startEpoch(producerId, producerEpoch);
     if (needsNewEpoch) this.#options.onEvent({ type: 'new-epoch', topic, partition, producerEpoch });
     queue.assignSequence(batch);
@@ -257,13 +258,13 @@ export class Sender {
 
   #onPosted(node: number, entries: readonly Entry[], isSent: boolean): void {
     if (!isSent) throw new NetworkError('closed', `node ${node} closed the connection`);
-    this.#landed(node, entries);
+    this.#endRequest(node, entries);
     for (const { queue, batch } of entries) this.#acknowledge(queue, batch, -1);
     this.#accumulator.wake();
   }
 
-  #onAnswer(node: number, entries: readonly Entry[], answer: ProduceResponse): void {
-    this.#landed(node, entries);
+  #onResponse(node: number, entries: readonly Entry[], answer: ProduceResponse): void {
+    this.#endRequest(node, entries);
     for (const { queue, batch } of entries) {
       const topicId = this.#client.topic(queue.topic)?.topicId;
       const topic = topicInResponse(answer.responses, { name: queue.topic, topicId });
@@ -283,7 +284,7 @@ export class Sender {
   }
 
   #onNetworkError(node: number, entries: readonly Entry[], error: unknown): void {
-    this.#landed(node, entries);
+    this.#endRequest(node, entries);
     const isUnsent = error instanceof NetworkError && ['refused', 'unreachable', 'overloaded'].includes(error.code);
     const message = errorMessage(error);
     for (const { queue, batch } of entries) {
@@ -295,7 +296,7 @@ export class Sender {
 
   #onUnreachable(node: number): void {
     if (this.#isClosed) return;
-    this.#upkeep.noteStale();
+    this.#metadata.noteStale();
     for (const { topic, partition, waiting } of this.#accumulator.queues()) {
       if (waiting.length === 0 || this.#client.leaderOf(topic, partition) !== node) continue;
       this.#search.failed(topic, partition, node);
@@ -304,7 +305,7 @@ export class Sender {
     this.wakeAt(this.#nowMs);
   }
 
-  #landed(node: number, entries: readonly Entry[]): void {
+  #endRequest(node: number, entries: readonly Entry[]): void {
     this.#inFlightByNode.set(node, (this.#inFlightByNode.get(node) ?? 1) - 1);
     for (const { queue } of entries) queue.inFlightCount -= 1;
     this.wakeAt(this.#nowMs);
@@ -314,14 +315,14 @@ export class Sender {
     if (batch.isSettled) return;
     this.#accumulator.remove(queue, batch);
     this.counters.acknowledged += batch.recordCount;
-    this.#tellAll(this.#search.acknowledged(batch.topic, batch.partition));
+    this.#emitAll(this.#search.acknowledged(batch.topic, batch.partition));
     batch.acknowledge(baseOffset);
   }
 
   #onError(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string | null): void {
     if (batch.isSettled) return;
     if (ambiguousProduceErrors.has(errorCode)) batch.mayBeWritten = true;
-    if (invalidatesMetadata(errorCode)) this.#upkeep.noteStale();
+    if (invalidatesMetadata(errorCode)) this.#metadata.noteStale();
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;
     const isSequenceError = this.#isIdempotent && sequenceErrors.has(errorCode);
@@ -341,7 +342,7 @@ export class Sender {
     batch.notBeforeMs = nowMs + retryBackoffMs(settings, batch.attempts, runtime.random);
     queue.requeue(batch);
     this.wakeAt(batch.notBeforeMs);
-    this.#tell('retry', batch, errorCode);
+    this.#emit('retry', batch, errorCode);
   }
 
   #giveUp(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string): void {
@@ -350,17 +351,17 @@ export class Sender {
     if (batch.baseSequence !== noSequence) queue.needsNewEpoch = true;
     this.#accumulator.remove(queue, batch);
     this.counters.failed += batch.recordCount;
-    this.#tell('failed', batch, errorCode);
+    this.#emit('failed', batch, errorCode);
     batch.fail(errorName(errorCode), message);
   }
 
-  #tell(type: 'retry' | 'failed', batch: ProducerBatch, errorCode: number): void {
+  #emit(type: 'retry' | 'failed', batch: ProducerBatch, errorCode: number): void {
     const { topic, partition, recordCount, attempts } = batch;
     this.#search.failed(topic, partition, this.#client.leaderOf(topic, partition));
     this.#options.onEvent({ type, topic, partition, error: errorName(errorCode), records: recordCount, attempts });
   }
 
-  #tellAll(events: readonly LeaderSearchEvent[]): void {
+  #emitAll(events: readonly LeaderSearchEvent[]): void {
     for (const event of events) this.#options.onEvent(event);
   }
 }

@@ -9,16 +9,16 @@ import { isMeasure, measureNames } from '../measures.ts';
 import { parseRole, type Role } from '../roles.ts';
 
 /** Reports a problem without stopping the planning, so that all problems are found in one pass. */
-export type TellProblem = (path: FilePath, message: string) => void;
+export type ReportProblem = (path: FilePath, message: string) => void;
 
 type ClientKind = 'producer' | 'group' | 'copier' | 'program' | 'registrar';
 
-export class FileNames {
+export class DrillNames {
   readonly #file: DrillFile;
-  readonly #problem: TellProblem;
+  readonly #problem: ReportProblem;
   readonly #remembered = new Set<string>();
 
-  constructor(file: DrillFile, problem: TellProblem) {
+  constructor(file: DrillFile, problem: ReportProblem) {
     this.#file = file;
     this.#problem = problem;
   }

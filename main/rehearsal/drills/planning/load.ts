@@ -13,7 +13,7 @@ import { programPlan, type ProgramPlan } from '../../program/program-plan.ts';
 import type { TopicPlan } from '../drill-plan.ts';
 import type { CopierPlan, GroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { durationMs } from '../drill-values.ts';
-import { texts, type Planning } from './planning.ts';
+import { stringifyValues, type PlanningContext } from './planning.ts';
 
 /**
  * Client timeouts for the laptop profile: a request to a frozen leader times out after 1.5 s instead of 30 s, and an
@@ -21,7 +21,7 @@ import { texts, type Planning } from './planning.ts';
  */
 const laptopTimeouts = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000 };
 
-export function planTopics({ file, names, problem }: Planning): TopicPlan[] {
+export function planTopics({ file, names, problem }: PlanningContext): TopicPlan[] {
   const brokers = file.cluster.brokers ?? 3;
   return Object.entries(file.topics).map(([name, topic]) => {
     const { partitions, replicationFactor, configs } = topic;
@@ -35,11 +35,11 @@ export function planTopics({ file, names, problem }: Planning): TopicPlan[] {
     }
     const leadBy = topic.leadBy === undefined ? null : names.role(topic.leadBy, [...path, 'leadBy']);
     const without = topic.without === undefined ? null : names.role(topic.without, [...path, 'without']);
-    return { name, partitions, replicationFactor, leadBy, without, configs: texts(configs) };
+    return { name, partitions, replicationFactor, leadBy, without, configs: stringifyValues(configs) };
   });
 }
 
-export function planProducers({ file, names, problem }: Planning): ProducerPlan[] {
+export function planProducers({ file, names, problem }: PlanningContext): ProducerPlan[] {
   return Object.entries(file.producers).map(([name, producer]) => {
     names.topic(producer.topic, ['producers', name, 'topic']);
     const preset = presetNamed(producer.preset);
@@ -70,7 +70,7 @@ export function planProducers({ file, names, problem }: Planning): ProducerPlan[
   });
 }
 
-export function planGroups({ file, names }: Planning): GroupPlan[] {
+export function planGroups({ file, names }: PlanningContext): GroupPlan[] {
   return Object.entries(file.groups).map(([name, group]) => {
     names.topic(group.topic, ['groups', name, 'topic']);
     if (group.deadLetters !== undefined) names.topic(group.deadLetters, ['groups', name, 'deadLetters']);
@@ -91,7 +91,7 @@ export function planGroups({ file, names }: Planning): GroupPlan[] {
   });
 }
 
-export function planCopiers({ file, names, problem }: Planning): CopierPlan[] {
+export function planCopiers({ file, names, problem }: PlanningContext): CopierPlan[] {
   return Object.entries(file.copiers).map(([name, copier]) => {
     names.topic(copier.from, ['copiers', name, 'from']);
     names.topic(copier.to, ['copiers', name, 'to']);
@@ -100,7 +100,7 @@ export function planCopiers({ file, names, problem }: Planning): CopierPlan[] {
   });
 }
 
-export function planPrograms({ file, names, problem }: Planning): ProgramPlan[] {
+export function planPrograms({ file, names, problem }: PlanningContext): ProgramPlan[] {
   return Object.entries(file.programs).map(([name, program]) => {
     const path = ['programs', name];
     names.topic(program.from, [...path, 'from']);

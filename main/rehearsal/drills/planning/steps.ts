@@ -7,7 +7,7 @@ import type { Action, Peer, Step } from '../drill-plan.ts';
 import { durationMs } from '../drill-values.ts';
 import { faultSteps, oldFaultSteps, type FaultStep } from '../fault-steps.ts';
 import { stepText } from '../step-text.ts';
-import { texts, type Planning } from './planning.ts';
+import { stringifyValues, type PlanningContext } from './planning.ts';
 import { planWait } from './waits.ts';
 
 const brokerVerbs = ['kill', 'stop', 'start', 'restart', 'pause', 'resume', 'powerLoss'] as const;
@@ -15,11 +15,11 @@ const brokerVerbs = ['kill', 'stop', 'start', 'restart', 'pause', 'resume', 'pow
 /** Actions whose only argument is a group name. */
 const groupActions = ['addMember', 'stopMember', 'crashMember', 'hangMember', 'poison', 'sendDeadLetters'] as const;
 
-export function planSteps(steps: readonly FileStep[], path: FilePath, planning: Planning): Step[] {
+export function planSteps(steps: readonly FileStep[], path: FilePath, planning: PlanningContext): Step[] {
   return steps.flatMap((step, index) => planStep(step, [...path, index], planning) ?? []);
 }
 
-function planStep(step: FileStep, path: FilePath, planning: Planning): Step | null {
+function planStep(step: FileStep, path: FilePath, planning: PlanningContext): Step | null {
   const { names, problem } = planning;
   const given = Object.keys(step).filter(isActionName);
   const [first] = given;
@@ -38,7 +38,7 @@ function planStep(step: FileStep, path: FilePath, planning: Planning): Step | nu
   return { action, as: step.as ?? null, text: step.note ?? stepText(action) };
 }
 
-function planAction(step: FileStep, path: FilePath, planning: Planning): Action | null {
+function planAction(step: FileStep, path: FilePath, planning: PlanningContext): Action | null {
   for (const verb of brokerVerbs) {
     const who = step[verb];
     if (who === undefined) continue;
@@ -48,7 +48,7 @@ function planAction(step: FileStep, path: FilePath, planning: Planning): Action 
   return faultAction(step, path, planning) ?? wideAction(step, path, planning) ?? loadAction(step, path, planning);
 }
 
-function faultAction(step: FileStep, path: FilePath, planning: Planning): Action | null {
+function faultAction(step: FileStep, path: FilePath, planning: PlanningContext): Action | null {
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
   const given = Object.entries(step).find(([key]) => key in faultSteps || key in oldFaultSteps);
@@ -75,11 +75,11 @@ function faultAction(step: FileStep, path: FilePath, planning: Planning): Action
   return action;
 }
 
-function planPeer(name: string, path: FilePath, planning: Planning): Peer | null {
+function planPeer(name: string, path: FilePath, planning: PlanningContext): Peer | null {
   return name === 'clients' || name === 'brokers' ? name : planning.names.role(name, path);
 }
 
-function wideAction(step: FileStep, path: FilePath, planning: Planning): Action | null {
+function wideAction(step: FileStep, path: FilePath, planning: PlanningContext): Action | null {
   const time = isTime(step.wait) ? step.wait : step.hold;
   if (isTime(time)) return { kind: 'pause', forMs: durationMs(time) };
   if (step.wait !== undefined && !isTime(step.wait)) {
@@ -101,7 +101,7 @@ function wideAction(step: FileStep, path: FilePath, planning: Planning): Action 
   return null;
 }
 
-function loadAction(step: FileStep, path: FilePath, planning: Planning): Action | null {
+function loadAction(step: FileStep, path: FilePath, planning: PlanningContext): Action | null {
   const { file, names, problem } = planning;
   for (const kind of ['startProducer', 'stopProducer'] as const) {
     const producer = step[kind];
@@ -148,7 +148,7 @@ function loadAction(step: FileStep, path: FilePath, planning: Planning): Action 
   }
   if (step.config !== undefined) {
     names.topic(step.config.topic, [...path, 'topic']);
-    return { kind: 'config', topic: step.config.topic, set: texts(step.config.set) };
+    return { kind: 'config', topic: step.config.topic, set: stringifyValues(step.config.set) };
   }
   for (const [name, isUnclean] of [
     ['electPreferred', false],

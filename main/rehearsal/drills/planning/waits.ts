@@ -4,9 +4,9 @@ import type { FilePath, FileWait } from '../drill-file.ts';
 import type { TimedWait, Wait } from '../drill-plan.ts';
 import { durationMs } from '../drill-values.ts';
 import { withinMsDefault } from '../step-text.ts';
-import type { Planning } from './planning.ts';
+import type { PlanningContext } from './planning.ts';
 
-export function planWait(wait: FileWait, path: FilePath, planning: Planning): TimedWait | null {
+export function planWait(wait: FileWait, path: FilePath, planning: PlanningContext): TimedWait | null {
   const given = Object.keys(wait).filter((key) => key !== 'within');
   if (given.length !== 1) {
     planning.problem(
@@ -20,7 +20,7 @@ export function planWait(wait: FileWait, path: FilePath, planning: Planning): Ti
   return condition === null ? null : { wait: condition, withinMs };
 }
 
-function countWait(wait: FileWait, path: FilePath, planning: Planning): Wait | null {
+function countWait(wait: FileWait, path: FilePath, planning: PlanningContext): Wait | null {
   const { names, problem } = planning;
   for (const kind of ['acknowledged', 'failed'] as const) {
     const value = wait[kind];
@@ -65,7 +65,7 @@ function countWait(wait: FileWait, path: FilePath, planning: Planning): Wait | n
   return null;
 }
 
-function stateWait(wait: FileWait, path: FilePath, planning: Planning): Wait | null {
+function stateWait(wait: FileWait, path: FilePath, planning: PlanningContext): Wait | null {
   const { file, names } = planning;
   for (const kind of ['newLeader', 'offline'] as const) {
     const value = wait[kind];

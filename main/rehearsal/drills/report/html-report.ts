@@ -12,7 +12,7 @@ import { chartSvg, laneSvg, legendHtml } from './charts.ts';
 import { clientsHtml, clientsStyle } from './clients.ts';
 import { incidentText } from '../../incidents/incident-text.ts';
 import { rebalancesHtml, rebalancesStyle } from './rebalances.ts';
-import { storyText } from './verdict-text.ts';
+import { runLogText } from './verdict-text.ts';
 
 const style = `
 .verdict{border-left:4px solid var(--ok);background:var(--panel);padding:12px 16px;border-radius:4px;margin:16px 0}
@@ -43,7 +43,7 @@ ${verdict === null ? '' : verdictHtml(verdict)}
 ${clientsHtml(run)}
 ${rebalancesHtml(run)}
 <h2>Steps</h2>${stepsTable(run)}
-<details><summary>Full log</summary><pre>${text(storyText(run))}</pre></details>
+<details><summary>Full log</summary><pre>${text(runLogText(run))}</pre></details>
 <details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>`;
   return reportPage({ title: run.title, kind: 'drill report', style, body });
 }

@@ -4,7 +4,7 @@ import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
 import { partitionsText } from '../../timeline/partitions-text.ts';
 import { rebalanceKinds } from '../../timeline/rebalance-kinds.ts';
-import { axisOf, isSeenIn, isWithin, type PictureAxis, pictureOf } from '../../timeline/rebalance-picture.ts';
+import { axisOf, overlapsPicture, isWithin, type PictureAxis, pictureOf } from '../../timeline/rebalance-picture.ts';
 import { plainReason } from '../../timeline/run-narrator.ts';
 import { historyOf, longestUnownedMs, type MemberLane, movedCount, type Rebalance } from '../../timeline/rebalances.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
@@ -70,7 +70,7 @@ function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], start
   const spans = span(axis, wallMs, tookMs === null ? picture.toMs : wallMs + tookMs, 'open', '', '');
   const members = picture.lanes.slice(0, lanesMax).map((lane) => {
     const held = lane.holdings
-      .filter((each) => isSeenIn(picture, each))
+      .filter((each) => overlapsPicture(picture, each))
       .map(({ fromMs, toMs, count, epoch, partitions }) => {
         const tip = `${lane.name} held ${plural(count, 'partition')}, epoch ${epoch}: ${partitionsText(partitions)}`;
         return span(axis, fromMs, toMs ?? picture.toMs, 'held', partitionsText(partitions), tip);

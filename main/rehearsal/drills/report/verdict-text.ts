@@ -62,7 +62,7 @@ function electionText(each: ElectionRecord): string {
 }
 
 /** Lists a run's steps, cluster events and client events in chronological order, followed by the verdict. */
-export function storyText(run: DrillRunRecord): string {
+export function runLogText(run: DrillRunRecord): string {
   const lines: { atMs: number; text: string }[] = [];
   for (const { startMs, text, outcome, detail } of run.steps) {
     const tail = outcome === 'failed' ? `  ✗ ${detail}` : detail === '' ? '' : `  (${detail})`;

@@ -4,7 +4,7 @@ import type { Gap, GroupVerdict, LostRecord, ProducerVerdict } from '../../../co
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';
 import type { Evidence } from './evidence.ts';
-import { longest } from './gaps.ts';
+import { longestGapMs } from './gaps.ts';
 import type { Copies } from './ledger.ts';
 
 /** A group counts as drained when its lag has fallen to this fraction of its peak. */
@@ -46,7 +46,7 @@ export function judgeProducer(
     latencyP50Ms: tenth(at(0.5)),
     latencyP99Ms: tenth(at(0.99)),
     latencyMaxMs: tenth(latencies.at(-1) ?? null),
-    unavailableMs: longest(read.gaps.filter((gap) => gap.kind === 'writes' && gap.client === name)),
+    unavailableMs: longestGapMs(read.gaps.filter((gap) => gap.kind === 'writes' && gap.client === name)),
   };
 }
 
@@ -92,7 +92,7 @@ export function judgeGroups(
       maxLag,
       maxLagAtMs,
       drainMs: drained === undefined || maxLagAtMs === null ? null : drained.atMs - maxLagAtMs,
-      unavailableMs: longest(gaps.filter((gap) => gap.kind === 'reads' && gap.client === name)),
+      unavailableMs: longestGapMs(gaps.filter((gap) => gap.kind === 'reads' && gap.client === name)),
       rebalances: group.rebalances,
       partitionsMoved: group.partitionsMoved,
       unownedMs: Math.round(group.unownedMs),

@@ -8,7 +8,7 @@ import type { Evidence } from './evidence.ts';
 
 type Acknowledgement = { readonly client: string; readonly partition: string; readonly atMs: number };
 /** A client received NOT_LEADER_OR_FOLLOWER from a former leader. */
-type Stray = { readonly client: string; readonly partition: string; readonly untilMs: number };
+type NotLeaderError = { readonly client: string; readonly partition: string; readonly untilMs: number };
 /** A period in which a leader rejected writes with NOT_ENOUGH_REPLICAS. */
 type Refusal = { readonly partition: string; readonly fromMs: number; readonly toMs: number };
 
@@ -24,7 +24,7 @@ export type ElectionInput = {
   /** In chronological order. */
   readonly acknowledgements: readonly Acknowledgement[];
   readonly refusals: readonly Refusal[];
-  readonly strays: readonly Stray[];
+  readonly strays: readonly NotLeaderError[];
 };
 
 /** Collects the election evidence for the drill's topics. */

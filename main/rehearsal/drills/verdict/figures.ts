@@ -4,11 +4,11 @@
 import type { ElectionRecord, GroupVerdict, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { IncidentReport } from '../../../contract/incident-views.ts';
 import type { GroupLoad } from '../../clients/group-load.ts';
-import type { PacedProducer, Sending } from '../../clients/paced-producer.ts';
+import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 import { isrFacts, type ElectionInput } from './elections.ts';
 import type { Evidence } from './evidence.ts';
-import { overtakenIn } from './key-order.ts';
+import { countOvertaken } from './key-order.ts';
 
 /** Null means not measured. */
 export type Figures = Readonly<Record<string, number | null>>;
@@ -88,7 +88,7 @@ function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefine
 }
 
 /** Returns the fraction of records sent to the busiest partition. */
-function hottestShare(sendings: readonly Sending[]): number | null {
+function hottestShare(sendings: readonly SentRecord[]): number | null {
   const counts = new Map<number, number>();
   for (const { partition } of sendings) counts.set(partition, (counts.get(partition) ?? 0) + 1);
   return sendings.length === 0 ? null : Math.max(...counts.values()) / sendings.length;
@@ -105,7 +105,7 @@ function ofGroup(verdict: GroupVerdict, group: GroupLoad | undefined, { clients,
     ...seen,
     readsUnavailableMs,
     skipped: logs.length === 0 ? null : own.reduce((sum, log) => sum + group.skippedIn(log), 0),
-    overtaken: overtakenIn(reads as Extract<HistoryEvent, { type: 'read' }>[], clients.producers),
+    overtaken: countOvertaken(reads as Extract<HistoryEvent, { type: 'read' }>[], clients.producers),
     crashes: group.crashes,
     unownedTotalMs: Math.round(group.unownedTotalMs),
     partitionsUnowned: group.partitionsUnowned,

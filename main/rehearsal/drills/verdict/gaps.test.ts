@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { DrillStepRecord } from '../../../contract/drill-views.ts';
-import type { Sending } from '../../clients/paced-producer.ts';
+import type { SentRecord } from '../../clients/paced-producer.ts';
 import { planDrill } from '../plan-drill.ts';
-import { brokenAtMs, writeGaps } from './gaps.ts';
+import { firstFaultAtMs, writeGaps } from './gaps.ts';
 
-const sending = (sentMs: number, endMs: number, outcome: Sending['outcome'] = 'acknowledged'): Sending => {
+const sending = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] = 'acknowledged'): SentRecord => {
   return {
     key: null,
     number: 0,
@@ -54,7 +54,7 @@ test('brokenAtMs returns the start of the first step that breaks something', () 
   const { steps } = planDrill(readFileSync(file, 'utf8'), 'a drill');
   const records = steps.map((_, index) => step(index, index === 2 ? 'load' : 'wait', index * 1000));
   // The third step crashes a member.
-  expect(brokenAtMs({ steps: records, plan: { steps } })).toBe(2000);
-  expect(brokenAtMs({ steps: [step(0, 'wait', 5), step(1, 'fault', 700)], plan: { steps: [] } })).toBe(700);
-  expect(brokenAtMs({ steps: [step(0, 'wait', 5)], plan: { steps: [] } })).toBe(0);
+  expect(firstFaultAtMs({ steps: records, plan: { steps } })).toBe(2000);
+  expect(firstFaultAtMs({ steps: [step(0, 'wait', 5), step(1, 'fault', 700)], plan: { steps: [] } })).toBe(700);
+  expect(firstFaultAtMs({ steps: [step(0, 'wait', 5)], plan: { steps: [] } })).toBe(0);
 });

@@ -1,7 +1,7 @@
 // Computes the periods in which clients could not write or read.
 
 import type { Gap } from '../../../contract/drill-views.ts';
-import type { Sending } from '../../clients/paced-producer.ts';
+import type { SentRecord } from '../../clients/paced-producer.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 import type { Evidence } from './evidence.ts';
 
@@ -28,7 +28,7 @@ export function gapsOf({ clients, originMs, prefix }: Evidence, brokenMs: number
 const losses: ReadonlySet<string> = new Set(['crashMember', 'stopMember', 'hangMember', 'crashCopier', 'freezeCopier']);
 
 /** Returns the time of the first fault or client failure, or 0 if there was none. */
-export function brokenAtMs({
+export function firstFaultAtMs({
   steps,
   plan,
 }: {
@@ -48,7 +48,7 @@ function clippedTo(atMs: number, gap: Gap): readonly Gap[] {
  * Returns, per partition, the union of the periods in which records waited too long or failed. Consecutive failures
  * form one gap, even if each record was rejected immediately.
  */
-export function writeGaps(client: string, topic: string, sendings: readonly Sending[], originMs: number): Gap[] {
+export function writeGaps(client: string, topic: string, sendings: readonly SentRecord[], originMs: number): Gap[] {
   const byPartition = new Map<number, { fromMs: number; toMs: number; isFailing: boolean }[]>();
   for (const { sentMs, endMs, outcome, partition } of sendings) {
     if (endMs === null) continue;
@@ -77,6 +77,6 @@ export function writeGaps(client: string, topic: string, sendings: readonly Send
   );
 }
 
-export function longest(gaps: readonly Gap[]): number {
+export function longestGapMs(gaps: readonly Gap[]): number {
   return gaps.reduce((most, gap) => Math.max(most, gap.toMs - gap.fromMs), 0);
 }

@@ -1,15 +1,15 @@
 // Checks whether a group read each key's records in send order. Kafka preserves order within a partition, but a key
 // that moves to another partition can overtake its backlog in the old one.
 
-import type { Sending } from '../../clients/paced-producer.ts';
+import type { SentRecord } from '../../clients/paced-producer.ts';
 import { OffsetSet } from '../../clients/offset-set.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 
 type Read = Extract<HistoryEvent, { type: 'read' }>;
-type Sent = ReadonlyMap<string, { readonly sendings: readonly Pick<Sending, 'key'>[] }>;
+type Sent = ReadonlyMap<string, { readonly sendings: readonly Pick<SentRecord, 'key'>[] }>;
 
 /** Counts the records delivered after a newer record with the same key. Redeliveries are ignored. */
-export function overtakenIn(reads: readonly Read[], producers: Sent): number {
+export function countOvertaken(reads: readonly Read[], producers: Sent): number {
   const newest = new Map<string, number>();
   const seen = new Map<string, OffsetSet>();
   let count = 0;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { deliveryDrill, deliveryDrillName, deliveryFaults } from '../../labs/models/delivery-lab.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
-import type { Sending } from '../../clients/paced-producer.ts';
+import type { SentRecord } from '../../clients/paced-producer.ts';
 import { copiesOf, ledgersOf } from './ledger.ts';
 import { planDrill } from '../plan-drill.ts';
 
@@ -11,7 +11,7 @@ test.each(deliveryFaults)('the lab’s drill for $name is valid', (fault) => {
   expect(planDrill(deliveryDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
 });
 
-const sending = (number: number, changes: Partial<Sending> = {}): Sending => ({
+const sending = (number: number, changes: Partial<SentRecord> = {}): SentRecord => ({
   key: null,
   number,
   partition: 0,
@@ -38,7 +38,7 @@ const log = {
 };
 const failed = { outcome: 'failed', error: 'REQUEST_TIMED_OUT' } as const;
 
-function ledgerOf(client: string, sendings: Sending[]) {
+function ledgerOf(client: string, sendings: SentRecord[]) {
   const producer = plan.producers.find(({ name }) => name === client);
   if (producer === undefined) throw new Error(client);
   const history: HistoryEvent[] = [

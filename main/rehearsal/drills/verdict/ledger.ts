@@ -4,7 +4,7 @@
 import type { Ledger, LedgerBucket, LedgerRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog, HistoryEvent } from '../../delivery-checks/history.ts';
 import type { CopierLoad } from '../../clients/copier-load.ts';
-import type { PacedProducer, Sending } from '../../clients/paced-producer.ts';
+import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 
 /** Offsets of every copy, by `producer#number`. */
 export type Copies = ReadonlyMap<string, readonly number[]>;
@@ -101,7 +101,7 @@ function bucketOf(copies: number, isKnown: boolean): LedgerBucket {
   return isKnown ? 'lost' : 'unknown';
 }
 
-function answerText({ outcome, offset, error, isRefused }: Sending): string {
+function answerText({ outcome, offset, error, isRefused }: SentRecord): string {
   if (outcome === 'acknowledged') return offset === null ? 'written' : `written at ${offset}`;
   return `${error ?? 'nothing'}${isRefused ? '' : ', may be written'}`;
 }

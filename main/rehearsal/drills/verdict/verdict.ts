@@ -9,7 +9,7 @@ import { electionInput, electionsOf } from './elections.ts';
 import type { Evidence } from './evidence.ts';
 import { answerQuestions, checkBound, incidentExpectations } from './expectations.ts';
 import { clientFigures, clusterFigures, incidentFigures, withoutLogs, type Figures } from './figures.ts';
-import { brokenAtMs, gapsOf } from './gaps.ts';
+import { firstFaultAtMs, gapsOf } from './gaps.ts';
 import { shortTimeouts } from './kafka-timeouts.ts';
 import { copiesOf, ledgersOf } from './ledger.ts';
 import { violationsOf } from './promises.ts';
@@ -18,12 +18,12 @@ import { summaryOf } from './summary.ts';
 const lostRecordsMax = 100;
 const gapsMax = 500;
 
-export function judge(all: Evidence): DrillVerdict {
+export function computeVerdict(all: Evidence): DrillVerdict {
   const evidence = { ...all, logs: withoutDeadLetters(all) };
   const { plan, clients, failure, incident, prefix, originMs } = evidence;
   const stored = copiesOf(evidence.logs);
   const isRead = evidence.logs.length > 0;
-  const brokenMs = brokenAtMs(evidence);
+  const brokenMs = firstFaultAtMs(evidence);
   const gaps = gapsOf(evidence, brokenMs);
   const lostRecords: LostRecord[] = [];
   const producers = [...clients.producers.values()].map((producer) =>

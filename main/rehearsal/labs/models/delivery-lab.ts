@@ -1,21 +1,21 @@
 // The delivery-semantics lab runs seven producer and consumer configurations under the same fault. This module
 // generates a drill file for each fault.
 
-export type DeliveryWay = {
+export type DeliveryVariant = {
   /** The client's name in the drill. */
   readonly client: string;
   readonly title: string;
   readonly hint: string;
 };
 
-export const producerWays: readonly DeliveryWay[] = [
+export const producerVariants: readonly DeliveryVariant[] = [
   { client: 'acks-0', title: 'acks=0', hint: 'no acknowledgement' },
   { client: 'acks-1', title: 'acks=1', hint: 'acknowledged by the leader alone' },
   { client: 'retries', title: 'acks=all, not idempotent', hint: 'a retry can write a record twice' },
   { client: 'idempotent', title: 'acks=all, idempotent', hint: 'the leader detects retries' },
 ];
 
-export const consumerWays: readonly DeliveryWay[] = [
+export const consumerVariants: readonly DeliveryVariant[] = [
   { client: 'at-most-once', title: 'Commit offset, then write', hint: 'at most once' },
   { client: 'at-least-once', title: 'Write, then commit offset', hint: 'at least once' },
   {

@@ -138,15 +138,15 @@ export function skewOf(loads: readonly number[]): Skew {
 /** Above this utilisation, a consumer's lag fluctuates. */
 const calmBelow = 0.8;
 
-export type PlainCure = { readonly members: number; readonly busiest: number };
+export type SufficientConsumers = { readonly members: number; readonly busiest: number };
 
 /** Returns the fewest consumers that keep up without composite keys, or null if no number up to `membersMax` does. */
-export function plainCure(
+export function findSufficientConsumers(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],
   { partitions }: Layout,
   membersMax: number,
-): PlainCure | null {
+): SufficientConsumers | null {
   const { partitions: loads } = loadOf(setup, keys, { partitions, members: 1, keying: { kind: 'plain' } });
   for (let members = 1; members <= Math.min(partitions, membersMax); members++) {
     const owners = rangeOwners({ partitions, members });

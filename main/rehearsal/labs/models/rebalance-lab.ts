@@ -1,13 +1,13 @@
 // The rebalance lab applies one event to three groups that read the same topic with different protocols. This module
 // generates a drill file for each event.
 
-export type RebalanceWay = {
+export type RebalanceVariant = {
   /** The group's name in the drill. */
   readonly group: string;
   readonly title: string;
 };
 
-export const rebalanceWays: readonly RebalanceWay[] = [
+export const rebalanceVariants: readonly RebalanceVariant[] = [
   { group: 'eager', title: 'Classic, eager (range)' },
   { group: 'cooperative', title: 'Classic, cooperative-sticky' },
   { group: 'kip-848', title: 'KIP-848, the coordinator assigns' },
@@ -36,7 +36,7 @@ const membersAfter = { joins: 4, leaves: 2, dies: 2 } as const;
 export const rebalanceDrillName = (event: RebalanceEvent['name']): string => `rebalance-member-${event}`;
 
 export function rebalanceDrill({ name, title, story }: RebalanceEvent): string {
-  const all = (line: (group: string) => string): string => rebalanceWays.map(({ group }) => line(group)).join('\n');
+  const all = (line: (group: string) => string): string => rebalanceVariants.map(({ group }) => line(group)).join('\n');
   const stable = (members: number): string =>
     all((group) => `  - wait: { groupStable: { of: ${group}, members: ${members} }, within: 60s }`);
   return `name: ${rebalanceDrillName(name)}
