@@ -10,7 +10,7 @@ test('treats a duplicated Ctrl-C as one, and exits immediately on a later one', 
   process.emit('SIGINT');
   timeMs += 20;
   process.emit('SIGINT');
-  await end.whenAsked;
+  await end.whenRequested;
   expect(codes).toEqual([]);
   timeMs += 2000;
   process.emit('SIGINT');

@@ -1,6 +1,6 @@
 // Turns SIGINT, SIGTERM and SIGHUP into one promise. A second signal exits the process immediately.
 
-export type EndSignal = { readonly whenAsked: Promise<void>; now(): void; release(): void };
+export type EndSignal = { readonly whenRequested: Promise<void>; now(): void; release(): void };
 
 type Environment = {
   readonly process: Pick<NodeJS.Process, 'on' | 'off'> & { exit(code: number): void };
@@ -18,7 +18,7 @@ const sameKeyMs = 500;
 export function endSignal({ process, nowMs }: Environment = thisProcess): EndSignal {
   let askedMs: number | null = null;
   let resolveAsked: () => void = () => undefined;
-  const whenAsked = new Promise<void>((resolve) => (resolveAsked = resolve));
+  const whenRequested = new Promise<void>((resolve) => (resolveAsked = resolve));
   const now = (): void => {
     askedMs ??= nowMs();
     resolveAsked();
@@ -31,7 +31,7 @@ export function endSignal({ process, nowMs }: Environment = thisProcess): EndSig
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   for (const signal of signals) process.on(signal, receive);
   return {
-    whenAsked,
+    whenRequested,
     now,
     release: () => {
       for (const signal of signals) process.off(signal, receive);

@@ -9,7 +9,7 @@ function desk() {
     level: 'basic',
     places: { broker: ['1', '2'], topic: ['payments'], client: ['checkout'] },
     nowMs: () => 1000,
-    tell: () => undefined,
+    addNote: () => undefined,
     repair: (repair, place) => {
       if (place === '2') return Promise.reject(new Error('it does not start'));
       done.push(`${repair} ${place}`);

@@ -17,7 +17,7 @@ export class ClusterPublisher {
   readonly #clock: Clock;
   readonly #supervisor: Supervisor;
   readonly #pushes: Pushes;
-  readonly #veil: IncidentFilter;
+  readonly #incidentFilter: IncidentFilter;
   readonly #recorders = new Set<(delta: ClusterDelta) => void>();
   #timer: Timer | null = null;
 
@@ -25,11 +25,11 @@ export class ClusterPublisher {
     this.#clock = clock;
     this.#supervisor = supervisor;
     this.#pushes = pushes;
-    this.#veil = new IncidentFilter(() => supervisor.brokers());
+    this.#incidentFilter = new IncidentFilter(() => supervisor.brokers());
   }
 
   view(): ClusterView {
-    return this.#veil.view(this.#supervisor.view.view());
+    return this.#incidentFilter.view(this.#supervisor.view.view());
   }
 
   /** Returns the view and the number of the last delta, which the next delta follows. */
@@ -42,14 +42,14 @@ export class ClusterPublisher {
   figures(): WorkspaceFigures {
     const { view, topology } = this.#supervisor;
     const externalBootstrap = externalBootstrapOf(topology);
-    const brokers = view.brokerViews().map((broker) => this.#veil.broker(broker));
+    const brokers = view.brokerViews().map((broker) => this.#incidentFilter.broker(broker));
     const sum = (name: 'bytesInPerSecond' | 'residentBytes') =>
       brokers.reduce((total, broker) => total + (broker[name] ?? 0), 0);
     return {
       clusterId: view.facts.clusterId,
       bootstrap: view.facts.bootstrap,
       ...(externalBootstrap === null ? {} : { externalBootstrap }),
-      state: this.#veil.state(view.facts.state),
+      state: this.#incidentFilter.state(view.facts.state),
       brokersUp: brokers.filter(isUp).length,
       brokerCount: brokers.length,
       ...view.userFigures(),
@@ -60,11 +60,11 @@ export class ClusterPublisher {
 
   /** Returns the faults that are visible to the user. */
   faults(): readonly ActiveFault[] {
-    return this.#veil.faults(this.#supervisor.listFaults());
+    return this.#incidentFilter.faults(this.#supervisor.listFaults());
   }
 
   /** Gives a drill the unfiltered view, and control of the incident filter. */
-  forDrill(): Pick<DrillWorld, 'view' | 'follow' | 'veil'> {
+  forDrill(): Pick<DrillWorld, 'view' | 'follow' | 'incidentFilter'> {
     const { view } = this.#supervisor;
     return {
       view: () => view.view(),
@@ -74,11 +74,11 @@ export class ClusterPublisher {
         this.#recorders.add(receive);
         return { snapshot: view.view(), end: () => this.#recorders.delete(receive) };
       },
-      veil: {
-        over: (control) => this.#veil.over(control),
+      incidentFilter: {
+        over: (control) => this.#incidentFilter.over(control),
         // Pages still hold the filtered view, so force them to fetch a new snapshot.
         lift: () => {
-          const hid = this.#veil.lift();
+          const hid = this.#incidentFilter.lift();
           if (hid) view.skipNumber();
           return hid;
         },
@@ -105,6 +105,6 @@ export class ClusterPublisher {
     const delta = this.#supervisor.view.takeDelta();
     if (delta === null) return;
     for (const record of this.#recorders) record(delta);
-    this.#pushes.push('cluster.delta', this.#veil.delta(delta));
+    this.#pushes.push('cluster.delta', this.#incidentFilter.delta(delta));
   }
 }

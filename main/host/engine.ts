@@ -101,7 +101,7 @@ export class Engine implements HostedCluster {
     this.#workload = new DemoWorkload({
       clock: runtime.clock,
       bootstrap: bootstrapOf(topology),
-      placeOf: socketAddressResolver(this.#socketDirectory),
+      resolveAddress: socketAddressResolver(this.#socketDirectory),
       replicationFactor: Math.min(3, topology.brokers.length),
       names: () => chooseDemoNames(runtime, this.#endpoints, this.supervisor.view.view().groups),
       untilKnown: (topic) => untilDemoTopicIsKnown(runtime, this.#endpoints, topic),
@@ -193,7 +193,7 @@ export class Engine implements HostedCluster {
     const [started] = await Promise.all([starting, this.#provideSchemaRegistry(starting)]);
     await provideScramUsers(this.#runtime, this.supervisor.topology, this.#renewedUsers);
     await createFirstTopics(this.#runtime, this.#endpoints, this.#firstTopics);
-    await this.#takeBackLeft();
+    await this.#restoreLeftoverQuotas();
     return started;
   }
 
@@ -328,13 +328,13 @@ export class Engine implements HostedCluster {
   async #started(starting: Promise<void>): Promise<void> {
     this.#writeRunning();
     await starting;
-    await this.#takeBackLeft();
+    await this.#restoreLeftoverQuotas();
   }
 
   /** Reverts cordons and quotas left by interrupted operations. Failures are retried at the next start. */
-  async #takeBackLeft(): Promise<void> {
+  async #restoreLeftoverQuotas(): Promise<void> {
     await this.#fleet.liftCordons().catch(() => undefined);
-    await this.#drills.takeBackLeft().catch(() => undefined);
+    await this.#drills.restoreLeftoverQuotas().catch(() => undefined);
   }
 
   #writeRunning(): void {

@@ -27,7 +27,7 @@ export type DrillWorld = {
   readonly prefix: string;
   view(): ClusterView;
   /** Hides an incident's faults from the screens. */
-  readonly veil: Pick<IncidentFilter, 'over' | 'lift'>;
+  readonly incidentFilter: Pick<IncidentFilter, 'over' | 'lift'>;
   /** Returns the current view and passes later deltas to `receive` until `end` is called. */
   follow(receive: (delta: ClusterDelta) => void): { readonly snapshot: ClusterView; end(): void };
   /** Records a drill step in the cluster's journal. */

@@ -55,14 +55,14 @@ async function runApp(parsed: Parsed): Promise<number> {
       console.log(
         asJson ? JSON.stringify({ ...processFields(), uiUrl: ui.url }) : `Highwater is at ${ui.url}#/workspaces`,
       );
-      await end.whenAsked;
+      await end.whenRequested;
       return 0;
     }
     const started = workspaces.startHome();
     workspaces.setUiUrl(ui.url);
     forgetEntry = open();
     if (!asJson) console.log(`Highwater is at ${ui.url}`);
-    const ready = await Promise.race([started, end.whenAsked.then(() => null)]);
+    const ready = await Promise.race([started, end.whenRequested.then(() => null)]);
     if (ready !== null) {
       const { readyMs } = ready;
       console.log(
@@ -73,7 +73,7 @@ async function runApp(parsed: Parsed): Promise<number> {
           .startWorkload(demoMessagesPerSecond)
           .catch((error: unknown) => console.error('demo workload:', error));
       }
-      await end.whenAsked;
+      await end.whenRequested;
     }
     if (!asJson) console.log('Shutting down…');
     return 0;

@@ -78,7 +78,7 @@ async function runOne(subject: string, parsed: Parsed): Promise<number> {
     dataDir: makeTemporaryDirectory('highwater-drill-'),
     brokerScript,
     onProgress: (progress) => printer?.show(progress),
-    onStart: (started) => void end.whenAsked.then(() => started.abort()),
+    onStart: (started) => void end.whenRequested.then(() => started.abort()),
   });
   end.release();
   return reportResult(record, parsed);
@@ -117,7 +117,7 @@ async function incident(subject: string | undefined, parsed: Parsed): Promise<nu
     isOnCall: true,
     onProgress: (progress) => desk.take(progress),
     onStart: (started, bootstrap) => {
-      void end.whenAsked.then(() => started.abort());
+      void end.whenRequested.then(() => started.abort());
       if (started.onCall !== null) desk.open(started.onCall, { bootstrap, dataDir, seed });
     },
   });

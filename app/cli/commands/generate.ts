@@ -34,7 +34,7 @@ export async function run(args: string[]): Promise<number> {
   const opened = await openCluster(parsed, { readOnly: false, registryUrl: text(parsed, 'registry') });
   try {
     const value = fromFile ?? (await registryPart(parsed, topic, opened));
-    const result = await write(opened.client, { topic, plan: { ...rest, value } }, pace, end.whenAsked);
+    const result = await write(opened.client, { topic, plan: { ...rest, value } }, pace, end.whenRequested);
     console.log(parsed.values['json'] === true ? JSON.stringify({ topic, ...result }) : wordsOf(topic, result));
     return result.failed > 0 ? 1 : 0;
   } finally {

@@ -31,7 +31,7 @@ export async function run(args: string[]): Promise<number> {
     process.stdin.once('end', resolve);
   });
   await server.connect(new StdioServerTransport());
-  await Promise.race([end.whenAsked, closed]);
+  await Promise.race([end.whenRequested, closed]);
   await server.close();
   await cluster.stop();
   return 0;

@@ -37,7 +37,7 @@ export async function run(args: string[]): Promise<number> {
     partitions,
     dataDir: makeTemporaryDirectory('highwater-probe-'),
     brokerScript,
-    onStart: (probe) => void end.whenAsked.then(() => probe.abort()),
+    onStart: (probe) => void end.whenRequested.then(() => probe.abort()),
     ...(isJson ? {} : { onResult: (result) => console.log(resultLine(result)) }),
     ...(parsed.values['output'] === true
       ? { onOutput: (instance, line) => console.error(`${instance}: ${line}`) }

@@ -55,7 +55,7 @@ async function runCluster(parsed: Parsed): Promise<number> {
   let ui: UiServer | null = null;
   try {
     releaseMemoryWhenIdle(supervisorFloorBytes);
-    const { readyMs } = await Promise.race([workspaces.startHome(), end.whenAsked.then(() => ({ readyMs: -1 }))]);
+    const { readyMs } = await Promise.race([workspaces.startHome(), end.whenRequested.then(() => ({ readyMs: -1 }))]);
     if (readyMs >= 0) {
       if (parsed.values['ui'] === true) {
         const { serveUi } = await import('../../browser/server.ts');
@@ -64,7 +64,7 @@ async function runCluster(parsed: Parsed): Promise<number> {
       }
       const uiUrl = ui?.url ?? null;
       console.log(asJson ? readyLine(engine, readyMs, uiUrl) : readyText(engine, readyMs, uiUrl, isEphemeral(parsed)));
-      await end.whenAsked;
+      await end.whenRequested;
     }
     if (!asJson) console.log('Shutting down…');
     return 0;

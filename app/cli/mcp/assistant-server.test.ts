@@ -27,7 +27,7 @@ async function assistant(change: Partial<AssistantOptions> = {}) {
     version: '1',
     mayChange: false,
     mayRunPrograms: false,
-    lagLookMs: 1,
+    lagPollIntervalMs: 1,
     cluster: () =>
       Promise.resolve({
         bootstrap: 'localhost:9092',

@@ -35,12 +35,12 @@ export type AssistantOptions = {
   readonly mayChange: boolean;
   readonly mayRunPrograms: boolean;
   /** The time between the two polls of `explain_lag`. */
-  readonly lagLookMs?: number;
+  readonly lagPollIntervalMs?: number;
   cluster(): Promise<OpenCluster>;
   log(line: string): void;
 };
 
-const lagLookMsDefault = 5000;
+const lagPollIntervalMsDefault = 5000;
 const messagesMax = 100;
 const valueBytesMax = 4096;
 const topicsMax = 500;
@@ -75,7 +75,7 @@ async function viewOf({ request }: OpenCluster): Promise<ClusterView> {
 }
 
 function addReading(server: McpServer, options: AssistantOptions): void {
-  const { lagLookMs = lagLookMsDefault } = options;
+  const { lagPollIntervalMs = lagPollIntervalMsDefault } = options;
   const { registerTool } = boundTo(server);
   registerTool(
     'describe_cluster',
@@ -136,7 +136,7 @@ function addReading(server: McpServer, options: AssistantOptions): void {
   registerTool(
     'explain_lag',
     {
-      description: `Why a consumer group is behind: polls it twice, ${lagLookMs / 1000} s apart.`,
+      description: `Why a consumer group is behind: polls it twice, ${lagPollIntervalMs / 1000} s apart.`,
       inputSchema: { group: z.string() },
       annotations: reads,
     },
@@ -145,7 +145,7 @@ function addReading(server: McpServer, options: AssistantOptions): void {
       const poll = async () => (await viewOf(cluster)).groups.find(({ groupId }) => groupId === group) ?? null;
       const before = await poll();
       const startMs = performance.now();
-      await pause(lagLookMs);
+      await pause(lagPollIntervalMs);
       await cluster.look();
       const now = await poll();
       if (now === null) throw new Error(`there is no group ${group}; list_groups names them`);

@@ -14,14 +14,14 @@ export type AddressResolver = (broker: { readonly host: string; readonly port: n
 
 export class BrokerSockets {
   readonly #clock: Clock;
-  readonly #placeOf: AddressResolver;
+  readonly #resolveAddress: AddressResolver;
   /** Open sockets, each with the `host:port` of its broker. */
   readonly #open = new Map<Socket, string>();
   readonly #avoidedUntilMs = new Map<string, number>();
 
-  constructor(clock: Clock, placeOf: AddressResolver) {
+  constructor(clock: Clock, resolveAddress: AddressResolver) {
     this.#clock = clock;
-    this.#placeOf = placeOf;
+    this.#resolveAddress = resolveAddress;
   }
 
   readonly connect: ISocketFactory = ({ host, port, onConnect }) => {
@@ -31,7 +31,7 @@ export class BrokerSockets {
     if (isAvoided) return socket.destroy(unresponsive(broker));
     this.#open.set(socket, broker);
     socket.once('close', () => this.#open.delete(socket));
-    return socket.connect(this.#placeOf({ host, port }), onConnect);
+    return socket.connect(this.#resolveAddress({ host, port }), onConnect);
   };
 
   /** Closes all connections to `broker` (`host:port`) and refuses new ones for `durationMs`. */

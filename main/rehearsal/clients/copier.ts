@@ -31,7 +31,7 @@ export type CopierOptions = {
   readonly to: string;
   /** The process name, such as `ledger-1`, which also labels its timeline lane. */
   readonly name: string;
-  tell(mark: Omit<ClientMark, 'count' | 'untilMs'>): void;
+  addMark(mark: Omit<ClientMark, 'count' | 'untilMs'>): void;
   copied(count: number): void;
   /** Reports the side effect outside Kafka for each record, such as charging a card or inserting a database row. */
   worked(partition: number, offsets: readonly number[]): void;
@@ -154,7 +154,7 @@ export class Copier {
   }
 
   async #run(): Promise<void> {
-    this.#tell('joined', 'started');
+    this.#addMark('joined', 'started');
     while (this.#state === 'running') {
       try {
         await this.#begin();
@@ -163,11 +163,11 @@ export class Copier {
       } catch (error) {
         if (error instanceof Ended) break;
         if (error instanceof Fenced) {
-          this.#tell('failed', `fenced: ${error.message}`);
+          this.#addMark('failed', `fenced: ${error.message}`);
           this.#options.fenced();
           break;
         }
-        this.#tell('error', errorMessage(error));
+        this.#addMark('error', errorMessage(error));
         await pause(this.#options.runtime.clock, retryMs);
       }
     }
@@ -251,7 +251,7 @@ export class Copier {
         await this.#betweenWrites();
         this.#work(turn);
         // Do not retry, because a second attempt could write a duplicate.
-        await this.#produceOnce(turn).catch((error: unknown) => this.#tell('error', String(error)));
+        await this.#produceOnce(turn).catch((error: unknown) => this.#addMark('error', String(error)));
         return;
       case 'at-least-once':
         this.#work(turn);
@@ -276,17 +276,17 @@ export class Copier {
   /** The point between the two writes at which a requested crash or freeze happens. */
   async #betweenWrites(): Promise<void> {
     if (this.#dieBetween) {
-      this.#tell('crashed', 'crashed between its two writes');
+      this.#addMark('crashed', 'crashed between its two writes');
       throw new Ended();
     }
     if (!this.#freezeBetween) return;
     this.#freezeBetween = false;
-    this.#tell('frozen', 'frozen between its two writes');
+    this.#addMark('frozen', 'frozen between its two writes');
     this.#isFrozen = true;
     await new Promise<void>((resolve) => (this.#thaw = resolve));
     this.#isFrozen = false;
     this.#thaw = null;
-    this.#tell('frozen', 'resumed: continues where it stopped');
+    this.#addMark('frozen', 'resumed: continues where it stopped');
   }
 
   #copiesOf({ partition, offsets }: CopyBatch) {
@@ -354,7 +354,7 @@ export class Copier {
         if (error instanceof Fenced || this.#options.plan.mode === 'at-most-once') throw error;
         said = errorMessage(error);
       }
-      this.#tell('error', `${what}: ${said}`);
+      this.#addMark('error', `${what}: ${said}`);
       await pause(this.#options.runtime.clock, retryMs);
       const { from, to, identity } = this.#options;
       this.#client.forgetCoordinator(identity);
@@ -363,9 +363,9 @@ export class Copier {
     throw new Ended();
   }
 
-  #tell(kind: ClientMark['kind'], text: string): void {
-    const { runtime, name, tell } = this.#options;
-    tell({ atMs: runtime.clock.monotonicMs(), client: name, kind, text });
+  #addMark(kind: ClientMark['kind'], text: string): void {
+    const { runtime, name, addMark } = this.#options;
+    addMark({ atMs: runtime.clock.monotonicMs(), client: name, kind, text });
   }
 }
 

@@ -14,7 +14,7 @@ import { loadKafka, type LoadedKafka } from './kafkajs.ts';
 export type DemoWorkloadOptions = {
   readonly clock: Clock;
   readonly bootstrap: string;
-  readonly placeOf: AddressResolver;
+  readonly resolveAddress: AddressResolver;
   readonly replicationFactor: number;
   /** Called on the first start. If omitted, the default names are used. */
   readonly names?: () => Promise<DemoNames>;
@@ -69,7 +69,7 @@ export class DemoWorkload {
 
   constructor(options: DemoWorkloadOptions) {
     this.#options = options;
-    this.#sockets = new BrokerSockets(options.clock, options.placeOf);
+    this.#sockets = new BrokerSockets(options.clock, options.resolveAddress);
   }
 
   async start(messagesPerSecond: number): Promise<void> {

@@ -165,7 +165,7 @@ export class GroupLoad {
   }
 
   /** Makes every record processable again. */
-  mend(): void {
+  clearPoison(): void {
     this.#poison = null;
   }
 

@@ -39,9 +39,9 @@ export class GroupMember {
     const requestTimeoutMs = Math.max(1000, Math.min(5000, plan.sessionTimeoutMs / 3));
     this.#control = new ClusterClient({ ...client, requestTimeoutMs });
     this.#fetcher = new ClusterClient({ ...client, requestTimeoutMs });
-    const tell = this.#tell;
-    this.#session = new GroupSession(tell, () => this.#assignment.drop());
-    const ofGroup = { ...options, client: this.#control, session: this.#session, tell };
+    const addMark = this.#addMark;
+    this.#session = new GroupSession(addMark, () => this.#assignment.drop());
+    const ofGroup = { ...options, client: this.#control, session: this.#session, addMark };
     this.#assignment = new Assignment(ofGroup);
     const ofMembership = { ...ofGroup, assignment: this.#assignment };
     this.#membership =
@@ -51,7 +51,7 @@ export class GroupMember {
       client: this.#fetcher,
       control: this.#control,
       assignment: this.#assignment,
-      tell,
+      addMark,
       onPoll: () => {
         this.#polledMs = this.#nowMs;
         this.#awaitsPoll = false;
@@ -103,7 +103,7 @@ export class GroupMember {
     this.#state = 'ended';
     this.#reader.abandon();
     this.#close();
-    this.#tell('crashed', 'crashed without leaving the group');
+    this.#addMark('crashed', 'crashed without leaving the group');
     this.#assignment.drop();
   }
 
@@ -116,8 +116,8 @@ export class GroupMember {
     return this.#options.runtime.clock.monotonicMs();
   }
 
-  readonly #tell: AddMark = (kind, text) =>
-    this.#options.tell({ atMs: this.#nowMs, client: this.#options.name, kind, text });
+  readonly #addMark: AddMark = (kind, text) =>
+    this.#options.addMark({ atMs: this.#nowMs, client: this.#options.name, kind, text });
 
   async #stayInGroup(): Promise<void> {
     const { clock } = this.#options.runtime;
@@ -132,7 +132,7 @@ export class GroupMember {
         if (this.#state !== 'running') return;
         if (!(error instanceof Rejoin)) {
           this.#control.forgetCoordinator(this.#options.groupId);
-          this.#tell('error', errorReason(error));
+          this.#addMark('error', errorReason(error));
         }
         await pause(clock, retryMs);
       }
@@ -143,7 +143,7 @@ export class GroupMember {
     // A rebalancing group may reject the commit. Leave regardless.
     await this.#assignment.commit().catch(() => undefined);
     await this.#membership.leave();
-    this.#tell('left', 'left the group');
+    this.#addMark('left', 'left the group');
   }
 
   get #isPollLate(): boolean {
@@ -157,6 +157,6 @@ export class GroupMember {
     this.#assignment.drop();
     await this.#membership.leave().catch(() => undefined);
     this.#session.end();
-    this.#tell('left', 'left the group: exceeded max.poll.interval.ms');
+    this.#addMark('left', 'left the group: exceeded max.poll.interval.ms');
   }
 }

@@ -34,7 +34,7 @@ export type PacedProducerOptions = {
   readonly plan: ProducerPlan;
   readonly topic: string;
   readonly history: HistoryEvent[];
-  tell(mark: NewClientMark): void;
+  addMark(mark: NewClientMark): void;
 };
 
 const tickMs = 10;
@@ -48,7 +48,7 @@ const pendingMax = 20_000;
 
 export class PacedProducer {
   readonly plan: ProducerPlan;
-  readonly sendings: SentRecord[] = [];
+  readonly sentRecords: SentRecord[] = [];
   readonly #options: PacedProducerOptions;
   #producer: ClientProducer;
   /** Producers replaced by a restart that are still delivering their last records. */
@@ -56,7 +56,7 @@ export class PacedProducer {
   #nextKey: KeySource;
   #rate: number;
   #timer: Timer | null = null;
-  #owed = 0;
+  #recordsDue = 0;
   #lastTickMs = 0;
   #acknowledged = 0;
   #failed = 0;
@@ -136,17 +136,17 @@ export class PacedProducer {
 
   /** Returns the age of the oldest pending record, or 0 if there is none. */
   unansweredMs(nowMs: number): number {
-    while (this.sendings[this.#firstPending]?.outcome !== 'pending' && this.#firstPending < this.sendings.length)
+    while (this.sentRecords[this.#firstPending]?.outcome !== 'pending' && this.#firstPending < this.sentRecords.length)
       this.#firstPending += 1;
-    const oldest = this.sendings[this.#firstPending];
+    const oldest = this.sentRecords[this.#firstPending];
     return oldest === undefined ? 0 : nowMs - oldest.sentMs;
   }
 
   /** Whether every recent record was acknowledged within `withinMs`, or still can be. */
   isAnswered(withinMs: number, nowMs: number): boolean {
     if (this.unansweredMs(nowMs) > withinMs) return false;
-    for (let index = this.sendings.length - 1; index >= 0; index--) {
-      const { sentMs, endMs, outcome } = this.sendings[index] ?? { sentMs: 0, endMs: 0, outcome: 'pending' };
+    for (let index = this.sentRecords.length - 1; index >= 0; index--) {
+      const { sentMs, endMs, outcome } = this.sentRecords[index] ?? { sentMs: 0, endMs: 0, outcome: 'pending' };
       if (sentMs < nowMs - withinMs - answeredWindowMs) return true;
       if (outcome === 'failed' || (endMs ?? nowMs) - sentMs > withinMs) return false;
     }
@@ -155,8 +155,8 @@ export class PacedProducer {
 
   /** Whether any record sent at or after `sinceMs` has been acknowledged. */
   acknowledgedSince(sinceMs: number): boolean {
-    for (let index = this.sendings.length - 1; index >= 0; index--) {
-      const sending = this.sendings[index];
+    for (let index = this.sentRecords.length - 1; index >= 0; index--) {
+      const sending = this.sentRecords[index];
       if (sending === undefined || sending.sentMs < sinceMs) return false;
       if (sending.outcome === 'acknowledged') return true;
     }
@@ -191,19 +191,19 @@ export class PacedProducer {
     const nowMs = clock.monotonicMs();
     this.#timer = clock.at(nowMs + tickMs, () => this.#tick());
     // After a stall, catch up on at most one second of records.
-    this.#owed += (this.#rate * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
+    this.#recordsDue += (this.#rate * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
     this.#lastTickMs = nowMs;
-    while (this.#owed >= 1) {
-      this.#owed -= 1;
-      const pending = this.sendings.length - this.#acknowledged - this.#failed;
-      if (pending >= pendingMax || this.sendings.length >= recordsMax) continue;
+    while (this.#recordsDue >= 1) {
+      this.#recordsDue -= 1;
+      const pending = this.sentRecords.length - this.#acknowledged - this.#failed;
+      if (pending >= pendingMax || this.sentRecords.length >= recordsMax) continue;
       if (!this.#send()) return;
     }
   }
 
   #send(): boolean {
     const { plan, topic, history } = this.#options;
-    const number = this.sendings.length;
+    const number = this.sentRecords.length;
     const name = { producer: plan.name, number };
     const value = Buffer.from(nameToText(name).padEnd(plan.valueBytes, '.'), 'latin1');
     const sentMs = this.#nowMs;
@@ -240,37 +240,38 @@ export class PacedProducer {
       }
     });
     if (!isTaken) return false;
-    this.sendings.push(sending);
+    this.sentRecords.push(sending);
     return true;
   }
 
   #onEvent(event: ProducerEvent): void {
-    const { plan, tell } = this.#options;
+    const { plan, addMark } = this.#options;
     const where = `${event.topic}-${event.partition}`;
     const base = { atMs: this.#nowMs, client: plan.name, partition: where };
     if (event.type === 'new-epoch') {
       // Omit the epoch number, so that repeated events have the same text.
-      tell({ ...base, kind: 'note', text: `continues with a new producer epoch on ${where}` });
+      addMark({ ...base, kind: 'note', text: `continues with a new producer epoch on ${where}` });
       return;
     }
     if (event.type === 'refreshed') {
       const { leader, isNew } = event;
-      if (isNew) tell({ ...base, kind: 'leader', text: `learns from metadata that broker ${leader} leads ${where}` });
-      else if (leader < 0) tell({ ...base, kind: 'refresh', text: `refreshes metadata: ${where} has no leader` });
-      else tell({ ...base, kind: 'refresh', text: `refreshes metadata: broker ${leader} leads ${where}` });
+      if (isNew)
+        addMark({ ...base, kind: 'leader', text: `learns from metadata that broker ${leader} leads ${where}` });
+      else if (leader < 0) addMark({ ...base, kind: 'refresh', text: `refreshes metadata: ${where} has no leader` });
+      else addMark({ ...base, kind: 'refresh', text: `refreshes metadata: broker ${leader} leads ${where}` });
       return;
     }
     if (event.type === 'recovered') {
-      tell({ ...base, kind: 'recovered', text: `resumes writing to ${where}` });
+      addMark({ ...base, kind: 'recovered', text: `resumes writing to ${where}` });
       return;
     }
     if (event.type === 'unreachable') {
-      tell({ ...base, kind: 'error', text: `can't reach broker ${event.leader}, which leads ${where}: retries` });
+      addMark({ ...base, kind: 'error', text: `can't reach broker ${event.leader}, which leads ${where}: retries` });
       return;
     }
     this.refusals.set(event.error, (this.refusals.get(event.error) ?? 0) + 1);
-    if (event.type === 'retry') tell({ ...base, kind: 'error', text: `${event.error} from ${where}: retries` });
-    else tell({ ...base, kind: 'failed', text: `gives up on ${where}: ${event.error}` });
+    if (event.type === 'retry') addMark({ ...base, kind: 'error', text: `${event.error} from ${where}: retries` });
+    else addMark({ ...base, kind: 'failed', text: `gives up on ${where}: ${event.error}` });
   }
 }
 

@@ -12,7 +12,7 @@ export type RegistrarOptions = {
   readonly registryUrl: string;
   readonly plan: RegistrarPlan;
   readonly subject: string;
-  readonly tell: (mark: Omit<ClientMark, 'count' | 'untilMs'>) => void;
+  readonly addMark: (mark: Omit<ClientMark, 'count' | 'untilMs'>) => void;
 };
 
 export type Registration = {
@@ -80,7 +80,7 @@ export class Registrar {
   }
 
   async #register(text: string, sentMs: number): Promise<void> {
-    const { clock, plan, subject, tell } = this.#options;
+    const { clock, plan, subject, addMark } = this.#options;
     while (clock.monotonicMs() < this.#untilMs) {
       try {
         const path = `/subjects/${encodeURIComponent(subject)}/versions`;
@@ -91,10 +91,15 @@ export class Registrar {
         this.acknowledged.push({ text, sentMs, endMs, id });
         const tookMs = Math.round(endMs - sentMs);
         if (tookMs >= slowFromMs)
-          tell({ atMs: endMs, client: plan.name, kind: 'recovered', text: `registered a schema after ${tookMs} ms` });
+          addMark({
+            atMs: endMs,
+            client: plan.name,
+            kind: 'recovered',
+            text: `registered a schema after ${tookMs} ms`,
+          });
         return;
       } catch (error) {
-        tell({ atMs: clock.monotonicMs(), client: plan.name, kind: 'error', text: errorMessage(error) });
+        addMark({ atMs: clock.monotonicMs(), client: plan.name, kind: 'error', text: errorMessage(error) });
         await this.#sleepUntil(clock.monotonicMs() + retryMs);
       }
     }

@@ -165,7 +165,7 @@ async function actOnProgram(action: ProgramAction, clients: DrillClients): Promi
     case 'disturb': {
       const { moment, isAtStart } = action;
       // Wait for in-flight records first, so that they are not attributed to the time before the disturbance.
-      await program.rest();
+      await program.drain();
       const { counts, struckMs, stoodStill } = await runTrial(program, moment, isAtStart);
       if (struckMs === null) return `it sent no ${moment.api}`;
       const { records, lost, twice } = counts;

@@ -36,16 +36,16 @@ export class ChangedQuotas {
   }
 
   /** Restores all quotas at the end of a run. */
-  takeBack(client: ClusterClient): Promise<void> {
-    return this.#takeBack(client, () => Promise.resolve(true));
+  restore(client: ClusterClient): Promise<void> {
+    return this.#restore(client, () => Promise.resolve(true));
   }
 
   /** Restores the quotas of an interrupted run, except those that were changed again since. */
-  takeBackLeft(client: ClusterClient): Promise<void> {
-    return this.#takeBack(client, async ({ clientId, given }) => given.includes(await quotaOf(client, clientId)));
+  restoreLeftoverQuotas(client: ClusterClient): Promise<void> {
+    return this.#restore(client, async ({ clientId, given }) => given.includes(await quotaOf(client, clientId)));
   }
 
-  async #takeBack(client: ClusterClient, isDue: (change: Change) => Promise<boolean>): Promise<void> {
+  async #restore(client: ClusterClient, isDue: (change: Change) => Promise<boolean>): Promise<void> {
     for (const change of this.#changes.all) {
       if (await isDue(change)) await setQuota(client, change.clientId, change.before);
       this.#changes.write(this.#without(change.clientId));

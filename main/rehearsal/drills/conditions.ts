@@ -30,7 +30,7 @@ export type RunFacts = {
   copier(name: string): CopierFacts | null;
   registrar(name: string): RegistrarFacts | null;
   /** The time of the last fault or repair, and the cluster's state just before it. */
-  readonly turn: FaultSnapshot;
+  readonly lastFault: FaultSnapshot;
   /** Counts at the moment when the wait began. */
   readonly baseline: Baseline;
   /** Journal events since the last fault or repair, oldest first. */
@@ -115,7 +115,7 @@ export function checkWait(wait: Wait, facts: RunFacts): ConditionResult {
       return { isMet: (off === undefined) === (wait.kind === 'well'), seen: off?.seen ?? 'the clients are healthy' };
     }
     case 'writesResume': {
-      const isMet = facts.producer(wait.by)?.acknowledgedSince(facts.turn.atMs) === true;
+      const isMet = facts.producer(wait.by)?.acknowledgedSince(facts.lastFault.atMs) === true;
       return { isMet, seen: isMet ? 'acknowledged again' : 'no record sent since the fault is acknowledged' };
     }
     case 'writesStall': {
@@ -155,11 +155,11 @@ type StateWait = Exclude<
 >;
 
 function checkState(wait: StateWait, facts: RunFacts): ConditionResult {
-  const { view, turn } = facts;
+  const { view, lastFault } = facts;
   switch (wait.kind) {
     case 'newLeader': {
       const partition = partitionOf(facts, wait.of);
-      const before = partition === undefined ? -1 : turn.leaders.get(`${partition.topic}-${partition.partition}`);
+      const before = partition === undefined ? -1 : lastFault.leaders.get(`${partition.topic}-${partition.partition}`);
       const leader = partition?.leader ?? -1;
       return { isMet: leader >= 0 && leader !== before, seen: leader < 0 ? 'no leader' : `broker ${leader} leads` };
     }
@@ -174,7 +174,7 @@ function checkState(wait: StateWait, facts: RunFacts): ConditionResult {
     }
     case 'newController': {
       const { leaderId, epoch } = view.quorum;
-      const isMet = leaderId !== null && epoch > turn.quorumEpoch;
+      const isMet = leaderId !== null && epoch > lastFault.quorumEpoch;
       return {
         isMet,
         seen: leaderId === null ? `no controller in epoch ${epoch}` : `node ${leaderId}, epoch ${epoch}`,

@@ -65,7 +65,7 @@ export class DrillClients {
       topic: prefix + plan.topic,
       random: seededRandom(this.#seed, 'producer', name),
       history: this.history,
-      tell: (mark) => this.#tell(mark),
+      addMark: (mark) => this.#addMark(mark),
     });
     this.producers.set(name, producer);
     await producer.start();
@@ -84,7 +84,7 @@ export class DrillClients {
       deadLetters: plan.deadLetters === null ? null : prefix + plan.deadLetters,
       random: seededRandom(this.#seed, 'group', name),
       history: this.history,
-      tell: (mark) => this.#tell(mark),
+      addMark: (mark) => this.#addMark(mark),
     });
     this.groups.set(name, group);
     for (let count = 0; count < plan.members; count++) group.addMember();
@@ -105,7 +105,7 @@ export class DrillClients {
         from: prefix + plan.from,
         to: prefix + plan.to,
         random: seededRandom(this.#seed, 'copier', name),
-        tell: (mark) => this.#tell(mark),
+        addMark: (mark) => this.#addMark(mark),
       });
     this.copiers.set(name, load);
     return load.startProcess();
@@ -119,7 +119,7 @@ export class DrillClients {
     const program = new ProgramUnderTest({
       world: this.#world,
       plan,
-      tell: (client, text) => this.note({ atMs: clock.monotonicMs(), client, kind: 'note', text }),
+      onOutput: (client, text) => this.note({ atMs: clock.monotonicMs(), client, kind: 'note', text }),
     });
     this.programs.set(name, program);
     await program.start();
@@ -132,7 +132,7 @@ export class DrillClients {
     if (plan === undefined || !registryUrl) return;
     const { clock } = this.#world.runtime;
     const subject = this.#world.prefix + plan.subject;
-    const registrar = new Registrar({ clock, registryUrl, plan, subject, tell: (mark) => this.#tell(mark) });
+    const registrar = new Registrar({ clock, registryUrl, plan, subject, addMark: (mark) => this.#addMark(mark) });
     this.registrars.set(name, registrar);
     registrar.start();
   }
@@ -171,14 +171,14 @@ export class DrillClients {
   async recover(): Promise<void> {
     for (const [name, group] of this.groups) {
       this.rollBack(name);
-      group.mend();
+      group.clearPoison();
       if (group.hasHanging) await group.restart();
     }
   }
 
   /** Adds a mark to the timeline lane of `mark.client`. */
   note(mark: Omit<ClientMark, 'count' | 'untilMs'>): void {
-    this.#tell(mark);
+    this.#addMark(mark);
   }
 
   sample(nowMs: number, view: ClusterView): DrillSample {
@@ -229,7 +229,7 @@ export class DrillClients {
     ]);
   }
 
-  #tell(mark: Omit<ClientMark, 'count' | 'untilMs'>): void {
+  #addMark(mark: Omit<ClientMark, 'count' | 'untilMs'>): void {
     const atMs = Math.round(mark.atMs - this.#originMs);
     for (let index = this.#marks.length - 1; index >= Math.max(0, this.#marks.length - 20); index--) {
       const before = this.#marks[index];

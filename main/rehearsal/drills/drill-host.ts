@@ -98,13 +98,13 @@ export class DrillHost {
   }
 
   /** Restores the quotas of a run that was interrupted when the app ended. Call it once the cluster is ready. */
-  async takeBackLeft(): Promise<void> {
+  async restoreLeftoverQuotas(): Promise<void> {
     if (this.#quotas.isEmpty || this.#current !== null) return;
     const { runtime, bootstrap } = this.#options.world();
     const { random } = this.#options.runtime;
     const client = new ClusterClient({ runtime: { ...runtime, random }, bootstrap, clientId: 'highwater-drill' });
     try {
-      await this.#quotas.takeBackLeft(client);
+      await this.#quotas.restoreLeftoverQuotas(client);
     } finally {
       client.close();
     }

@@ -98,7 +98,7 @@ export class DrillRun {
     this.onCall = plan.incident !== null && options.isOnCall === true ? this.#createOnCall() : null;
     this.#steps = new StepRunner({
       // Hide the steps from the person on call.
-      world: this.onCall === null ? world : { ...world, control: world.veil.over(world.control) },
+      world: this.onCall === null ? world : { ...world, control: world.incidentFilter.over(world.control) },
       client: this.#client,
       clients: this.#clients,
       clock: this.#clock,
@@ -142,7 +142,7 @@ export class DrillRun {
     try {
       const outcome = failure === null ? 'All steps are done. ' : '';
       this.#enterState('settling', `${outcome}Ending faults, waiting for the clients and reading the logs.`);
-      world.veil.lift();
+      world.incidentFilter.lift();
       const clients = this.#clients;
       logs = await settleRun({ plan, world, client: this.#client, clients, clock: this.#clock });
     } catch (error) {
@@ -206,7 +206,7 @@ export class DrillRun {
         ],
       },
       nowMs: () => Math.round(this.#clock.elapsedMs),
-      tell: (text) => this.#clients.note({ atMs: this.#clock.nowMs, client: 'on call', kind: 'note', text }),
+      addNote: (text) => this.#clients.note({ atMs: this.#clock.nowMs, client: 'on call', kind: 'note', text }),
       repair: (repair, place) =>
         performRepair(repair, place, {
           control: world.control,
@@ -243,7 +243,7 @@ export class DrillRun {
     if (nowMs < this.#nextSampleMs) return;
     this.#nextSampleMs = nowMs + sampleMs;
     this.#progress.addSample(this.#clients.sample(nowMs, this.#options.world.view()));
-    if (this.#progress.state === 'running') this.#incident?.look(this.#steps.facts());
+    if (this.#progress.state === 'running') this.#incident?.observe(this.#steps.facts());
     this.#publishProgress();
   }
 
@@ -274,7 +274,7 @@ export class DrillRun {
     const { nowMs } = this.#clock;
     this.#recording.add(delta, nowMs);
     for (const event of delta.events ?? []) {
-      const told = this.#narrator.tell(event);
+      const told = this.#narrator.narrate(event);
       if (told !== null && this.onCall === null) this.#progress.narrate(told, nowMs);
     }
   }
@@ -294,7 +294,7 @@ export class DrillRun {
       originMs: this.#clock.originMs,
       topics: displayedTopics(plan, world.prefix),
       elapsedMs: Math.round(this.#clock.elapsedMs),
-      ...this.#progress.takeNews(),
+      ...this.#progress.takeChanges(),
       ...(onCall === null
         ? { drill: plan.name, title: plan.title, marks, onCall }
         : { drill: 'incident', title: 'On call', marks: observableMarks(marks), onCall, steps: [] }),

@@ -48,7 +48,7 @@ function factsAt(nowMs: number, isAnswered: boolean, lag: number): RunFacts {
     group: () => ({ consumed: 0, lag: () => lag }),
     copier: () => null,
     registrar: () => null,
-    turn: { atMs: 0, leaders: new Map(), quorumEpoch: 0 },
+    lastFault: { atMs: 0, leaders: new Map(), quorumEpoch: 0 },
     baseline: noBaseline,
     events: [],
   };
@@ -58,7 +58,7 @@ async function close({ isAnswered = () => true, lag = () => 0, isRepairing = () 
   const world = new SimulatedWorld({ seed: 1 });
   const seconds = (): number => (clock.elapsedMs - closedAtMs) / 1000;
   const clock: RunClock = new RunClock(world.runtimeFor(1).clock, () =>
-    watch.look(factsAt(clock.nowMs, isAnswered(seconds()), lag(seconds()))),
+    watch.observe(factsAt(clock.nowMs, isAnswered(seconds()), lag(seconds()))),
   );
   const watch = new IncidentWatch(plan, clock.originMs);
   watch.broke(clock.originMs, ['payments']);

@@ -37,7 +37,7 @@ export class IncidentWatch {
     this.#places = places;
   }
 
-  look(facts: RunFacts): void {
+  observe(facts: RunFacts): void {
     const { well } = this.#plan;
     const isWell = checkWait({ kind: 'well', all: well }, facts).isMet;
     const lag = well.reduce((sum, wait) => sum + (wait.kind === 'lag' ? (facts.group(wait.of)?.lag() ?? 0) : 0), 0);

@@ -12,7 +12,7 @@ type Process = BrokerView['process'];
 
 const slowDisk = (brokerId: number, syncMs: number): Fault => ({ kind: 'slow-disk', brokerId, syncMs, writeMs: 0 });
 
-test("takeBack undoes the run's own changes and leaves those of others", async () => {
+test("restore undoes the run's own changes and leaves those of others", async () => {
   const cluster = new SimulatedCluster(3, 1);
   await cluster.startAll();
   const { world } = cluster;
@@ -52,7 +52,7 @@ test("takeBack undoes the run's own changes and leaves those of others", async (
   await world.settle(own.setQuota(client, 'support', 100));
   expect(await world.settle(quotaOf(client, 'checkout'))).toBe(200);
 
-  await world.settle(own.takeBack(client));
+  await world.settle(own.restore(client));
   expect(faults.all).toEqual([theirs]);
   expect([...processes.values()]).toEqual(['running', 'running', 'running', 'stopped', 'stopped', 'paused']);
   expect(await world.settle(quotaOf(client, 'checkout'))).toBe(5000);
@@ -75,7 +75,7 @@ test("restoring an interrupted run's quotas does not overwrite a quota that was 
 
   const next = run();
   await world.settle(next.setQuota(client, 'checkout', 200));
-  await world.settle(next.takeBack(client));
+  await world.settle(next.restore(client));
   const found = await world.settle(Promise.all(['checkout', 'support', 'billing'].map((id) => quotaOf(client, id))));
   expect(found).toEqual([5000, 5000, null]);
   client.close();

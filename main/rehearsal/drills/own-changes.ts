@@ -66,18 +66,18 @@ export class RunChanges {
 
   async #changeQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
     this.#requireActive();
-    if (!this.#hasSetQuota) await this.#quotas.takeBackLeft(client);
+    if (!this.#hasSetQuota) await this.#quotas.restoreLeftoverQuotas(client);
     this.#hasSetQuota = true;
     await this.#quotas.note(client, clientId, bytesPerSecond);
     this.#requireActive();
     await setQuota(client, clientId, bytesPerSecond);
   }
 
-  async takeBack(client: ClusterClient): Promise<void> {
+  async restore(client: ClusterClient): Promise<void> {
     try {
       await this.heal();
     } finally {
-      if (this.#hasSetQuota) await this.#quotas.takeBack(client);
+      if (this.#hasSetQuota) await this.#quotas.restore(client);
     }
   }
 

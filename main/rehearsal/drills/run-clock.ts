@@ -8,12 +8,12 @@ const pollIntervalMs = 20;
 export class RunClock {
   readonly originMs: number;
   readonly #clock: Clock;
-  readonly #look: () => void;
+  readonly #poll: () => void;
 
   /** If the callback throws, the current wait fails with its error. */
-  constructor(clock: Clock, look: () => void) {
+  constructor(clock: Clock, poll: () => void) {
     this.#clock = clock;
-    this.#look = look;
+    this.#poll = poll;
     this.originMs = clock.monotonicMs();
   }
 
@@ -50,7 +50,7 @@ export class RunClock {
   }
 
   async #pollAndSleep(): Promise<void> {
-    this.#look();
+    this.#poll();
     await pause(this.#clock, pollIntervalMs);
   }
 }

@@ -4,10 +4,10 @@ import { RunProgress } from './run-progress.ts';
 test('publishes a step when it begins and when it ends, but not afterwards', () => {
   const progress = new RunProgress();
   const index = progress.beginStep({ text: 'Kill the leader', kind: 'fault', startMs: 5 });
-  expect(progress.takeNews().steps).toMatchObject([{ index: 0, outcome: 'running' }]);
+  expect(progress.takeChanges().steps).toMatchObject([{ index: 0, outcome: 'running' }]);
   progress.endStep(index, { endMs: 9, outcome: 'done', detail: 'broker 2', brokerId: 2 });
-  expect(progress.takeNews().steps).toMatchObject([{ index: 0, outcome: 'done', brokerId: 2 }]);
-  expect(progress.takeNews().steps).toEqual([]);
+  expect(progress.takeChanges().steps).toMatchObject([{ index: 0, outcome: 'done', brokerId: 2 }]);
+  expect(progress.takeChanges().steps).toEqual([]);
 });
 
 test('keeps an important sentence visible for the reading time', () => {

@@ -62,7 +62,7 @@ export class RunProgress {
   }
 
   /** Returns the changes since the last call. A running step is included until it has ended. */
-  takeNews(): Pick<DrillProgress, 'state' | 'narration' | 'steps' | 'samples' | 'isOver'> {
+  takeChanges(): Pick<DrillProgress, 'state' | 'narration' | 'steps' | 'samples' | 'isOver'> {
     const { steps, samples } = this.#published;
     const running = this.#steps.findIndex((step) => step.outcome === 'running');
     this.#published = { steps: running >= 0 ? running : this.#steps.length, samples: this.#samples.length };

@@ -25,7 +25,7 @@ export const telemetryDelayMs = 300;
 export async function settleRun(options: SettleOptions): Promise<FinalLog[]> {
   const { plan, world, client, clients, clock } = options;
   clients.stopSending();
-  await clock.meanwhile(world.own.takeBack(client));
+  await clock.meanwhile(world.own.restore(client));
   await clock.meanwhile(clients.recover());
   await clock.meanwhile(clients.closeProducers());
   await clock.meanwhile(clients.stopRegistrars());
@@ -33,7 +33,7 @@ export async function settleRun(options: SettleOptions): Promise<FinalLog[]> {
   await clock.meanwhile(clients.stopGroups());
   await untilCopied(options);
   await clock.meanwhile(clients.stopCopiers());
-  await clock.meanwhile(restPrograms(clients));
+  await clock.meanwhile(drainPrograms(clients));
   const topics = plan.topics.map((topic) => world.prefix + topic.name);
   const logs = await clock.meanwhile(readFinalLogs(client, world.runtime.clock, topics, clock.nowMs + readBackMs));
   for (const copier of clients.copiers.values()) {
@@ -62,9 +62,9 @@ async function untilCopied({ clients, clock }: SettleOptions): Promise<void> {
   if (!isDone) throw new Error('the copiers did not copy all of their input');
 }
 
-async function restPrograms(clients: DrillClients): Promise<void> {
+async function drainPrograms(clients: DrillClients): Promise<void> {
   // A program that never processed a record has nothing to finish.
-  for (const program of clients.programs.values()) if (program.isWorking) await program.rest();
+  for (const program of clients.programs.values()) if (program.isWorking) await program.drain();
   await clients.stopPrograms();
 }
 

@@ -34,11 +34,11 @@ export class StepRunner {
   readonly #options: StepRunnerOptions;
   /** Broker ids by the names defined with `as`. */
   readonly #remembered = new Map<string, number>();
-  #turn: FaultSnapshot;
+  #lastFault: FaultSnapshot;
 
   constructor(options: StepRunnerOptions) {
     this.#options = options;
-    this.#turn = takeFaultSnapshot(options.world.view(), options.clock.originMs);
+    this.#lastFault = takeFaultSnapshot(options.world.view(), options.clock.originMs);
   }
 
   /** `as` is the name by which later steps can refer to this step's broker. */
@@ -66,7 +66,7 @@ export class StepRunner {
           if (as !== null && !this.#remembered.has(as)) this.#remembered.set(as, brokerId);
           return brokerId;
         };
-        if (kind === 'fault' || kind === 'repair') this.#turn = takeFaultSnapshot(world.view(), clock.nowMs);
+        if (kind === 'fault' || kind === 'repair') this.#lastFault = takeFaultSnapshot(world.view(), clock.nowMs);
         return clock.meanwhile(performAction(action, { world, client, clients, resolve }));
       }
     }
@@ -76,7 +76,7 @@ export class StepRunner {
     const { world, clock } = this.#options;
     const ids = world.own.brokerIds;
     for (const brokerId of ids) {
-      this.#turn = takeFaultSnapshot(world.view(), clock.nowMs);
+      this.#lastFault = takeFaultSnapshot(world.view(), clock.nowMs);
       await clock.meanwhile(world.control.stop(brokerId));
       await clock.meanwhile(world.control.start(brokerId));
       if (between !== null) await this.#wait(between);
@@ -131,9 +131,9 @@ export class StepRunner {
       nowMs: clock.nowMs,
       view: roles.view,
       roles,
-      turn: this.#turn,
+      lastFault: this.#lastFault,
       baseline,
-      events: recording.events.filter((event) => event.monotonicMs >= this.#turn.atMs),
+      events: recording.events.filter((event) => event.monotonicMs >= this.#lastFault.atMs),
     };
   }
 }

@@ -22,7 +22,7 @@ export type OnCallOptions = {
   /** Returns the time since the start of the run. */
   nowMs(): number;
   /** Adds a note to the on-call lane of the timeline. */
-  tell(text: string): void;
+  addNote(text: string): void;
   repair(repair: RepairKind, place: string): Promise<void>;
 };
 
@@ -66,7 +66,7 @@ export class OnCall {
     this.#requireOpen();
     if (this.#noticedAtMs !== null) return;
     this.#noticedAtMs = this.#options.nowMs();
-    this.#options.tell('noticed that something is wrong');
+    this.#options.addNote('noticed that something is wrong');
   }
 
   /** Records a diagnosis. The last one counts. */
@@ -75,7 +75,7 @@ export class OnCall {
     this.notice();
     if (this.#diagnoses.length >= entriesMax) return;
     this.#diagnoses.push({ atMs: this.#options.nowMs(), cause, place });
-    this.#options.tell(`diagnosis: ${choiceText(causes[cause], [place])}`);
+    this.#options.addNote(`diagnosis: ${choiceText(causes[cause], [place])}`);
   }
 
   /** Resolves when the repair is done, whether or not it helped. */
@@ -84,7 +84,7 @@ export class OnCall {
     this.notice();
     if (this.#repairs.length >= entriesMax) return;
     const atMs = this.#options.nowMs();
-    this.#options.tell(`${choiceText(repairChoices[repair], [place])}`);
+    this.#options.addNote(`${choiceText(repairChoices[repair], [place])}`);
     this.#repairsInProgress += 1;
     try {
       await this.#options.repair(repair, place);
@@ -100,7 +100,7 @@ export class OnCall {
   close(): void {
     this.#requireOpen();
     this.#isClosed = true;
-    this.#options.tell('closed the incident');
+    this.#options.addNote('closed the incident');
   }
 
   #requireOpen(): void {

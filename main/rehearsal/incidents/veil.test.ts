@@ -34,28 +34,28 @@ function cluster() {
       faults: [...faults],
       events: [...events],
     }) as unknown as ClusterView;
-  const veil = new IncidentFilter(() => [...processes].map(([id, state]) => ({ id, state })));
-  return { control, view, veil, processes, events };
+  const incidentFilter = new IncidentFilter(() => [...processes].map(([id, state]) => ({ id, state })));
+  return { control, view, incidentFilter, processes, events };
 }
 
 const cut = (brokerId: number): Fault => ({ kind: 'cut', brokerId, peer: 'clients', direction: 'both' });
 
 test("hides an incident's faults until it is lifted, but shows the user's own", async () => {
-  const { control, view, veil } = cluster();
-  await veil.over(control).addFault(cut(1));
+  const { control, view, incidentFilter } = cluster();
+  await incidentFilter.over(control).addFault(cut(1));
   await control.addFault(cut(2));
-  expect(veil.view(view()).faults.map(({ fault }) => fault.brokerId)).toEqual([2]);
-  expect(veil.view(view()).events).toHaveLength(1);
-  expect(veil.lift()).toBe(true);
-  expect(veil.view(view()).faults).toHaveLength(2);
-  expect(veil.view(view()).events).toHaveLength(2);
-  expect(veil.lift()).toBe(false);
+  expect(incidentFilter.view(view()).faults.map(({ fault }) => fault.brokerId)).toEqual([2]);
+  expect(incidentFilter.view(view()).events).toHaveLength(1);
+  expect(incidentFilter.lift()).toBe(true);
+  expect(incidentFilter.view(view()).faults).toHaveLength(2);
+  expect(incidentFilter.view(view()).events).toHaveLength(2);
+  expect(incidentFilter.lift()).toBe(false);
 });
 
 test('shows a frozen broker as running without metrics', async () => {
-  const { control, view, veil } = cluster();
-  await veil.over(control).pause(3);
-  const told = veil.view(view());
+  const { control, view, incidentFilter } = cluster();
+  await incidentFilter.over(control).pause(3);
+  const told = incidentFilter.view(view());
   expect(told.state).toBe('ready');
   expect(told.events).toEqual([]);
   expect(told.brokers[2]).toMatchObject({ process: 'running', cpuShare: null, messagesInPerSecond: 0 });
@@ -63,23 +63,23 @@ test('shows a frozen broker as running without metrics', async () => {
 });
 
 test('shows a killed broker as crashed', async () => {
-  const { control, view, veil, events } = cluster();
-  await veil.over(control).kill(2);
+  const { control, view, incidentFilter, events } = cluster();
+  await incidentFilter.over(control).kill(2);
   events.push(event({ kind: 'process.exited', brokerId: 2, pid: 2, signal: 'SIGKILL', code: null, wanted: true }));
-  const told = veil.view(view());
+  const told = incidentFilter.view(view());
   expect(told.state).toBe('degraded');
   expect(told.brokers[1]).toMatchObject({ process: 'crashed' });
   expect(told.events.map(({ entry }) => entry)).toMatchObject([{ kind: 'process.exited', wanted: false }]);
 });
 
 test('stops filtering a broker once it has been restarted', async () => {
-  const { control, view, veil, processes } = cluster();
-  await veil.over(control).kill(2);
+  const { control, view, incidentFilter, processes } = cluster();
+  await incidentFilter.over(control).kill(2);
   processes.set(2, 'running');
-  veil.delta({ number: 1, events: [event({ kind: 'process.started', brokerId: 2, pid: 7 })] });
+  incidentFilter.delta({ number: 1, events: [event({ kind: 'process.started', brokerId: 2, pid: 7 })] });
   await control.kill(2);
-  expect(veil.view(view()).brokers[1]).toMatchObject({ process: 'killed' });
-  expect(veil.delta({ number: 2, events: view().events.slice(-1) }).events).toHaveLength(1);
+  expect(incidentFilter.view(view()).brokers[1]).toMatchObject({ process: 'killed' });
+  expect(incidentFilter.delta({ number: 2, events: view().events.slice(-1) }).events).toHaveLength(1);
 });
 
 test('removes the marks of a frozen client', () => {

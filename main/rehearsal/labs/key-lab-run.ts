@@ -88,7 +88,7 @@ export class KeyLabRun {
       },
       deadLetters: null,
       history: this.#history,
-      tell: () => undefined,
+      addMark: () => undefined,
     });
   }
 

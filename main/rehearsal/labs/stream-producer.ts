@@ -29,7 +29,7 @@ export class StreamProducer {
   readonly #nextKey: () => Buffer | null;
   #timer: Timer | null = null;
   #sent = 0;
-  #owed = 0;
+  #recordsDue = 0;
   #lastTickMs = 0;
 
   constructor(options: StreamProducerOptions) {
@@ -60,9 +60,9 @@ export class StreamProducer {
     const nowMs = runtime.clock.monotonicMs();
     this.#timer = runtime.clock.at(nowMs + tickMs, () => this.#tick());
     // After a stall, catch up on at most one second of records.
-    this.#owed += (setup.perSecond * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
+    this.#recordsDue += (setup.perSecond * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
     this.#lastTickMs = nowMs;
-    for (; this.#owed >= 1; this.#owed -= 1) {
+    for (; this.#recordsDue >= 1; this.#recordsDue -= 1) {
       const value = Buffer.from(nameToText({ producer: 'shop', number: this.#sent }).padEnd(setup.recordBytes, '.'));
       const isTaken = this.#producer.send({ topic, key: this.#nextKey(), value }, (outcome) =>
         settled(outcome.partition, outcome.type === 'acknowledged' ? outcome.offset : null),

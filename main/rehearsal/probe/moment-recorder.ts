@@ -60,7 +60,7 @@ export class MomentRecorder implements ProbeObserver {
     this.#recording = { cluster, startedWallMs, snapshot: { ...snapshot, events: [] }, samples: [], marks: [], end };
   }
 
-  look({ results, feed, instances }: ProgramUnderTest): void {
+  poll({ results, feed, instances }: ProgramUnderTest): void {
     const recording = this.#recording;
     if (recording === null) return;
     const { samples } = recording;
@@ -81,7 +81,7 @@ export class MomentRecorder implements ProbeObserver {
   }
 
   /** Records a line of the program's output or a lifecycle event of one of its processes. */
-  tell(client: string, text: string, kind: 'output' | 'life'): void {
+  recordOutput(client: string, text: string, kind: 'output' | 'life'): void {
     const recording = this.#recording;
     if (recording === null || recording.marks.length >= marksMax) return;
     const atMs = this.#sinceBegin(recording);

@@ -138,7 +138,7 @@ export class ProbeHost {
         onProgress: (progress) => this.#updateView({ progress }),
         onResult: (result) => this.#updateView({ moments: [...(this.#view?.moments ?? []), result] }),
         onOutput: (instance, text, kind) => {
-          recorder.tell(instance, text, kind);
+          recorder.recordOutput(instance, text, kind);
           if (kind === 'output') this.#updateView({ output: [...(this.#view?.output ?? []), text].slice(-outputMax) });
         },
       });

@@ -36,7 +36,7 @@ export type ProbeRunOptions = {
 export type ProbeObserver = {
   trying(): void;
   /** Called many times per second while the program runs. */
-  look(subject: ProgramUnderTest): void;
+  poll(program: ProgramUnderTest): void;
   /** `struckMs` is the wall-clock time at which the request was caught, or null if it never arrived. */
   tried(result: MomentResult, struckMs: number | null): void;
 };
@@ -50,7 +50,7 @@ class TimeOver extends Error {}
 
 export class ProbeRun {
   readonly #options: ProbeRunOptions;
-  readonly #subject: ProgramUnderTest;
+  readonly #program: ProgramUnderTest;
   readonly #startedMs: number;
   readonly #results: MomentResult[] = [];
   #isAborted = false;
@@ -64,13 +64,13 @@ export class ProbeRun {
     const { world, plan, onOutput } = options;
     this.#options = options;
     this.#startedMs = world.runtime.clock.monotonicMs();
-    this.#subject = new ProgramUnderTest({
+    this.#program = new ProgramUnderTest({
       world,
       plan,
-      ...(onOutput === undefined ? {} : { tell: onOutput }),
-      onLook: (subject) => {
+      ...(onOutput === undefined ? {} : { onOutput }),
+      onPoll: (program) => {
         if (this.#isAborted) throw new TimeOver();
-        options.observer?.look(subject);
+        options.observer?.poll(program);
       },
     });
   }
@@ -84,12 +84,12 @@ export class ProbeRun {
   async run(): Promise<ProbeReport> {
     const { clock } = this.#options.world.runtime;
     const startedWallMs = clock.wallMs();
-    const subject = this.#subject;
+    const program = this.#program;
     let failure: string | null = null;
     let left: readonly Moment[] = [];
     try {
       this.#reportProgress(0, 0, 'starting the program');
-      await subject.start();
+      await program.start();
       this.#reportProgress(0, 0, 'observing the program');
       await this.#listen();
       const { only } = this.#options;
@@ -108,7 +108,7 @@ export class ProbeRun {
     } catch (error) {
       if (!(error instanceof TimeOver)) failure = messageOf(error);
     }
-    await subject.stop();
+    await program.stop();
     const { only } = this.#options;
     failure ??= whyNotDisturbed({
       results: this.#results,
@@ -121,16 +121,16 @@ export class ProbeRun {
   }
 
   async #listen(): Promise<void> {
-    const { feed, conversation, results } = this.#subject;
+    const { feed, conversation, results } = this.#program;
     feed.flow();
     const startMs = this.#elapsedMs;
     const isHeard = (): boolean => {
       const heardMs = this.#elapsedMs - startMs;
       return heardMs > listenMsMax || (heardMs > listenMs && conversation.committed > 0);
     };
-    while (!isHeard()) await this.#subject.look();
-    await this.#subject.rest();
-    this.#conversation = conversation.steps(this.#subject.workingMs);
+    while (!isHeard()) await this.#program.poll();
+    await this.#program.drain();
+    this.#conversation = conversation.steps(this.#program.workingMs);
     this.#habit = detectCommitOrder(
       feed.records.values(),
       results.copies,
@@ -140,11 +140,11 @@ export class ProbeRun {
   }
 
   async #try(moment: Moment): Promise<MomentResult> {
-    const { conversation, results } = this.#subject;
+    const { conversation, results } = this.#program;
     const startMs = this.#elapsedMs;
     this.#options.observer?.trying();
     const { counts, struckMs, lastMs, stoodStill, ended, lastWords } = await runTrial(
-      this.#subject,
+      this.#program,
       moment,
       this.#isAtStart(moment),
     );
@@ -182,7 +182,7 @@ export class ProbeRun {
 
   #report(startedWallMs: number, failure: string | null, notTried: readonly Moment[]): ProbeReport {
     const { plan, promise } = this.#options;
-    const clients = clientsOf(this.#subject.conversation.clients, plan.command);
+    const clients = clientsOf(this.#program.conversation.clients, plan.command);
     const findings = findingsOf(this.#results, clients);
     return {
       command: plan.command,

@@ -25,7 +25,7 @@ test('stop leaves no process running when a restart is in progress', async () =>
     programs: { canFreeze: true, start },
     plan: programPlan('program', { command: ['service'], from: 'orders', to: 'receipts' }),
     bootstrap: '127.0.0.1:19092',
-    tell: () => undefined,
+    onOutput: () => undefined,
     beforeRestart: () => Promise.resolve(),
   });
   instances.start();

@@ -11,7 +11,7 @@ export type ProgramInstancesOptions = {
   readonly plan: ProgramPlan;
   readonly bootstrap: string;
   /** Receives the program's output lines and lifecycle events. */
-  readonly tell: (instance: string, text: string, kind: 'output' | 'life') => void;
+  readonly onOutput: (instance: string, text: string, kind: 'output' | 'life') => void;
   /** Called before restarting a process that exited on its own. */
   readonly beforeRestart: () => Promise<void>;
 };
@@ -43,7 +43,7 @@ export class ProgramInstances {
   /** The wall-clock time at which the last `kill` completed. */
   killedMs = 0;
   /** Whether the program has printed its `ready` text. */
-  saidReady = false;
+  hasPrintedReady = false;
   /** The most recent lines of output. */
   readonly lastLines: string[] = [];
 
@@ -56,14 +56,14 @@ export class ProgramInstances {
   }
 
   /** Whether the program keeps exiting soon after it starts. */
-  get isHopeless(): boolean {
+  get isCrashLooping(): boolean {
     return this.#shortLives >= shortLivesMax;
   }
 
   start(): void {
     // A restart may race with `stop`, and nothing would end a process started now.
     if (this.#isOver) return;
-    const { clock, programs, plan, bootstrap, tell } = this.#options;
+    const { clock, programs, plan, bootstrap, onOutput } = this.#options;
     const name = `${plan.name}-${this.#all.length + 1}`;
     const program = programs.start({
       command: plan.command.map((part) => fillPlaceholders(part, { bootstrap })),
@@ -81,12 +81,12 @@ export class ProgramInstances {
       isUnwanted: false,
     };
     this.#all.push(instance);
-    tell(name, 'started', 'life');
+    onOutput(name, 'started', 'life');
     program.onLine((line) => {
-      if (plan.ready !== null && line.includes(plan.ready)) this.saidReady = true;
+      if (plan.ready !== null && line.includes(plan.ready)) this.hasPrintedReady = true;
       this.lastLines.push(line);
       if (this.lastLines.length > linesKept) this.lastLines.shift();
-      tell(name, line, 'output');
+      onOutput(name, line, 'output');
     });
     program.onExit((exit) => {
       instance.isGone = true;
@@ -133,14 +133,14 @@ export class ProgramInstances {
   }
 
   #onExit({ name, isUnwanted, startedMs }: Instance, exit: ProgramExit): void {
-    const { clock, tell, plan } = this.#options;
-    if (isUnwanted) return tell(name, 'killed', 'life');
+    const { clock, onOutput, plan } = this.#options;
+    if (isUnwanted) return onOutput(name, 'killed', 'life');
     this.ended += 1;
     this.lastExit = exit;
-    tell(name, `exited on its own: ${exitText(exit)}`, 'life');
+    onOutput(name, `exited on its own: ${exitText(exit)}`, 'life');
     const nowMs = clock.monotonicMs();
     this.#shortLives = nowMs - startedMs < shortLifeMs ? this.#shortLives + 1 : 0;
-    if (this.#isOver || !plan.restarts || this.isHopeless || exit.problem !== null) return;
+    if (this.#isOver || !plan.restarts || this.isCrashLooping || exit.problem !== null) return;
     clock.at(nowMs + restartMs, () => void this.#restart());
   }
 }

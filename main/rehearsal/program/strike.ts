@@ -17,59 +17,59 @@ const refusedMs = 12_000;
  * that the request is sent only at startup.
  */
 export async function injectDisturbance(
-  subject: ProgramUnderTest,
+  program: ProgramUnderTest,
   moment: Moment,
   isAtStart: boolean,
 ): Promise<number | null> {
-  const caught = await catchMessage(subject, moment, isAtStart);
+  const caught = await catchMessage(program, moment, isAtStart);
   if (caught?.held === undefined) return null;
-  await act(subject, moment, caught);
+  await act(program, moment, caught);
   return caught.held.sinceWallMs;
 }
 
-async function act(subject: ProgramUnderTest, { disturbance, when }: Moment, caught: ActiveFault): Promise<void> {
-  const { control } = subject.world;
+async function act(program: ProgramUnderTest, { disturbance, when }: Moment, caught: ActiveFault): Promise<void> {
+  const { control } = program.world;
   const { brokerId } = caught.fault;
   switch (disturbance) {
     case 'kill':
-      await subject.instances.kill();
+      await program.instances.kill();
       // Drop a held request, because the broker would otherwise still process it after its sender's death.
       await (when === 'before' ? control.dropMessage(caught.id) : control.clearFault(caught.id));
-      await subject.endSessions();
-      return subject.instances.start();
+      await program.endSessions();
+      return program.instances.start();
     case 'drop':
       return control.dropMessage(caught.id);
     case 'late':
-      await pollFor(subject, lateMs);
+      await pollFor(program, lateMs);
       return control.clearFault(caught.id);
     case 'refuse':
-      return refuse(subject, caught);
+      return refuse(program, caught);
     case 'broker':
       await control.kill(brokerId);
-      await subject.recover(0);
+      await program.recover(0);
       return control.start(brokerId);
     case 'freeze':
-      if (!subject.instances.freeze()) return control.clearFault(caught.id);
+      if (!program.instances.freeze()) return control.clearFault(caught.id);
       await control.clearFault(caught.id);
-      await subject.endSessions();
-      subject.instances.start();
-      await subject.recover(0);
-      return subject.instances.thaw();
+      await program.endSessions();
+      program.instances.start();
+      await program.recover(0);
+      return program.instances.thaw();
     case 'join':
-      subject.instances.start();
+      program.instances.start();
       return control.clearFault(caught.id);
   }
 }
 
-async function pollFor(subject: ProgramUnderTest, ms: number): Promise<void> {
-  const { clock } = subject.world.runtime;
+async function pollFor(program: ProgramUnderTest, ms: number): Promise<void> {
+  const { clock } = program.world.runtime;
   const untilMs = clock.monotonicMs() + ms;
-  while (clock.monotonicMs() < untilMs) await subject.look();
+  while (clock.monotonicMs() < untilMs) await program.poll();
 }
 
 /** Drops this write and all further ones, including retries, for `refusedMs`. */
-async function refuse(subject: ProgramUnderTest, first: ActiveFault): Promise<void> {
-  const { control, view, runtime } = subject.world;
+async function refuse(program: ProgramUnderTest, first: ActiveFault): Promise<void> {
+  const { control, view, runtime } = program.world;
   const { fault } = first;
   await control.dropMessage(first.id);
   const armed = new Set<string>();
@@ -84,7 +84,7 @@ async function refuse(subject: ProgramUnderTest, first: ActiveFault): Promise<vo
       await control.dropMessage(each.id);
       await arm(each.fault.brokerId);
     }
-    await subject.look();
+    await program.poll();
   }
   await Promise.all(
     control
@@ -96,31 +96,31 @@ async function refuse(subject: ProgramUnderTest, first: ActiveFault): Promise<vo
 
 /** Holds the next matching client request or response on any broker. Returns null on timeout. */
 async function catchMessage(
-  subject: ProgramUnderTest,
+  program: ProgramUnderTest,
   { api, when }: Moment,
   isAtStart: boolean,
 ): Promise<ActiveFault | null> {
-  const { control, view, runtime } = subject.world;
+  const { control, view, runtime } = program.world;
   const message = when === 'before' ? 'request' : 'answer';
   const arm = (brokerId: number): Promise<ActiveFault> =>
     control.addFault({ kind: 'hold', brokerId, peer: 'clients', clientId: null, api, message, forMs: holdMsMax });
   const brokers = view().brokers.filter(({ process }) => process === 'running');
   if (isAtStart) {
     // Kill the program while it is idle, so that the trial tests only the startup request.
-    await subject.rest();
-    await subject.instances.kill();
-    await subject.endSessions();
+    await program.drain();
+    await program.instances.kill();
+    await program.endSessions();
   }
   const armed = new Set((await Promise.all(brokers.map(({ id }) => arm(id)))).map(({ id }) => id));
   if (isAtStart) {
-    subject.feed.flow();
-    subject.instances.start();
+    program.feed.flow();
+    program.instances.start();
   }
   const deadlineMs = runtime.clock.monotonicMs() + reachMsMax;
   let caught: ActiveFault | null = null;
   while (caught === null && runtime.clock.monotonicMs() < deadlineMs) {
     caught = control.listFaults().find(({ id, held }) => armed.has(id) && held !== undefined) ?? null;
-    if (caught === null) await subject.look();
+    if (caught === null) await program.poll();
   }
   const others = control.listFaults().filter(({ id }) => armed.has(id) && id !== caught?.id);
   await Promise.all(others.map(({ id }) => control.clearFault(id)));

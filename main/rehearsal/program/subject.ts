@@ -18,9 +18,9 @@ export type ProbeWorld = Pick<DrillWorld, 'runtime' | 'control' | 'bootstrap' | 
 export type ProgramUnderTestOptions = {
   readonly world: ProbeWorld;
   readonly plan: ProgramPlan;
-  readonly tell?: (instance: string, text: string, kind: 'output' | 'life') => void;
+  readonly onOutput?: (instance: string, text: string, kind: 'output' | 'life') => void;
   /** Called many times per second. Throw from it to end the run. */
-  readonly onLook?: (subject: ProgramUnderTest) => void;
+  readonly onPoll?: (subject: ProgramUnderTest) => void;
 };
 
 const pollMs = 25;
@@ -51,7 +51,7 @@ export class ProgramUnderTest {
   readonly conversation: RequestLog;
   readonly instances: ProgramInstances;
   readonly #client: ClusterClient;
-  readonly #onLook: (subject: ProgramUnderTest) => void;
+  readonly #onPoll: (subject: ProgramUnderTest) => void;
   /** Groups that had members before the program started. */
   #earlierGroups: ReadonlySet<string> = new Set();
   /** The wall-clock time at which the first result was seen. */
@@ -59,10 +59,10 @@ export class ProgramUnderTest {
   /** The number of times that the program stalled and had to be restarted. */
   standstills = 0;
 
-  constructor({ world, plan, tell = () => undefined, onLook = () => undefined }: ProgramUnderTestOptions) {
+  constructor({ world, plan, onOutput = () => undefined, onPoll = () => undefined }: ProgramUnderTestOptions) {
     this.world = world;
     this.plan = plan;
-    this.#onLook = onLook;
+    this.#onPoll = onPoll;
     const runtime = { ...world.runtime, random: seededRandom(plan.name) };
     const { bootstrap, programs } = world;
     const { clock } = runtime;
@@ -86,7 +86,7 @@ export class ProgramUnderTest {
       programs,
       plan,
       bootstrap: address,
-      tell,
+      onOutput,
       beforeRestart: () => this.endSessions(),
     });
   }
@@ -103,17 +103,17 @@ export class ProgramUnderTest {
     this.#earlierGroups = new Set(groups.flatMap(({ groupId, members }) => (members.length > 0 ? [groupId] : [])));
     this.instances.start();
     const deadlineMs = this.#nowMs + startMsMax;
-    const isReady = (): boolean => this.plan.ready === null || this.instances.saidReady;
+    const isReady = (): boolean => this.plan.ready === null || this.instances.hasPrintedReady;
     while (!isReady() || !this.#handlesAllSince(0)) {
       if (isReady()) this.feed.flow();
-      if (this.#nowMs >= deadlineMs || this.instances.isHopeless || this.instances.lastExit?.problem) {
+      if (this.#nowMs >= deadlineMs || this.instances.isCrashLooping || this.instances.lastExit?.problem) {
         throw this.#notReady();
       }
-      await this.look();
+      await this.poll();
       // Check after polling, because the poll that finds the first result may also end this loop.
       if (this.workingMs === Infinity && this.results.copies.size > 0) this.workingMs = this.#wallMs;
     }
-    await this.rest();
+    await this.drain();
   }
 
   async stop(): Promise<void> {
@@ -130,8 +130,8 @@ export class ProgramUnderTest {
   }
 
   /** Polls for results once, then sleeps briefly. */
-  async look(): Promise<void> {
-    this.#onLook(this);
+  async poll(): Promise<void> {
+    this.#onPoll(this);
     // A read may fail while a broker is going down, and the next poll retries it. A failing check command is fatal.
     await this.results.poll().catch((error: unknown) => {
       if (this.plan.check !== null) throw error;
@@ -162,11 +162,11 @@ export class ProgramUnderTest {
     const isBack = await this.#until(() => this.#handlesAllSince(sinceMs));
     await this.feed.pause();
     if (!isBack) return false;
-    return this.rest(graceMs);
+    return this.drain(graceMs);
   }
 
   /** Stops the feed and waits until the program has caught up and is idle. Returns false if it has stalled. */
-  async rest(graceMs = quietMs): Promise<boolean> {
+  async drain(graceMs = quietMs): Promise<boolean> {
     await this.feed.pause();
     const last = [...new Map([...this.feed.records.values()].map((each) => [each.partition, each])).values()];
     const isDone = await this.#until(() => last.every(({ id }) => this.results.copies.has(id)));
@@ -180,7 +180,7 @@ export class ProgramUnderTest {
       const neededMs = this.#missing().length > 0 ? Math.max(graceMs, quietMs) : quietMs;
       if (this.#nowMs - quietSinceMs >= neededMs && !this.conversation.isWriting) return true;
       if (this.#nowMs - quietSinceMs >= stallTimeoutMs) return true;
-      await this.look();
+      await this.poll();
     }
   }
 
@@ -197,9 +197,14 @@ export class ProgramUnderTest {
       if (count !== seen) movedMs = this.#nowMs;
       seen = count;
       const isSilent = this.#nowMs - movedMs > silenceMs && this.conversation.silentMs(this.#wallMs) > silenceMs;
-      if (isSilent || this.#nowMs - movedMs > stallTimeoutMs || this.#nowMs > deadlineMs || this.instances.isHopeless)
+      if (
+        isSilent ||
+        this.#nowMs - movedMs > stallTimeoutMs ||
+        this.#nowMs > deadlineMs ||
+        this.instances.isCrashLooping
+      )
         return false;
-      await this.look();
+      await this.poll();
     }
     return true;
   }
@@ -231,7 +236,7 @@ export class ProgramUnderTest {
       lastLines.length === 0 ? '' : `\nits last output:\n${lastLines.map((line) => `  ${line}`).join('\n')}`;
     if (lastExit?.problem)
       return new ProgramNotReadyError(`the program could not be started: ${lastExit.problem}`, null);
-    if (this.instances.isHopeless && lastExit !== null) {
+    if (this.instances.isCrashLooping && lastExit !== null) {
       return new ProgramNotReadyError(`the program keeps exiting (${exitText(lastExit)})${output}`, null);
     }
     const requests = [...this.conversation.requests.values()];

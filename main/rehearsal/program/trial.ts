@@ -27,21 +27,21 @@ export type Trial = {
 const retryMs = 8000;
 const deadMs = 1200;
 
-export async function runTrial(subject: ProgramUnderTest, moment: Moment, isAtStart: boolean): Promise<Trial> {
-  const { instances, feed, results } = subject;
+export async function runTrial(program: ProgramUnderTest, moment: Moment, isAtStart: boolean): Promise<Trial> {
+  const { instances, feed, results } = program;
   const ended = instances.ended;
   const before = new Map([...feed.records.keys()].map((id) => [id, results.copies.get(id)?.length ?? 0]));
   feed.flow();
-  const struckMs = await injectDisturbance(subject, moment, isAtStart);
+  const struckMs = await injectDisturbance(program, moment, isAtStart);
   const lastMs = Math.max(struckMs ?? 0, moment.disturbance === 'kill' ? instances.killedMs : 0);
   const graceMs = moment.disturbance === 'kill' ? deadMs : retryMs;
-  const isBack = await subject.recover(struckMs === null ? 0 : graceMs);
+  const isBack = await program.recover(struckMs === null ? 0 : graceMs);
   const lastWords = isBack ? null : (instances.lastLines.at(-1) ?? null);
-  if (!isBack) subject.standstills += 1;
+  if (!isBack) program.standstills += 1;
   // Return to a single working instance.
   if (!isBack || instances.running > 1) {
-    await subject.restart();
-    await subject.recover(deadMs);
+    await program.restart();
+    await program.recover(deadMs);
   }
   const counts = countOutcomes([...feed.records.values()], results.copies, before);
   return { struckMs, lastMs, stoodStill: !isBack, ended: instances.ended - ended, lastWords, counts };

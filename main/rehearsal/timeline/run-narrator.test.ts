@@ -16,7 +16,7 @@ function narrated(
       cause,
       entry,
     };
-    return narrator.tell(event)?.sentence ?? null;
+    return narrator.narrate(event)?.sentence ?? null;
   });
 }
 const elected = (topic: string): JournalEntry => ({

@@ -40,7 +40,7 @@ export class RunNarrator {
   }
 
   /** Call once per event, in journal order. Returns null if the event is not worth narrating. */
-  tell(event: JournalEvent): Narration | null {
+  narrate(event: JournalEvent): Narration | null {
     const { entry, id } = event;
     if (entry.kind === 'broker.fenced' || entry.kind === 'broker.controlledShutdown') this.#reasons.set(id, entry);
     if (faults.includes(entry.kind)) this.#fault = event;

@@ -10,7 +10,7 @@ import { type ClusterModel, modelOf, reduce } from '../../state/cluster-model.ts
 export function storyOf(run: DrillRunRecord): readonly { readonly atMs: number; readonly sentence: string }[] {
   const narrator = new RunNarrator(run.topics);
   const happened = run.events.flatMap((event) => {
-    const told = narrator.tell(event);
+    const told = narrator.narrate(event);
     return told === null || event.atMs < 0 ? [] : [{ atMs: event.atMs, sentence: told.sentence, weight: told.weight }];
   });
   const done = run.steps

@@ -15,7 +15,7 @@ export type AssignmentOptions = Pick<
 > & {
   readonly client: ClusterClient;
   readonly session: GroupSession;
-  readonly tell: AddMark;
+  readonly addMark: AddMark;
 };
 
 const commitIntervalMs = 400;
@@ -140,10 +140,10 @@ export class Assignment {
 
   /** Applies auto.offset.reset when the position is out of range. */
   async reset(partition: number): Promise<void> {
-    const { topic, plan, tell } = this.#options;
+    const { topic, plan, addMark } = this.#options;
     const offset = await this.#offsetAt(partition, plan.offsetReset === 'latest' ? latest : earliest);
     if (!this.#positions.has(partition)) return;
-    tell('note', `offset out of range on ${topic}-${partition}: continues at ${offset}`);
+    addMark('note', `offset out of range on ${topic}-${partition}: continues at ${offset}`);
     this.#positions.set(partition, offset);
   }
 

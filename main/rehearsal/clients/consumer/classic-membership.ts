@@ -45,7 +45,7 @@ export class ClassicMembership implements Membership {
   }
 
   async #join(): Promise<void> {
-    const { client, topic, groupId, plan, session, assignment, tell } = this.#options;
+    const { client, topic, groupId, plan, session, assignment, addMark } = this.#options;
     // In the eager protocol, every member revokes all its partitions before it rejoins.
     if (!this.#isCooperative && assignment.partitions.length > 0) await assignment.keep([]);
     if (client.topic(topic) === null || this.#isTopicStale) await client.refresh([topic]);
@@ -73,12 +73,12 @@ export class ClassicMembership implements Membership {
     const isNew = session.generation < 0;
     session.memberId = answer.memberId;
     session.generation = answer.generationId;
-    if (isNew) tell('joined', `joined in generation ${answer.generationId}`);
+    if (isNew) addMark('joined', `joined in generation ${answer.generationId}`);
     await this.#sync(coordinator, answer, timeoutMs);
   }
 
   async #sync(coordinator: number, joined: JoinGroupResponse, timeoutMs: number): Promise<void> {
-    const { client, topic, groupId, plan, session, assignment, tell } = this.#options;
+    const { client, topic, groupId, plan, session, assignment, addMark } = this.#options;
     const { memberId, generation: generationId } = session;
     const partitionCount = client.topic(topic)?.partitions.length ?? 0;
     const isLeader = joined.leader === memberId;
@@ -98,11 +98,11 @@ export class ClassicMembership implements Membership {
       await assignment.keep(assigned);
       // The revoked partitions are assigned in the next rebalance.
       session.mustRejoin = true;
-      tell('rebalance', `revokes ${partitionsText(revoked)} and rejoins`);
+      addMark('rebalance', `revokes ${partitionsText(revoked)} and rejoins`);
       return;
     }
     await assignment.take(assigned);
-    tell('assigned', `generation ${session.generation}: ${partitionsText(assigned)}`);
+    addMark('assigned', `generation ${session.generation}: ${partitionsText(assigned)}`);
   }
 
   get #heartbeatMs(): number {

@@ -26,7 +26,7 @@ export class ConsumerMembership implements Membership {
   }
 
   async step(): Promise<void> {
-    const { client, topic, runtime, random, session, assignment, tell } = this.#options;
+    const { client, topic, runtime, random, session, assignment, addMark } = this.#options;
     if (!session.mustRejoin && runtime.clock.monotonicMs() < this.#nextHeartbeatMs) return;
     const isJoining = session.generation < 0;
     if (isJoining) {
@@ -37,7 +37,7 @@ export class ConsumerMembership implements Membership {
     const owned = isJoining || session.mustRejoin ? assignment.partitions : null;
     const answer = await this.#heartbeat(isJoining ? joinEpoch : session.generation, owned);
     session.check(answer.errorCode);
-    if (isJoining) tell('joined', `joined in epoch ${answer.memberEpoch}`);
+    if (isJoining) addMark('joined', `joined in epoch ${answer.memberEpoch}`);
     session.mustRejoin = false;
     session.generation = answer.memberEpoch;
     this.#nextHeartbeatMs = runtime.clock.monotonicMs() + answer.intervalMs;
@@ -45,7 +45,7 @@ export class ConsumerMembership implements Membership {
     if (assigned === null || assigned.join() === assignment.partitions.join()) return;
     if (assignment.partitions.some((partition) => !assigned.includes(partition))) await assignment.keep(assigned);
     await assignment.take(assigned);
-    tell('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);
+    addMark('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);
     // Acknowledge the new assignment immediately, because the coordinator waits for the revocation.
     session.mustRejoin = true;
   }

@@ -16,7 +16,7 @@ export type GroupMemberOptions = {
   /** The member's name, such as `billing-1`, which also labels its timeline lane. */
   readonly name: string;
   readonly history: HistoryEvent[];
-  tell(mark: Omit<ClientMark, 'count' | 'untilMs'>): void;
+  addMark(mark: Omit<ClientMark, 'count' | 'untilMs'>): void;
   /** Reports the partitions that the member owns after each change. */
   owns(partitions: readonly number[], generation: number): void;
   /** Reports processed records. `position` is the next fetch offset, which also skips control records. */

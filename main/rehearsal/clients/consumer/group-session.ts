@@ -14,12 +14,12 @@ export class GroupSession {
   generation = -1;
   /** Whether the member must contact the coordinator immediately, which may change its assignment. */
   mustRejoin = true;
-  readonly #tell: AddMark;
+  readonly #addMark: AddMark;
   readonly #onLost: () => void;
 
   /** `onLost` is called when the membership is lost and other members may already own the partitions. */
-  constructor(tell: AddMark, onLost: () => void) {
-    this.#tell = tell;
+  constructor(addMark: AddMark, onLost: () => void) {
+    this.#addMark = addMark;
     this.#onLost = onLost;
   }
 
@@ -30,14 +30,14 @@ export class GroupSession {
         return;
       case ErrorCode.REBALANCE_IN_PROGRESS:
         this.mustRejoin = true;
-        this.#tell('rebalance', 'the group rebalances');
+        this.#addMark('rebalance', 'the group rebalances');
         throw new Rejoin();
       case ErrorCode.UNKNOWN_MEMBER_ID:
       case ErrorCode.ILLEGAL_GENERATION:
       case ErrorCode.FENCED_INSTANCE_ID:
       case ErrorCode.FENCED_MEMBER_EPOCH:
         this.end(errorCode === ErrorCode.ILLEGAL_GENERATION ? this.memberId : '');
-        this.#tell('rebalance', `lost its membership (${errorName(errorCode)})`);
+        this.#addMark('rebalance', `lost its membership (${errorName(errorCode)})`);
         this.#onLost();
         throw new Rejoin();
       default:

@@ -18,5 +18,5 @@ export type MembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'random' | 
   readonly client: ClusterClient;
   readonly session: GroupSession;
   readonly assignment: Assignment;
-  readonly tell: AddMark;
+  readonly addMark: AddMark;
 };

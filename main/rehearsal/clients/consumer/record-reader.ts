@@ -10,13 +10,13 @@ import { sendDeadLetter } from './dead-letter.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import { errorReason, type AddMark } from './member-marks.ts';
 
-export type RecordReaderOptions = Omit<GroupMemberOptions, 'tell'> & {
+export type RecordReaderOptions = Omit<GroupMemberOptions, 'addMark'> & {
   /** The client for fetches, which block in long polls. */
   readonly client: ClusterClient;
   /** The client for requests that must not queue behind a fetch. */
   readonly control: ClusterClient;
   readonly assignment: Assignment;
-  readonly tell: AddMark;
+  readonly addMark: AddMark;
   /** Called on every poll. */
   readonly onPoll: () => void;
 };
@@ -104,7 +104,7 @@ export class RecordReader {
 
   /** Returns null if the request failed. */
   async #fetch(leader: number, partitions: readonly number[]): Promise<Fetched | null> {
-    const { topic, client, assignment, plan, tell } = this.#options;
+    const { topic, client, assignment, plan, addMark } = this.#options;
     const topicId = client.topic(topic)?.topicId ?? '';
     const asked = partitions.map((partition) => {
       return { partition, fetchOffset: assignment.positions.get(partition) ?? 0, partitionMaxBytes };
@@ -116,7 +116,7 @@ export class RecordReader {
       const body = { maxWaitMs: fetchWaitMs, minBytes: 1, maxBytes, isolationLevel, topics };
       return { leader, asked, answer: await client.send(leader, fetchApi, body) };
     } catch (error) {
-      if (this.#state === 'reading') tell('error', errorReason(error));
+      if (this.#state === 'reading') addMark('error', errorReason(error));
       return null;
     }
   }
@@ -124,7 +124,7 @@ export class RecordReader {
   /** Returns false if the fetch failed or returned an error, so the metadata must be refreshed. */
   async #process(fetched: Fetched | null): Promise<boolean> {
     if (fetched === null) return false;
-    const { topic, assignment, tell } = this.#options;
+    const { topic, assignment, addMark } = this.#options;
     const { leader, asked, answer } = fetched;
     let isFresh = answer.errorCode === ErrorCode.NONE;
     for (const part of answer.responses[0]?.partitions ?? []) {
@@ -133,7 +133,7 @@ export class RecordReader {
         continue;
       }
       if (part.errorCode !== ErrorCode.NONE) {
-        tell('error', `${errorName(part.errorCode)} from ${topic}-${part.partitionIndex}`);
+        addMark('error', `${errorName(part.errorCode)} from ${topic}-${part.partitionIndex}`);
         isFresh = false;
         continue;
       }
@@ -203,17 +203,17 @@ export class RecordReader {
 
   /** Returns false if one of the records is unprocessable and there is no dead letter topic. */
   async #canHandle(partition: number, offsets: readonly number[], records: Buffer): Promise<boolean> {
-    const { topic, firstUnhandled, deadLetterTopic, died, control, tell } = this.#options;
+    const { topic, firstUnhandled, deadLetterTopic, died, control, addMark } = this.#options;
     const offset = firstUnhandled(partition, offsets);
     if (offset === null) return true;
     const to = deadLetterTopic();
     if (to === null) {
-      tell('crashed', `crashed: can’t process offset ${offset} of ${topic}-${partition}`);
+      addMark('crashed', `crashed: can’t process offset ${offset} of ${topic}-${partition}`);
       died();
       return false;
     }
     await sendDeadLetter(control, { topic, partition, offset, records }, to);
-    tell('note', `sent offset ${offset} of ${topic}-${partition} to ${to}`);
+    addMark('note', `sent offset ${offset} of ${topic}-${partition} to ${to}`);
     return true;
   }
 }

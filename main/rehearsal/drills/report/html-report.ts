@@ -69,7 +69,7 @@ function courseHtml(run: DrillRunRecord): string {
   const narrator = new RunNarrator(run.topics);
   const lines = run.events
     .flatMap((event) => {
-      const told = narrator.tell(event);
+      const told = narrator.narrate(event);
       return told?.weight === 3 && event.atMs >= 0 ? [{ atMs: event.atMs, sentence: told.sentence }] : [];
     })
     .sort((one, other) => one.atMs - other.atMs);

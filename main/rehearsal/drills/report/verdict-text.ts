@@ -70,7 +70,7 @@ export function runLogText(run: DrillRunRecord): string {
   }
   const narrator = new RunNarrator(run.topics);
   for (const event of run.events) {
-    const told = narrator.tell(event);
+    const told = narrator.narrate(event);
     if (told !== null && event.atMs >= 0) lines.push({ atMs: event.atMs, text: `  ${told.sentence}` });
   }
   for (const { atMs, client, text, count, untilMs } of run.marks) {

@@ -18,7 +18,7 @@ export function judgeProducer(
   const { name, settings, preset, topic } = producer.plan;
   const latencies: number[] = [];
   const counts = { acknowledged: 0, failed: 0, failedButWritten: 0, lost: 0, duplicated: 0 };
-  for (const sending of producer.sendings) {
+  for (const sending of producer.sentRecords) {
     const copies = read.stored.get(`${name}#${sending.number}`)?.length ?? 0;
     counts.duplicated += Math.max(0, copies - 1);
     if (sending.outcome === 'acknowledged') {
@@ -40,7 +40,7 @@ export function judgeProducer(
     producer: name,
     preset,
     acks: String(settings.acks),
-    sent: producer.sendings.length,
+    sent: producer.sentRecords.length,
     ...counts,
     reordered: reorderedOf(name, logs),
     latencyP50Ms: tenth(at(0.5)),

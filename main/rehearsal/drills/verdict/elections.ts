@@ -30,8 +30,8 @@ export type ElectionInput = {
 /** Collects the election evidence for the drill's topics. */
 export function electionInput({ plan, prefix, originMs, events, steps, clients }: Evidence): ElectionInput {
   const acknowledgements: Acknowledgement[] = [];
-  for (const [client, { plan: producer, sendings }] of clients.producers) {
-    for (const { outcome, endMs, partition } of sendings) {
+  for (const [client, { plan: producer, sentRecords }] of clients.producers) {
+    for (const { outcome, endMs, partition } of sentRecords) {
       if (outcome !== 'acknowledged' || endMs === null) continue;
       acknowledgements.push({ client, partition: `${prefix}${producer.topic}-${partition}`, atMs: endMs - originMs });
     }

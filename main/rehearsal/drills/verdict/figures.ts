@@ -83,15 +83,15 @@ function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefine
     refusedAttempts,
     writesUnavailableMs: verdict.unavailableMs,
     latencyP99Ms: verdict.latencyP99Ms,
-    hottestPartitionShare: hottestShare(producer?.sendings ?? []),
+    hottestPartitionShare: hottestShare(producer?.sentRecords ?? []),
   };
 }
 
 /** Returns the fraction of records sent to the busiest partition. */
-function hottestShare(sendings: readonly SentRecord[]): number | null {
+function hottestShare(sentRecords: readonly SentRecord[]): number | null {
   const counts = new Map<number, number>();
-  for (const { partition } of sendings) counts.set(partition, (counts.get(partition) ?? 0) + 1);
-  return sendings.length === 0 ? null : Math.max(...counts.values()) / sendings.length;
+  for (const { partition } of sentRecords) counts.set(partition, (counts.get(partition) ?? 0) + 1);
+  return sentRecords.length === 0 ? null : Math.max(...counts.values()) / sentRecords.length;
 }
 
 function ofGroup(verdict: GroupVerdict, group: GroupLoad | undefined, { clients, logs, prefix }: Evidence): Figures {

@@ -22,14 +22,14 @@ const sending = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] =
 };
 
 test('merges overlapping long waits into one gap, and counts failures of any duration', () => {
-  const sendings = [
+  const sentRecords = [
     sending(1000, 1010),
     sending(1100, 1900),
     sending(1200, 1950),
     sending(2000, 2010),
     sending(3000, 3005, 'failed'),
   ];
-  const gaps = writeGaps('checkout', 'payments', sendings, 1000);
+  const gaps = writeGaps('checkout', 'payments', sentRecords, 1000);
   expect(gaps.map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual([
     [100, 950],
     [2000, 2005],
@@ -38,8 +38,8 @@ test('merges overlapping long waits into one gap, and counts failures of any dur
 
 test('merges consecutive immediate failures into one gap', () => {
   const refused = Array.from({ length: 80 }, (_, index) => sending(1000 + index * 1000, 1002 + index * 1000, 'failed'));
-  const sendings = [sending(900, 905), ...refused, sending(81_000, 81_005), sending(82_000, 82_004, 'failed')];
-  const gaps = writeGaps('checkout', 'payments', sendings, 0);
+  const sentRecords = [sending(900, 905), ...refused, sending(81_000, 81_005), sending(82_000, 82_004, 'failed')];
+  const gaps = writeGaps('checkout', 'payments', sentRecords, 0);
   expect(gaps.map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual([
     [1000, 80_002],
     [82_000, 82_004],

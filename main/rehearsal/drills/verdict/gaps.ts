@@ -14,8 +14,8 @@ const unavailableFromMs = 250;
  */
 export function gapsOf({ clients, originMs, prefix }: Evidence, brokenMs: number): Gap[] {
   const gaps: Gap[] = [];
-  for (const { plan, sendings } of clients.producers.values()) {
-    gaps.push(...writeGaps(plan.name, prefix + plan.topic, sendings, originMs));
+  for (const { plan, sentRecords } of clients.producers.values()) {
+    gaps.push(...writeGaps(plan.name, prefix + plan.topic, sentRecords, originMs));
   }
   for (const group of clients.groups.values()) {
     for (const gap of group.gaps) {
@@ -48,9 +48,9 @@ function clippedTo(atMs: number, gap: Gap): readonly Gap[] {
  * Returns, per partition, the union of the periods in which records waited too long or failed. Consecutive failures
  * form one gap, even if each record was rejected immediately.
  */
-export function writeGaps(client: string, topic: string, sendings: readonly SentRecord[], originMs: number): Gap[] {
+export function writeGaps(client: string, topic: string, sentRecords: readonly SentRecord[], originMs: number): Gap[] {
   const byPartition = new Map<number, { fromMs: number; toMs: number; isFailing: boolean }[]>();
-  for (const { sentMs, endMs, outcome, partition } of sendings) {
+  for (const { sentMs, endMs, outcome, partition } of sentRecords) {
     if (endMs === null) continue;
     const spans = byPartition.get(partition) ?? [];
     byPartition.set(partition, spans);

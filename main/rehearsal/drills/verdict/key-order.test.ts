@@ -17,7 +17,7 @@ const read = (...numbers: number[]) =>
     records: numbers.map((number) => ({ producer: 'shop', number, offset: number })),
   }) as unknown as Extract<HistoryEvent, { type: 'read' }>;
 const keys = ['shoes', 'games', 'shoes', 'shoes', null, null];
-const producers = new Map([['shop', { sendings: keys.map((key) => ({ key })) }]]);
+const producers = new Map([['shop', { sentRecords: keys.map((key) => ({ key })) }]]);
 
 test('counts a record as overtaken only by a newer record with the same key, and ignores redeliveries', () => {
   expect(countOvertaken([read(0, 2), read(1, 3)], producers)).toBe(0);

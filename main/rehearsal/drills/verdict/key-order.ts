@@ -6,7 +6,7 @@ import { OffsetSet } from '../../clients/offset-set.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 
 type Read = Extract<HistoryEvent, { type: 'read' }>;
-type Sent = ReadonlyMap<string, { readonly sendings: readonly Pick<SentRecord, 'key'>[] }>;
+type Sent = ReadonlyMap<string, { readonly sentRecords: readonly Pick<SentRecord, 'key'>[] }>;
 
 /** Counts the records delivered after a newer record with the same key. Redeliveries are ignored. */
 export function countOvertaken(reads: readonly Read[], producers: Sent): number {
@@ -15,7 +15,7 @@ export function countOvertaken(reads: readonly Read[], producers: Sent): number 
   let count = 0;
   for (const { records } of reads) {
     for (const { producer, number } of records) {
-      const key = producers.get(producer)?.sendings[number]?.key ?? null;
+      const key = producers.get(producer)?.sentRecords[number]?.key ?? null;
       const known = seen.get(producer) ?? new OffsetSet();
       seen.set(producer, known);
       if (key === null || known.has(number)) continue;

@@ -38,7 +38,7 @@ const log = {
 };
 const failed = { outcome: 'failed', error: 'REQUEST_TIMED_OUT' } as const;
 
-function ledgerOf(client: string, sendings: SentRecord[]) {
+function ledgerOf(client: string, sentRecords: SentRecord[]) {
   const producer = plan.producers.find(({ name }) => name === client);
   if (producer === undefined) throw new Error(client);
   const history: HistoryEvent[] = [
@@ -57,7 +57,7 @@ function ledgerOf(client: string, sendings: SentRecord[]) {
     },
   ];
   const evidence = { copies: copiesOf([log]), history, prefix: 'drill-', originMs: 1000 };
-  return ledgersOf([{ plan: producer, sendings }], [], evidence)[0];
+  return ledgersOf([{ plan: producer, sentRecords }], [], evidence)[0];
 }
 
 test('puts every record in one bucket, and counts an unconfirmed missing record as unknown rather than lost', () => {

@@ -36,7 +36,7 @@ export function copiesOf(logs: readonly FinalLog[]): Copies {
 
 /** Returns the ledgers of all producers, followed by those of all copiers. */
 export function ledgersOf(
-  producers: Iterable<Pick<PacedProducer, 'plan' | 'sendings'>>,
+  producers: Iterable<Pick<PacedProducer, 'plan' | 'sentRecords'>>,
   copiers: Iterable<Pick<CopierLoad, 'plan' | 'fates'>>,
   evidence: LedgerEvidence,
 ): readonly Ledger[] {
@@ -53,13 +53,13 @@ export function ledgersOf(
 }
 
 function producerLedger(
-  { plan, sendings }: Pick<PacedProducer, 'plan' | 'sendings'>,
+  { plan, sentRecords }: Pick<PacedProducer, 'plan' | 'sentRecords'>,
   evidence: LedgerEvidence,
 ): Ledger {
   const entries = new Entries(plan.name);
   // With acks=0 there is no response, so the client's "acknowledged" outcome is not a real acknowledgement.
   const isHeard = plan.settings.acks !== 0;
-  for (const sending of sendings) {
+  for (const sending of sentRecords) {
     const offsets = evidence.copies.get(`${plan.name}#${sending.number}`) ?? [];
     const { number, partition, outcome, isRefused, sentMs, endMs, attempts } = sending;
     const isKnown = outcome === 'acknowledged' || isRefused;

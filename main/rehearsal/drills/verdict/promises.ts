@@ -13,8 +13,8 @@ export function violationsOf(evidence: Evidence): string[] {
   );
   // A group with auto.offset.reset=latest intentionally commits past records that it never received.
   const isAfterReset = (event: HistoryEvent): boolean => event.type === 'committed' && skipping.has(event.group);
-  const sent = [...clients.producers.values()].flatMap(({ plan, sendings }) =>
-    sendings
+  const sent = [...clients.producers.values()].flatMap(({ plan, sentRecords }) =>
+    sentRecords
       .filter(({ partition }) => partition >= 0)
       .map(({ number, partition, sentMs }): HistoryEvent => {
         return { type: 'sent', producer: plan.name, number, topic: prefix + plan.topic, partition, atMs: sentMs };
