@@ -14,8 +14,8 @@ import { Side, type Scenario } from '../compatibility/answers/side.ts';
 
 const recording = readRecording(recordingFile());
 
-const resolveAddress = ({ place }: Scenario): Place => place ?? 'one node';
-const asked = places.filter((place) => scenarios.some((scenario) => resolveAddress(scenario) === place));
+const placeOf = ({ place }: Scenario): Place => place ?? 'one node';
+const asked = places.filter((place) => scenarios.some((scenario) => placeOf(scenario) === place));
 
 describe.each(asked)('%s', (place) => {
   let cluster: Cluster;
@@ -28,7 +28,7 @@ describe.each(asked)('%s', (place) => {
     await cluster.stop();
   });
 
-  const chosen = scenarios.filter((scenario) => resolveAddress(scenario) === place);
+  const chosen = scenarios.filter((scenario) => placeOf(scenario) === place);
   test.each(chosen.map((scenario) => [scenario.name, scenario] as const))('%s', async (name, scenario) => {
     const notes = await Side.answersTo(scenario, cluster.nodes);
     const differences = differencesBetween(name, notes, recording.get(name) ?? []);

@@ -91,7 +91,7 @@ test('an aborted probe leaves no fault on the running cluster', async () => {
         tried += 1;
         run?.abort();
       },
-      look: () => undefined,
+      poll: () => undefined,
       tried: () => undefined,
     },
   });

@@ -111,7 +111,7 @@ export class DrillClients {
     return load.startProcess();
   }
 
-  /** Resolves when the program is ready. Throws SubjectError. */
+  /** Resolves when the program is ready. Throws ProgramNotReadyError. */
   async startProgram(name: string): Promise<void> {
     const plan = this.#plan.programs.find((each) => each.name === name);
     if (plan === undefined) return;

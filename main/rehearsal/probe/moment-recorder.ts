@@ -174,7 +174,7 @@ export class MomentRecorder implements ProbeObserver {
 }
 
 function stepsOf(result: MomentResult, struckAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
-  const strike: DrillStepRecord = {
+  const disturbance: DrillStepRecord = {
     index: 0,
     text: capitalize(momentText(result.moment)),
     kind: 'fault',
@@ -184,7 +184,7 @@ function stepsOf(result: MomentResult, struckAtMs: number | null, elapsedMs: num
     detail: struckAtMs === null ? 'the program did not send this request' : '',
     brokerId: null,
   };
-  if (struckAtMs === null) return [strike];
+  if (struckAtMs === null) return [disturbance];
   const recovery: DrillStepRecord = {
     index: 1,
     text: 'Wait until the program has handled new records of every partition',
@@ -195,7 +195,7 @@ function stepsOf(result: MomentResult, struckAtMs: number | null, elapsedMs: num
     detail: result.stoodStill ? 'it stopped processing and was restarted' : '',
     brokerId: null,
   };
-  return [strike, recovery];
+  return [disturbance, recovery];
 }
 
 /** Returns the periods in which the program had a backlog but produced no results. */

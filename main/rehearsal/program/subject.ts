@@ -96,7 +96,7 @@ export class ProgramUnderTest {
     return this.workingMs !== Infinity;
   }
 
-  /** Starts the program; resolves when it is ready and has handled records of every partition. Throws SubjectError. */
+  /** Starts the program; resolves when it is ready and has handled records of every partition. Throws ProgramNotReadyError. */
   async start(): Promise<void> {
     await this.feed.open();
     const { groups } = this.world.view();

@@ -40,7 +40,7 @@ async function run(random: Random): Promise<number> {
   const own = world.runtimeFor(clientNode);
   const runtime = { clock: own.clock, random: own.random, network: corruptingNetwork(own.network, corrupter) };
   const bootstrap = [{ host: 'node-1', port: clientPortOf(1) }];
-  const common = { runtime, random: own.random, bootstrap, tell: () => undefined };
+  const common = { runtime, random: own.random, bootstrap, addMark: () => undefined };
   const { settings } = presetNamed(oneOf(random, presets)) ?? {};
   if (settings === undefined) throw new Error('there is no such preset');
   const producerPlan: ProducerPlan = {

@@ -76,7 +76,7 @@ async function run(random: Random): Promise<number> {
       new DemoWorkload({
         clock,
         bootstrap: `node-1:${clientPortOf(1)}`,
-        placeOf: () => ({ path }),
+        resolveAddress: () => ({ path }),
         replicationFactor: 1,
         onChange: () => undefined,
         record: () => undefined,
