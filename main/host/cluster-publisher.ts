@@ -8,7 +8,7 @@ import type { WorkspaceFigures } from '../contract/workspace-views.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { externalBootstrapOf } from '../cluster/supervisor/topology.ts';
 import type { DrillWorld } from '../rehearsal/drill-world.ts';
-import { IncidentFilter } from '../rehearsal/incidents/veil.ts';
+import { IncidentFilter } from '../rehearsal/incidents/incident-filter.ts';
 import type { Clock, Timer } from '../runtime/runtime.ts';
 
 const deltaIntervalMs = 100;

@@ -4,7 +4,7 @@ import type { ProbeReport } from '../contract/probe-views.ts';
 import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts';
 import { createProbeTopics, probeCluster } from '../rehearsal/probe/probe-topics.ts';
 import type { DrillWorld } from '../rehearsal/drill-world.ts';
-import { RunChanges } from '../rehearsal/drills/own-changes.ts';
+import { RunChanges } from '../rehearsal/drills/run-changes.ts';
 import { Engine } from './engine.ts';
 
 type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {

@@ -5,7 +5,7 @@ import type { ClusterDelta, ClusterView, JournalEntry } from '../contract/views.
 import type { ClusterControl } from '../cluster/supervisor/cluster-control.ts';
 import type { EventId } from '../core/journal.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
-import type { IncidentFilter } from './incidents/veil.ts';
+import type { IncidentFilter } from './incidents/incident-filter.ts';
 import type { RequestDetails, RequestsPush } from '../contract/request-views.ts';
 import type { Programs } from '../runtime/programs.ts';
 import type { Runtime } from '../runtime/runtime.ts';

@@ -16,7 +16,7 @@ import { runLogText, verdictText } from '../../../main/rehearsal/drills/report/v
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { endSignal } from '../end-signal.ts';
-import { OnCallPrompt } from '../on-call-desk.ts';
+import { OnCallPrompt } from '../on-call-prompt.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, drillDirectory, integer, text } from '../options.ts';
 import { parse, type Parsed } from '../parse-options.ts';

@@ -4,7 +4,7 @@
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { endSignal } from '../end-signal.ts';
 import { assistantServer, type OpenCluster } from '../mcp/assistant-server.ts';
-import { ReconnectingCluster } from '../mcp/kept-cluster.ts';
+import { ReconnectingCluster } from '../mcp/reconnecting-cluster.ts';
 import { openCluster } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
 import { dataDir, text } from '../options.ts';

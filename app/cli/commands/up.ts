@@ -17,7 +17,7 @@ import type { Workspaces } from '../../../main/host/workspaces/workspaces.ts';
 import { releaseMemoryWhenIdle, supervisorFloorBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { endSignal } from '../end-signal.ts';
 import { engineOptions } from '../engine-options.ts';
-import { watchStdinClose, watchParentExit } from '../lifeline.ts';
+import { watchStdinClose, watchParentExit } from '../parent-watch.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, dataDir, rendererDir, workspacesDir } from '../options.ts';
 import { parse, type Parsed } from '../parse-options.ts';

@@ -50,9 +50,9 @@ export async function loadKafka(options: KafkaOptions): Promise<LoadedKafka> {
 }
 
 /**
- * If a consumer is stopped while kafkajs replaces its fetchers after a change of brokers, the new fetchers start anyway.
- * They then loop on resolved promises, which blocks the event loop of the whole app permanently. This log entry is the
- * only code of ours that the loop calls, and an exception ends it.
+ * If a consumer is stopped while kafkajs replaces its fetchers after a change of brokers, the new fetchers start
+ * anyway. They then loop on resolved promises, which blocks the event loop of the whole app permanently. This log entry
+ * is the only code of ours that the loop calls, and an exception ends it.
  */
 function endOrphanedFetcher({ namespace, log }: LogEntry): void {
   if (namespace === 'Runner' && log.message === 'consumer not running, exiting') {

@@ -9,7 +9,7 @@ import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { Action, BrokerVerb, DrillPlan, Peer } from './drill-plan.ts';
 import { removeEarlierTopic } from './earlier-run.ts';
-import type { RunWorld } from './own-changes.ts';
+import type { RunWorld } from './run-changes.ts';
 import type { Role } from './roles.ts';
 import { runTrial } from '../program/trial.ts';
 

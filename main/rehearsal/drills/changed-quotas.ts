@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { quotaOf, setQuota } from './drill-admin.ts';
-import { ListFile, type ListFileLocation } from './note-file.ts';
+import { ListFile, type ListFileLocation } from './list-file.ts';
 
 /** Bytes per second, or null if the client id has no quota of its own. */
 const quotaSchema = v.nullable(v.number());

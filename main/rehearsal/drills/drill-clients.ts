@@ -8,7 +8,7 @@ import { CopierLoad } from '../clients/copier-load.ts';
 import { GroupLoad } from '../clients/group-load.ts';
 import { PacedProducer } from '../clients/paced-producer.ts';
 import { Registrar } from '../clients/registrar.ts';
-import { ProgramUnderTest } from '../program/subject.ts';
+import { ProgramUnderTest } from '../program/program-under-test.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import type { DrillWorld } from '../drill-world.ts';
 

@@ -4,7 +4,7 @@
 import { causes } from '../../contract/incident-views.ts';
 import { DrillFileError, parseDrillFile, type FilePath, type FileWait } from './drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
-import { DrillNames, type ReportProblem } from './planning/file-names.ts';
+import { DrillNames, type ReportProblem } from './planning/drill-names.ts';
 import { planCopiers, planGroups, planProducers, planPrograms, planTopics } from './planning/load.ts';
 import { stringifyValues, type PlanningContext } from './planning/planning.ts';
 import { planSteps } from './planning/steps.ts';

@@ -5,7 +5,7 @@ import { readFinalLogs } from '../clients/read-back.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillPlan } from './drill-plan.ts';
-import type { RunWorld } from './own-changes.ts';
+import type { RunWorld } from './run-changes.ts';
 import type { RunClock } from './run-clock.ts';
 
 export type SettleOptions = {

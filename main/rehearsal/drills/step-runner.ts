@@ -17,7 +17,7 @@ import {
 import type { DrillClients } from './drill-clients.ts';
 import type { Action, TimedWait } from './drill-plan.ts';
 import { clusterTopicName } from './drill-topics.ts';
-import type { RunWorld } from './own-changes.ts';
+import type { RunWorld } from './run-changes.ts';
 import { resolveRole, roleText, type Role, type RoleContext } from './roles.ts';
 import type { RunClock } from './run-clock.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Moment, RecordFate } from '../../contract/probe-views.ts';
-import type { Commit } from '../program/conversation.ts';
+import type { Commit } from '../program/request-log.ts';
 import { causeOf, detectCommitOrder, type Evidence } from './explain.ts';
 import type { InputRecord } from '../program/record-feed.ts';
 import type { ProgramResult } from '../program/results.ts';

@@ -2,7 +2,7 @@
 // them. A loss that the evidence does not explain is reported as unknown.
 
 import type { Finding, Moment, MomentResult, RecordFate } from '../../contract/probe-views.ts';
-import type { Commit } from '../program/conversation.ts';
+import type { Commit } from '../program/request-log.ts';
 import { explainCause, type CauseName } from './advice.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import type { InputRecord } from '../program/record-feed.ts';

@@ -18,7 +18,7 @@ import { costText, momentText } from '../timeline/probe-words.ts';
 import { guaranteeBounds, capitalize } from './found-drill.ts';
 import type { ProbeObserver } from './probe-run.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
-import type { ProgramUnderTest } from '../program/subject.ts';
+import type { ProgramUnderTest } from '../program/program-under-test.ts';
 
 export type MomentRecorderOptions = {
   readonly world: Pick<DrillWorld, 'runtime' | 'follow' | 'view'>;

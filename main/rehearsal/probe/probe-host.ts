@@ -10,7 +10,7 @@ import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { OpenFreshCluster } from '../drills/fresh-cluster.ts';
 import { firstFindingDrill, momentDrill } from './found-drill.ts';
-import { ProbeStore } from './kept-probes.ts';
+import { ProbeStore } from './probe-store.ts';
 import { momentRunId } from '../drills/run-file.ts';
 import { MomentRecorder } from './moment-recorder.ts';
 import { ProbeRun } from './probe-run.ts';

@@ -14,7 +14,7 @@ import { meetsGuarantee } from '../program/judge.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import { momentsOf } from './moments.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
-import { ProgramUnderTest, type ProbeWorld } from '../program/subject.ts';
+import { ProgramUnderTest, type ProbeWorld } from '../program/program-under-test.ts';
 import { runTrial } from '../program/trial.ts';
 import { whyNotDisturbed } from './untried.ts';
 

@@ -3,8 +3,8 @@
 
 import type { Moment } from '../../contract/probe-views.ts';
 import { countOutcomes, type OutcomeCounts } from './judge.ts';
-import { injectDisturbance } from './strike.ts';
-import type { ProgramUnderTest } from './subject.ts';
+import { injectDisturbance } from './disturbance.ts';
+import type { ProgramUnderTest } from './program-under-test.ts';
 
 export type Trial = {
   /** The wall-clock time at which the request was caught, or null if it never arrived. */

@@ -12,7 +12,7 @@ import type { ProducerSettings } from '../producer-presets.ts';
 import { LeaderSearch, type LeaderSearchEvent } from './leader-search.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import { noSequence, type ProducerBatch } from './producer-batch.ts';
-import { ProducerMetadata } from './producer-upkeep.ts';
+import { ProducerMetadata } from './producer-metadata.ts';
 import { ReadyNodes } from './ready-nodes.ts';
 import type { RecordAccumulator } from './record-accumulator.ts';
 import { retryBackoffMs } from './retry-backoff.ts';

@@ -1,7 +1,7 @@
 // The context shared by all planning functions: the file, its names and a callback for problems.
 
 import type { DrillFile } from '../drill-file.ts';
-import type { DrillNames, ReportProblem } from './file-names.ts';
+import type { DrillNames, ReportProblem } from './drill-names.ts';
 
 export type PlanningContext = {
   readonly file: DrillFile;

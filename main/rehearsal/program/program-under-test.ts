@@ -4,7 +4,7 @@
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { DrillWorld } from '../drill-world.ts';
-import { RequestLog } from './conversation.ts';
+import { RequestLog } from './request-log.ts';
 import { exitText, ProgramInstances } from './instances.ts';
 import { endSessions, groupsOfProgram } from './members.ts';
 import { countOutcomes, type OutcomeCounts } from './judge.ts';
@@ -96,7 +96,10 @@ export class ProgramUnderTest {
     return this.workingMs !== Infinity;
   }
 
-  /** Starts the program; resolves when it is ready and has handled records of every partition. Throws ProgramNotReadyError. */
+  /**
+   * Starts the program; resolves when it is ready and has handled records of every partition. Throws
+   * ProgramNotReadyError.
+   */
   async start(): Promise<void> {
     await this.feed.open();
     const { groups } = this.world.view();

@@ -3,7 +3,7 @@
 
 import type { Moment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
-import type { ProgramUnderTest } from './subject.ts';
+import type { ProgramUnderTest } from './program-under-test.ts';
 
 /** Long enough to catch a request from a program that commits every 5 s, as many do. */
 const reachMsMax = 12_000;

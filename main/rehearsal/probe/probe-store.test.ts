@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { ProbeStore } from './kept-probes.ts';
+import { ProbeStore } from './probe-store.ts';
 import { momentRunId } from '../drills/run-file.ts';
 import { programPlan } from '../program/program-plan.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { OpenCluster } from './assistant-server.ts';
-import { ReconnectingCluster } from './kept-cluster.ts';
+import { ReconnectingCluster } from './reconnecting-cluster.ts';
 
 /** Simulates an address at which one cluster replaces another. */
 function address() {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { OnCall } from '../../main/rehearsal/incidents/on-call.ts';
-import { OnCallPrompt } from './on-call-desk.ts';
+import { OnCallPrompt } from './on-call-prompt.ts';
 
 function desk() {
   const printed: string[] = [];

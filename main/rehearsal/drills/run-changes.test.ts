@@ -6,7 +6,7 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 import type { BrokerView, Fault } from '../../contract/views.ts';
 import { ChangedQuotas } from './changed-quotas.ts';
 import { quotaOf, setQuota } from './drill-admin.ts';
-import { RunChanges } from './own-changes.ts';
+import { RunChanges } from './run-changes.ts';
 
 type Process = BrokerView['process'];
 

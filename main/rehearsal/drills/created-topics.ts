@@ -2,7 +2,7 @@
 // after a restart. Unlike names, ids can never match a user's topic.
 
 import * as v from 'valibot';
-import { ListFile, type ListFileLocation } from './note-file.ts';
+import { ListFile, type ListFileLocation } from './list-file.ts';
 
 export class CreatedTopics {
   readonly #ids: ListFile<string>;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ActiveFault, BrokerView, ClusterView, Fault, JournalEntry, JournalEvent } from '../../contract/views.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
-import { observableMarks, IncidentFilter } from './veil.ts';
+import { observableMarks, IncidentFilter } from './incident-filter.ts';
 
 const event = (entry: JournalEntry): JournalEvent => {
   return { id: 'supervisor:1', source: 'supervisor', sequence: 1, wallMs: 0, monotonicMs: 0, cause: null, entry };
