@@ -42,17 +42,17 @@ const parts: readonly Part[] = [
 ];
 
 const usage = `usage: npm run bench -- [options]
-  --kafka-libs DIR      jars of Apache Kafka 4.3.1: runs it beside ours, in alternating runs
-  --without-highwater   only Apache Kafka
-  --only PART,…         of ${parts.map(({ name }) => name).join(', ')}
+  --kafka-libs DIR      jars of Apache Kafka 4.3.1; benchmark it too, in alternating runs
+  --without-highwater   benchmark only Apache Kafka
+  --only PART,…         run only these parts: ${parts.map(({ name }) => name).join(', ')}
   --rounds 3            runs per product; medians are printed
-  --profile NAME        timeouts of both, laptop or kafka, in all parts
-                        (default: laptop for start and failover, kafka for what must not lose a broker under load)
-  --megabytes 500       record values per throughput case, after --warm-up 200
+  --profile NAME        timeout profile for both products in all parts: laptop or kafka
+                        (default: laptop for start, failover and pauses; kafka for the others)
+  --megabytes 500       MB of record values per throughput case, after --warm-up 200
   --idle-seconds 20  --latency-seconds 30  --rate 1000  --failovers 2
-  --topics 10  --partitions 1000   of the part for many partitions
-  --json FILE           every sample
-  --write-docs          the figures into docs/reports: benchmarks.md, or the page of the parts that ran`;
+  --topics 10  --partitions 1000   size of the partitions part
+  --json FILE           save every sample as JSON
+  --write-docs          write the figures to docs/reports: benchmarks.md, or the selected parts' own page`;
 
 const optionTypes = {
   'kafka-libs': { type: 'string' },

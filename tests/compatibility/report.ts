@@ -54,17 +54,17 @@ duplicate or a gap, commits and aborts transactions, and deletes the topic.
 
 ${table(rows)}
 
-\`–\` the client (here) has no such thing; \`…\` not reached, because an earlier step failed.
+\`–\` not supported by the client; \`…\` not reached, because an earlier step failed.
 
 ## Programs
 
-Each case asserts what it finds: contents, offsets, errors by their names.
+Each case asserts on record contents, offsets and error names.
 
 ${results.map(programTable).join('\n\n')}
 
-## Where Apache Kafka 4.3.1 answers otherwise
+## Differences from Apache Kafka 4.3.1
 
-${differences === null ? 'Not compared in this run.' : `Both were given ${comparedCases} of the ${cases} cases.\n\n${differenceList(differences)}`}
+${differences === null ? 'Not compared in this run.' : `Both products ran ${comparedCases} of the ${cases} cases.\n\n${differenceList(differences)}`}
 ${failures.length === 0 ? '' : `\n## Failures\n\n${failures.join('\n')}\n`}`;
 }
 
@@ -72,7 +72,7 @@ ${failures.length === 0 ? '' : `\n## Failures\n\n${failures.join('\n')}\n`}`;
 const explainedLinesMax = 4;
 
 export function differenceList(differences: readonly Difference[]): string {
-  if (differences.length === 0) return 'Nowhere: each of these got the same answer from both.';
+  if (differences.length === 0) return 'There were no differences in the output.';
   return differences
     .map(({ program, case: name, ours, kafkas, reason }) => {
       const shown = (lines: readonly string[], whose: string): string[] => {

@@ -22,21 +22,20 @@ import { runningTarget, startTarget, type Product, type Target } from './target.
 
 const names = [...clients, ...programs].map(({ name }) => name);
 const usage = `usage: npm run clients -- [options]
-  --bootstrap HOST:PORT,…  a running cluster of three brokers (num.partitions 4, replication factor 3 for kcat);
-                           the clients of the matrix only
-  --kafka                  Apache Kafka instead of Highwater
-  --against kafka|FILE     the programs' answers are compared with those of Apache Kafka: started for it, or as an
-                           earlier run with --kafka --json FILE,… got them
-  --kafka-libs DIR         jars of Apache Kafka 4.3.1; without it Maven fetches them
-  --only NAME,…            of ${names.join(', ')}, or none
-  --cases PATTERN          of the programs only the cases whose name matches
-  --schema-registry URL    the serializers use this registry instead of Highwater's
-  --cache DIR              where clients are installed (default: highwater-clients in the temporary directory)
-  --json FILE              the outcomes as JSON, kept up to date case by case
-  --versions               notes which version of which API each client asks for, for docs/reports/protocol.md: through a tap
-                           before the brokers
-  --with FILE,…            outcomes of earlier runs that the page tells as well
-  --write-docs             writes docs/reports/clients.md`;
+  --bootstrap HOST:PORT,…  run only the client matrix, against a running cluster of three brokers
+                           (kcat needs num.partitions 4 and replication factor 3)
+  --kafka                  run against Apache Kafka instead of Highwater
+  --against kafka|FILE     compare the programs' output with Apache Kafka: either start it, or read the files
+                           saved by earlier runs with --kafka --json FILE
+  --kafka-libs DIR         jars of Apache Kafka 4.3.1 (default: fetch them with Maven)
+  --only NAME,…            run only these: ${names.join(', ')}, or none
+  --cases PATTERN          run only the programs' cases whose name matches
+  --schema-registry URL    use this registry for the serializers instead of Highwater's
+  --cache DIR              directory for installed clients (default: highwater-clients in the temporary directory)
+  --json FILE              save the outcomes as JSON after every case
+  --versions               record each client's API versions through a proxy, for docs/reports/protocol.md
+  --with FILE,…            include the outcomes of earlier runs in the report
+  --write-docs             write docs/reports/clients.md`;
 
 async function main(): Promise<number> {
   const { values } = parseArgs({

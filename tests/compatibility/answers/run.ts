@@ -17,14 +17,14 @@ import { clusterOptions, places, type Place } from './settings.ts';
 import { Side, type Note, type Scenario } from './side.ts';
 
 const usage = `usage: npm run differ -- [options]
-  --kafka-libs DIR   jars of Apache Kafka 4.3.1: it is started and asked; without them its recorded answers are read
-  --record           keeps what it answers as the recording
-  --recording FILE   another recording than the one that is kept with the scenarios
-  --only PATTERN     scenarios whose name matches
-  --seeds A..B       requests made from the schemas, of these seeds, instead of the scenarios
-  --count N          so many of each seed (default 200)
-  --sequences A..B   what several clients do one after the other, of these seeds, instead of the scenarios
-  --all              also the differences that have a reason`;
+  --kafka-libs DIR   start Apache Kafka 4.3.1 from these jars (default: use its recorded responses)
+  --record           save Kafka's responses to the recording
+  --recording FILE   use this recording instead of the one in the repository
+  --only PATTERN     run only scenarios whose name matches
+  --seeds A..B       run requests generated from these seeds instead of the scenarios
+  --count N          number of generated requests per seed (default 200)
+  --sequences A..B   run random multi-client sequences with these seeds instead of the scenarios
+  --all              also print the intentional differences`;
 
 const options = {
   'kafka-libs': { type: 'string' },

@@ -15,12 +15,12 @@ import { page, type Outcome } from './page.ts';
 import { cli } from './nodes.ts';
 
 const usage = `usage: npm run kafka-opens -- --kafka-libs DIR [options]
-  --kafka-libs DIR   jars of Apache Kafka 4.3.1; Java 17 or later must be there
-  --only NAME,…      of ${stages.map(({ name }) => name).join(', ')}
-  --keep DIR         where the directories are made and stay
-  --json FILE        the outcomes as JSON
-  --with FILE,…      outcomes of earlier runs that the page tells as well
-  --write-docs       writes docs/reports/kafka-opens.md`;
+  --kafka-libs DIR   jars of Apache Kafka 4.3.1 (requires Java 17 or later)
+  --only NAME,…      run only these stages: ${stages.map(({ name }) => name).join(', ')}
+  --keep DIR         create the data directories in DIR and keep them
+  --json FILE        save the outcomes as JSON
+  --with FILE,…      include the outcomes of earlier runs in the report
+  --write-docs       write docs/reports/kafka-opens.md`;
 
 async function main(): Promise<number> {
   const { values } = parseArgs({

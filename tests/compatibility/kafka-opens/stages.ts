@@ -39,34 +39,38 @@ import { Wire } from './wire.ts';
 export const stages: readonly Stage[] = [
   {
     name: 'stopped',
-    title: 'Kafka opens ours after a clean stop, ours opens that again',
+    title: 'Kafka opens Highwater’s data after a clean stop, and Highwater reopens it',
     run: (each) => taken(each, false),
   },
   {
     name: 'killed',
-    title: 'Kafka opens ours after SIGKILL of everything, ours opens that again',
+    title: 'Kafka opens Highwater’s data after SIGKILL of all nodes, and Highwater reopens it',
     run: (each) => taken(each, true),
   },
   {
     name: 'letter-case',
-    title: 'Kafka opens a partition whose directory has another topic’s name in other letters, ours opens that again',
+    title: 'Kafka opens a partition directory renamed to avoid a letter-case clash, and Highwater reopens it',
     run: (each) => taken(each, false, asBesideAnother),
   },
-  { name: 'born-in-kafka', title: 'ours opens what Kafka formatted and wrote, stopped and killed', run: bornInKafka },
-  { name: 'mixed', title: 'nodes are exchanged one by one under traffic, there and back', run: mixed },
+  {
+    name: 'born-in-kafka',
+    title: 'Highwater opens data written by Kafka, after a clean stop and after SIGKILL',
+    run: bornInKafka,
+  },
+  { name: 'mixed', title: 'Nodes are swapped for Kafka and back, one at a time, under traffic', run: mixed },
   {
     name: 'mixed-secured',
-    title: 'nodes of both products reach each other over TLS and log in to each other',
+    title: 'Nodes of both products authenticate to each other over TLS and SASL',
     run: mixedSecured,
   },
   {
     name: 'mixed-kills',
-    title: 'nodes of both products in one cluster are killed under traffic, the active controller too',
+    title: 'Nodes of a mixed cluster, including the active controller, are killed under traffic',
     run: mixedKills,
   },
   {
     name: 'dynamic-voters',
-    title: 'at kraft.version 1 nodes of both products join, lead and leave one quorum',
+    title: 'With kraft.version 1, nodes of both products join, lead and leave one quorum',
     run: dynamicVoters,
   },
 ];
@@ -113,7 +117,7 @@ async function taken(
   try {
     await whole(wire);
     const served = await factsOf(wire, read);
-    setting.handedOver(`Kafka ${isKilled ? 'killed' : 'stopped'}, ours again`, afterKafka, served);
+    setting.handedOver(`Kafka ${isKilled ? 'killed' : 'stopped'}, Highwater reopens`, afterKafka, served);
     problems.push(...differences(afterKafka, served).map((line) => `ours after Kafka: ${line}`));
     problems.push(...(await continued(wire, producer, afterKafka)).map((line) => `ours after Kafka: ${line}`));
   } finally {
@@ -173,7 +177,7 @@ async function inKafka(
     await whole(wire, nodes);
     say('Kafka runs on the copies');
     const served = await factsOf(wire, read);
-    handedOver(`ours ${run.isKilled ? 'killed' : 'stopped'}, Kafka opens`, run.before, served);
+    handedOver(`Highwater ${run.isKilled ? 'killed' : 'stopped'}, Kafka opens`, run.before, served);
     problems.push(...differences(run.before, served).map((line) => `Kafka: ${line}`));
     problems.push(...(await continued(wire, producer, served)).map((line) => `Kafka: ${line}`));
     await createTopic(wire, 'made-by-kafka', 2, { 'max.message.bytes': '200000' });
@@ -223,7 +227,7 @@ async function bornInKafka({ jars, directory, say, handedOver }: Setting): Promi
       await whole(ours.wire);
       const label = `ours after Kafka ${isKilled ? 'killed' : 'stopped'}`;
       const served = await factsOf(ours.wire, read);
-      handedOver(`Kafka’s own ${isKilled ? 'killed' : 'stopped'}, ours opens`, facts, served);
+      handedOver(`Kafka’s own ${isKilled ? 'killed' : 'stopped'}, Highwater opens`, facts, served);
       problems.push(...differences(facts, served).map((line) => `${label}: ${line}`));
       const copied = { ...producer, nextSequence: new Map(producer.nextSequence) };
       problems.push(...(await continued(ours.wire, copied, facts)).map((line) => `${label}: ${line}`));

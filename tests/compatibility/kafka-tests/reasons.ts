@@ -6,47 +6,48 @@ const reasons: readonly Reason[] = [
   {
     tests:
       /^(ListGroupsRequestTest\.testListGroupsWithNew|ConsumerGroupDescribeRequestTest\.testConsumerGroupDescribeWithNew)/,
-    reason: 'Rows are compared in the order of a hash table of Kafka’s.',
+    reason: 'The test expects entries in the order of one of Kafka’s hash tables.',
   },
   {
     tests: /^(ClusterToolTest\.testListEndpoints|DescribeClusterRequestTest\.)/,
-    reason: 'Brokers are named by their address, 127.0.0.1, where the tests expect localhost.',
+    reason: 'Brokers advertise 127.0.0.1, but the tests expect localhost.',
   },
   {
     tests:
       /^(ClusterToolTest\.testUnregister|DescribeFeaturesTest\.testSendRequestToWrongNodeType|StaticBrokerConfigTest\.testInternalConfigs|MetadataQuorumCommandTest\.testDescribeQuorum|PlaintextAdminIntegrationTest\.testElectUnclean)/,
-    reason: 'Every broker is a controller, too, where the tests count on controllers apart.',
+    reason: 'Every broker is also a controller, but the tests assume separate controllers.',
   },
   {
     tests:
       /^(ConfigCommandIntegrationTest\.testBrokerLogger|PlaintextAdminIntegrationTest\.test(IncrementalAlter|Describe)ConfigsForLog4j)/,
-    reason: 'Loggers are named after parts of Highwater, not after classes of Kafka’s.',
+    reason: 'Loggers are named after Highwater’s components, not after Kafka’s classes.',
   },
   {
     tests: /^PlaintextAdminIntegrationTest\.testAdminClientHandlingBadIPWithoutTimeout$/,
-    reason: 'Expects that nobody answers at 10.200.20.100; in some networks a proxy does.',
+    reason: 'The test expects 10.200.20.100 to be unreachable, but on some networks a proxy responds.',
   },
   {
     tests: /^FetchRequestTest\.testBrokerRespectsPartitionsOrderAndSizeLimits$/,
     reason:
-      'The order is as expected; then the test counts the cut beginnings of batches that Kafka sends along, and we don’t.',
+      'The order is correct, but the test also counts the truncated trailing batches that Kafka sends and Highwater omits.',
   },
   {
     tests: /^(ProduceRequestTest\.testCorruptLz4ProduceRequest|ShareConsumerTest\.testRenewAcknowledgement\w+)$/,
-    reason: 'All is as expected until the test reads a broker’s metric in its own virtual machine.',
+    reason: 'The test passes until it reads a broker metric from its own JVM.',
   },
   {
     tests: /^(ConsumerIntegrationTest\.testRackAwareAssignment|ShareConsumerRackAwareTest\.)/,
-    reason: 'An assignor that is a class of Java’s can’t be loaded.',
+    reason: 'Highwater cannot load an assignor written as a Java class.',
   },
   {
     tests: /^PlaintextConsumerCloseTest\.test(Classic|Async)ConsumerCloseWithDefaultTakesAtLeastFetchMaxWaitMs$/,
-    reason: 'Compares times that begin at different moments: the last fetch waits already when close() is called.',
+    reason:
+      'The test compares durations with different start times: the last fetch is already waiting when close() is called.',
   },
   {
     tests:
       /^(MetadataVersionIntegrationTest\.testDefaultIs|BrokerApiVersionsCommandTest\.testBrokerApiVersionsCommandOutput|(Sasl)?ApiVersionsRequestTest\.)/,
-    reason: 'Versions that Kafka itself holds back as unstable are not here (`unstable.api.versions.enable`).',
+    reason: 'Highwater does not implement the versions that Kafka marks as unstable (`unstable.api.versions.enable`).',
   },
 ];
 

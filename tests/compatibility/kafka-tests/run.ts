@@ -14,13 +14,13 @@ import { page } from './page.ts';
 import { runClass } from './run-class.ts';
 
 const usage = `usage: npm run kafka-tests -- [options]
-  --only PATTERN   classes whose name matches, of ${groups.map(({ title }) => `"${title}"`).join(', ')}
-  --tests PATTERN  of these classes, tests whose name matches
-  --kafka          Apache Kafka's own brokers instead of ours: is the machine fit for these tests?
-  --cache DIR      where the jars are kept (default: highwater-clients in the temporary directory)
-  --json FILE      the outcomes, kept up to date class by class
-  --with FILE,…    outcomes of earlier runs that the page tells as well
-  --write-docs     writes docs/reports/kafka-tests.md`;
+  --only PATTERN   run only classes whose name matches; they cover ${groups.map(({ title }) => `"${title}"`).join(', ')}
+  --tests PATTERN  run only tests whose name matches
+  --kafka          use Apache Kafka's own brokers, to check that this machine can pass the tests
+  --cache DIR      directory for the jars (default: highwater-clients in the temporary directory)
+  --json FILE      save the outcomes as JSON after every class
+  --with FILE,…    include the outcomes of earlier runs in the report
+  --write-docs     write docs/reports/kafka-tests.md`;
 
 const artifacts = [
   ...['kafka_2.13', 'kafka-tools', 'kafka-streams', 'kafka-streams-test-utils', 'kafka-test-common-runtime'],
