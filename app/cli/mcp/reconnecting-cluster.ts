@@ -1,5 +1,5 @@
 // Keeps the MCP server's cluster connection. It opens on first use, because the cluster may start after the assistant,
-// and reopens if the cluster has stopped or been replaced, because an MCP server is never told to reconnect.
+// and reopens if the cluster has stopped or been replaced, because an MCP server gets no signal to reconnect.
 
 import type { OpenCluster } from './assistant-server.ts';
 

@@ -5,7 +5,7 @@ import { formatCount, formatDuration, plural } from '../timeline/format.ts';
 import type { PartitionName, Wait } from './drill-plan.ts';
 import { resolveRole, type Role, type RoleContext } from './roles.ts';
 
-/** What the drill's clients have seen so far. */
+/** The counters and state of a producer that conditions can check. */
 export type ProducerFacts = {
   readonly acknowledged: number;
   readonly failed: number;

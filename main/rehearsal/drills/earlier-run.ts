@@ -11,7 +11,7 @@ import { parseCopyOrigin } from '../clients/copier.ts';
 import { nameFromText } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
-/** What is known about earlier runs on the current cluster. */
+/** The saved records of earlier runs on the current cluster. */
 export type EarlierRuns = {
   /** Whether a drill created the topic with this id. */
   isMade(topicId: string): boolean;

@@ -3,7 +3,7 @@
 import type { Moment, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from './format.ts';
 
-/** What a program does with each request, as present and past tense phrases. */
+/** Describes each request as present and past tense phrases. */
 const requestPhrases: Readonly<Record<string, readonly [string, string]>> = {
   OffsetCommit: ['commits its offsets', 'committed its offsets'],
   TxnOffsetCommit: ['adds its offsets to the transaction', 'added its offsets to the transaction'],

@@ -60,7 +60,7 @@ const colours: Readonly<Record<LaneTone, string>> = {
   'epoch-5': 'var(--epoch-5)',
 };
 
-/** Shapes centered on the origin. They let colour-blind readers tell the marks apart. */
+/** Shapes centered on the origin. They let colour-blind readers distinguish the marks. */
 const shapes: Readonly<Record<LaneMark['shape'], string>> = {
   diamond: '<path d="M0-6 6 0 0 6-6 0z" fill="currentColor"/>',
   crown: '<path d="M-6 4v-7l3 3 3-5 3 5 3-3v7z" fill="currentColor"/>',
