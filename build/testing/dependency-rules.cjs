@@ -4,7 +4,7 @@ const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', f
 const tests = '\\.test\\.ts$';
 const main = (...places) => `^main/(${places.join('|')})/`;
 
-/** Plain data that a broker and its supervisor send each other. */
+/** The messages that a broker and its supervisor exchange. */
 const brokerContract = '^main/broker/contract\\.ts$';
 
 /**
@@ -55,7 +55,12 @@ const layerRules = Object.entries(layers).flatMap(([parent, list]) => {
 
 module.exports = {
   forbidden: [
-    rule('no-cycles', 'A cycle means two modules are one.', { pathNot: tests }, { circular: true }),
+    rule(
+      'no-cycles',
+      'Modules in a cycle cannot be understood or tested separately.',
+      { pathNot: tests },
+      { circular: true },
+    ),
     ...layerRules,
     rule(
       'registry-server-is-not-a-client',
@@ -70,14 +75,14 @@ module.exports = {
       { path: main('runtime', 'wire/net') },
     ),
     rule(
-      'storage-serves-the-roles',
-      'Log, raft, metadata and access serve whoever composes them and must not know them. What they report is in contract.ts.',
+      'storage-does-not-import-roles',
+      'Log, raft, metadata and access must not import the code that uses them. Their report types are in contract.ts.',
       { path: main('broker/(log|raft|metadata|access)'), pathNot: tests },
       { path: '^main/broker/', pathNot: [brokerContract, main('broker/(log|raft|metadata|access)')] },
     ),
     rule(
       'roles-are-composed-by-the-broker',
-      'Controller, replication, coordinators and share groups are put together in broker/ itself, for real processes and simulated ones alike.',
+      'Controller, replication, coordinators and share groups are composed in broker/ itself, for both real and simulated processes.',
       { path: main('broker/(controller|replication|coordinators|share-delivery)'), pathNot: tests },
       {
         path: '^main/broker/',
@@ -88,14 +93,14 @@ module.exports = {
       },
     ),
     rule(
-      'outside-is-outside',
-      'What clusters and rehearsals know of a broker they learn from broker/contract.ts and the wire, like any client.',
+      'broker-internals-are-private',
+      'Code outside the broker uses only broker/contract.ts and the Kafka protocol, like any client.',
       { path: main('contract', 'cluster', 'registry', 'rehearsal'), pathNot: tests },
       { path: '^main/broker/', pathNot: brokerContract },
     ),
     rule(
       'inspection-reads-bytes',
-      "It parses a broker's files by itself, so that it shows what is on the disk and not what our log thinks of it.",
+      "Inspection parses a broker's files independently, so that it shows the bytes on disk rather than the log's state.",
       { path: main('cluster/inspection'), pathNot: tests },
       {
         path: '^main/',
@@ -104,7 +109,7 @@ module.exports = {
     ),
     rule(
       'page-code-is-pure',
-      'The page runs this code, too: it may reach only the words of the domain and the hash of keys.',
+      'The page runs this code, too: it may import only other pure code and the key partitioner.',
       { path: main('serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'), pathNot: tests },
       {
         path: '^main/',
@@ -116,7 +121,7 @@ module.exports = {
     ),
     rule(
       'renderer-talks-over-the-contract',
-      'The page has no engine in it. (renderer/dev is no part of the page: its fixtures show real bytes.)',
+      'The page reaches the engine only through the contract. renderer/dev is exempt: its fixtures need the real codecs.',
       { path: '^renderer/', pathNot: '^renderer/dev/' },
       {
         path: '^(main|app)/',
@@ -130,7 +135,7 @@ module.exports = {
       { path: '^node_modules/electron/' },
     ),
     rule(
-      'node-stays-below-the-seam',
+      'node-only-through-the-runtime',
       'Everything non-deterministic enters through the Runtime.',
       {
         path: '^main/',
