@@ -1,10 +1,10 @@
 <!-- The root component. It holds the state that survives a switch between workspaces. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { AppOwners } from './state/context.ts';
+  import type { AppState } from './state/context.ts';
   import WorkspaceShell from './WorkspaceShell.svelte';
 
-  const { owners }: { owners: AppOwners } = $props();
+  const { owners }: { owners: AppState } = $props();
   const { preferences, router, workspaces } = untrack(() => owners);
   preferences.apply();
   onMount(() => router.follow());

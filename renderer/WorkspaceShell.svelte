@@ -24,7 +24,7 @@
   import { Actions } from './state/actions.ts';
   import { ClusterNotices } from './state/notices.svelte.ts';
   import { ClusterState } from './state/cluster-state.svelte.ts';
-  import { type AppOwners, type Page, setModel, setPage } from './state/context.ts';
+  import { type AppState, type Page, setModel, setPage } from './state/context.ts';
   import { DrillFeed } from './state/drill-feed.svelte.ts';
   import { Generations } from './state/generation.svelte.ts';
   import { ProbeFeed } from './state/probe-feed.svelte.ts';
@@ -36,16 +36,16 @@
   import DeleteTopicsDialog from './features/topics/DeleteTopicsDialog.svelte';
   import MoveDialog from './features/topics/MoveDialog.svelte';
   import WorkspaceDialogs from './features/workspaces/WorkspaceDialogs.svelte';
-  import { enterList } from './ui/enter-list.ts';
+  import { focusNextList } from './ui/enter-list.ts';
   import { isTyping } from './ui/is-typing.ts';
-  import { setLateRefusal } from './ui/late-refusal.ts';
-  import { setRowRoom } from './ui/row-room.ts';
+  import { setLateRefusalHandler } from './ui/late-refusal.ts';
+  import { setExtraRowHeight } from './ui/row-room.ts';
   import TooltipLayer from './ui/TooltipLayer.svelte';
   import { openMenuAt } from './ui/context-menu.ts';
   import { screens } from './features/shell/screens.ts';
   import WaitingScreen from './views/WaitingScreen.svelte';
 
-  const { owners, workspace }: { owners: AppOwners; workspace: string | null } = $props();
+  const { owners, workspace }: { owners: AppState; workspace: string | null } = $props();
   // The props never change during this component's lifetime, so they are read untracked.
   const notices = untrack(() => {
     const { notices: all, workspaces: clusters } = owners;
@@ -70,8 +70,8 @@
     return { ...owners, ...own, production, notices };
   });
   setPage(page);
-  setLateRefusal((what, refusal) => page.notices.refused(what, refusal));
-  setRowRoom(() => (page.preferences.density === 'comfortable' ? 8 : 0));
+  setLateRefusalHandler((what, refusal) => page.notices.refused(what, refusal));
+  setExtraRowHeight(() => (page.preferences.density === 'comfortable' ? 8 : 0));
   const { cluster, preferences, screen, router, workspaces } = page;
   // Menus are created when they open, so start tracking the input device now. A menu opened by keyboard highlights its
   // first item.
@@ -118,7 +118,7 @@
       return;
     }
     // When no element has focus, ArrowDown moves focus into the screen's list.
-    if (event.key === 'ArrowDown' && event.target === document.body && enterList(null)) {
+    if (event.key === 'ArrowDown' && event.target === document.body && focusNextList(null)) {
       event.preventDefault();
       return;
     }

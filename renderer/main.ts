@@ -6,7 +6,7 @@ import './theme/base.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
 import { chooseLink } from './engine/choose-link.ts';
-import { KeptInput } from './state/kept-input.svelte.ts';
+import { UnsavedInput } from './state/kept-input.svelte.ts';
 import { Notices } from './state/notices.svelte.ts';
 import { Preferences } from './state/preferences.svelte.ts';
 import { Router } from './state/router.svelte.ts';
@@ -24,7 +24,7 @@ mount(App, {
   props: {
     owners: {
       link,
-      kept: new KeptInput(),
+      kept: new UnsavedInput(),
       notices,
       preferences: new Preferences(),
       router: new Router(),

@@ -1,7 +1,7 @@
 // Converts deep links (`highwater://cluster/NAME/topics/orders?tab=configs`) and drill files into routes of the page. A
 // link may only navigate and must never trigger an action, because any web page can get the user to click one.
 
-import { screenFacts } from '../../renderer/state/screen-list.ts';
+import { screenDefinitions } from '../../renderer/state/screen-list.ts';
 
 export const deepLinkScheme = 'highwater';
 
@@ -23,7 +23,7 @@ export function parseDeepLink(link: string): DeepLink | null {
   if (url.protocol !== `${deepLinkScheme}:` || url.hostname !== 'cluster') return null;
   const segments = decodedSegments(url.pathname);
   if (segments === null || !segments.every((segment) => segmentPattern.test(segment))) return null;
-  const isScreen = (name: string | undefined) => screenFacts.some((screen) => screen.name === name);
+  const isScreen = (name: string | undefined) => screenDefinitions.some((screen) => screen.name === name);
   const [first, ...rest] = segments;
   if (first === undefined) return { cluster: null, hash: '#/cluster' };
   const named = !isScreen(first) || isScreen(rest[0]);

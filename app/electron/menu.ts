@@ -2,7 +2,7 @@
 // actions with their shortcuts.
 
 import type { MenuItemConstructorOptions } from 'electron';
-import { screenFacts } from '../../renderer/state/screen-list.ts';
+import { screenDefinitions } from '../../renderer/state/screen-list.ts';
 
 export type MenuActions = {
   go(hash: string): void;
@@ -67,7 +67,7 @@ export function menuTemplate(
     {
       label: '&Go',
       submenu: [
-        ...screenFacts
+        ...screenDefinitions
           .filter(({ name }) => name !== 'settings')
           .map(({ name, label, digit }) => ({
             id: `go-${name}`,

@@ -4,7 +4,7 @@
 import type { Bridge } from '../../main/contract/contract.ts';
 import { createElectronLink } from './electron-link.ts';
 import type { EngineLink } from './engine-link.ts';
-import { takeToken } from './page-token.ts';
+import { obtainToken } from './page-token.ts';
 import { createWebSocketLink } from './web-socket-link.ts';
 
 declare global {
@@ -18,7 +18,7 @@ export async function chooseLink(page: Window): Promise<EngineLink> {
   const address = new URL('/api', page.location.href);
   address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';
   address.search = '';
-  const token = await takeToken(page);
+  const token = await obtainToken(page);
   if (token !== null) address.searchParams.set('token', token);
   return createWebSocketLink({
     connect: () => new WebSocket(address),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { takeToken } from './page-token.ts';
+import { obtainToken } from './page-token.ts';
 
 /** A fake browser with local storage. Its host accepts the code `good` once. */
 function browser(stored: string | null = null) {
@@ -7,7 +7,7 @@ function browser(stored: string | null = null) {
   const shown: string[] = [];
   const storage = new Map(stored === null ? [] : [['highwater.token', stored]]);
   const open = (href: string) =>
-    takeToken({
+    obtainToken({
       location: { href },
       history: { replaceState: (_state, _title, address) => void shown.push(String(address)) },
       localStorage: {

@@ -12,16 +12,16 @@ type Page = {
 };
 
 /** Returns the token, or null if this browser has never been authorized. */
-export async function takeToken(page: Page): Promise<string | null> {
+export async function obtainToken(page: Page): Promise<string | null> {
   const address = new URL(page.location.href);
   const code = address.searchParams.get('code');
   const given = address.searchParams.get('token');
-  if (code === null && given === null) return stored(page);
+  if (code === null && given === null) return storedToken(page);
   address.searchParams.delete('code');
   address.searchParams.delete('token');
   page.history.replaceState(null, '', address);
-  const token = given ?? (await exchanged(page, code ?? ''));
-  if (token === null) return stored(page);
+  const token = given ?? (await exchangeCode(page, code ?? ''));
+  if (token === null) return storedToken(page);
   try {
     page.localStorage.setItem(key, token);
   } catch {
@@ -34,7 +34,7 @@ export async function takeToken(page: Page): Promise<string | null> {
  * Exchanges a single-use code for the token. Returns null if that fails, for example because the code was already used;
  * the caller then falls back to the stored token.
  */
-async function exchanged(page: Page, code: string): Promise<string | null> {
+async function exchangeCode(page: Page, code: string): Promise<string | null> {
   try {
     const answer = await page.fetch(`/enter?code=${encodeURIComponent(code)}`, { method: 'POST' });
     return answer.ok ? await answer.text() : null;
@@ -43,7 +43,7 @@ async function exchanged(page: Page, code: string): Promise<string | null> {
   }
 }
 
-function stored(page: Page): string | null {
+function storedToken(page: Page): string | null {
   try {
     return page.localStorage.getItem(key);
   } catch {

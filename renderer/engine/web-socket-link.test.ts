@@ -4,7 +4,7 @@ import { type Connection, RequestRefused } from './engine-link.ts';
 import { createWebSocketLink } from './web-socket-link.ts';
 
 /** Fake WebSockets and a manually advanced clock. */
-function surroundings() {
+function fakeBrowser() {
   const sockets: { sent: ClientMessage[]; fire(type: string, event: object): void }[] = [];
   const timers = new Set<{ atMs: number; run: () => void }>();
   let nowMs = 0;
@@ -46,7 +46,7 @@ function surroundings() {
 }
 
 function connected() {
-  const world = surroundings();
+  const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: Connection[] = [];
   link.watch((connection) => seen.push(connection));
@@ -119,7 +119,7 @@ test('stops reconnecting when the host rejects the token', () => {
 });
 
 test('reports a rejection when the host serves files but keeps refusing the WebSocket', async () => {
-  const world = surroundings();
+  const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: Connection[] = [];
   link.watch((connection) => seen.push(connection));
@@ -135,7 +135,7 @@ test('reports a rejection when the host serves files but keeps refusing the WebS
 });
 
 test('retries immediately, without reporting a rejection, when the host comes up just after a failed attempt', async () => {
-  const world = surroundings();
+  const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: Connection[] = [];
   link.watch((connection) => seen.push(connection));

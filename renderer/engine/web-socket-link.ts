@@ -23,7 +23,7 @@ const rejectionCodes = new Set([1008, 4401, 4403]);
 type Socket = Pick<WebSocket, 'send' | 'close' | 'addEventListener'>;
 
 /** Browser APIs, injected so that the back-off can be tested without waiting. */
-export type WebSocketSurroundings = {
+export type WebSocketEnvironment = {
   connect(): Socket;
   nowMs(): number;
   random(): number;
@@ -32,8 +32,8 @@ export type WebSocketSurroundings = {
   isHostUp(): Promise<boolean>;
 };
 
-export function createWebSocketLink(around: WebSocketSurroundings): EngineLink & { close(): void } {
-  const link = new WebSocketLink(around);
+export function createWebSocketLink(environment: WebSocketEnvironment): EngineLink & { close(): void } {
+  const link = new WebSocketLink(environment);
   link.open();
   return {
     bridge: {
@@ -47,7 +47,7 @@ export function createWebSocketLink(around: WebSocketSurroundings): EngineLink &
 }
 
 class WebSocketLink {
-  readonly #around: WebSocketSurroundings;
+  readonly #environment: WebSocketEnvironment;
   readonly client = new ContractClient(
     (message) => this.#send(message),
     (refusal) => new RequestRefused(refusal),
@@ -63,14 +63,14 @@ class WebSocketLink {
   #cancelRetry: (() => void) | null = null;
   #closed = false;
 
-  constructor(around: WebSocketSurroundings) {
-    this.#around = around;
+  constructor(environment: WebSocketEnvironment) {
+    this.#environment = environment;
   }
 
   open(): void {
     this.#cancelRetry?.();
     this.#cancelRetry = null;
-    const socket = this.#around.connect();
+    const socket = this.#environment.connect();
     this.#socket = socket;
     let opened = false;
     socket.addEventListener('open', () => {
@@ -81,13 +81,13 @@ class WebSocketLink {
       // Subscribe before the watchers request their snapshots, or they would miss the changes in between.
       this.#connection = { phase: 'connected' };
       this.client.resubscribe();
-      this.#become(this.#connection);
+      this.#setConnection(this.#connection);
     });
     socket.addEventListener('message', (event) => {
       if (this.#socket === socket) this.client.receive(JSON.parse(String((event as MessageEvent).data)) as HostMessage);
     });
     socket.addEventListener('close', (event) => {
-      if (this.#socket === socket) this.#lost(opened, event as CloseEvent);
+      if (this.#socket === socket) this.#handleClose(opened, event as CloseEvent);
     });
   }
 
@@ -124,7 +124,7 @@ class WebSocketLink {
     }
     this.#pendingCount += 1;
     return new Promise<OutputOf<Name>>((resolve, reject) => {
-      const cancelTimeout = this.#around.after(requestTimeoutMs, () => {
+      const cancelTimeout = this.#environment.after(requestTimeoutMs, () => {
         reject(
           refused(
             'TIMED_OUT',
@@ -137,7 +137,7 @@ class WebSocketLink {
     }).finally(() => (this.#pendingCount -= 1));
   }
 
-  #lost(opened: boolean, event: CloseEvent): void {
+  #handleClose(opened: boolean, event: CloseEvent): void {
     this.#socket = null;
     this.client.rejectPending(
       refused(
@@ -148,21 +148,21 @@ class WebSocketLink {
     );
     if (this.#closed) return;
     if (rejectionCodes.has(event.code)) {
-      this.#become({ phase: 'rejected', reason: event.reason });
+      this.#setConnection({ phase: 'rejected', reason: event.reason });
       return;
     }
-    if (opened || this.#attempt === 0) this.#lostAtMs = this.#around.nowMs();
+    if (opened || this.#attempt === 0) this.#lostAtMs = this.#environment.nowMs();
     this.#attempt += 1;
     const ceiling = Math.min(backOffMaxMs, backOffFirstMs * 2 ** (this.#attempt - 1));
-    const delayMs = Math.round(ceiling * (0.75 + 0.25 * this.#around.random()));
-    this.#become({
+    const delayMs = Math.round(ceiling * (0.75 + 0.25 * this.#environment.random()));
+    this.#setConnection({
       phase: 'reconnecting',
       attempt: this.#attempt,
-      retryAtMs: this.#around.nowMs() + delayMs,
+      retryAtMs: this.#environment.nowMs() + delayMs,
       lostAtMs: this.#lostAtMs,
     });
-    this.#cancelRetry = this.#around.after(delayMs, () => this.open());
-    if (!opened) void this.#askWhetherRejected();
+    this.#cancelRetry = this.#environment.after(delayMs, () => this.open());
+    if (!opened) void this.#checkForRejection();
   }
 
   /**
@@ -170,16 +170,16 @@ class WebSocketLink {
    * but refuses the socket. A host that has only now been seen up may have started after the failed attempt, so it gets
    * one immediate retry first.
    */
-  async #askWhetherRejected(): Promise<void> {
+  async #checkForRejection(): Promise<void> {
     const attempt = this.#attempt;
-    const isUp = await this.#around.isHostUp();
+    const isUp = await this.#environment.isHostUp();
     if (this.#connection.phase !== 'reconnecting' || this.#attempt !== attempt || this.#socket !== null) return;
     const wasUp = this.#wasHostUp;
     this.#wasHostUp = isUp;
     if (!isUp) return;
     if (!wasUp) return this.open();
     this.#cancelRetry?.();
-    this.#become({ phase: 'rejected', reason: '' });
+    this.#setConnection({ phase: 'rejected', reason: '' });
   }
 
   #send(message: ClientMessage): void {
@@ -194,7 +194,7 @@ class WebSocketLink {
     if (this.#connection.phase === 'connected') this.#socket?.send(text);
   }
 
-  #become(connection: Connection): void {
+  #setConnection(connection: Connection): void {
     this.#connection = connection;
     for (const receive of this.#watchers) receive(connection);
   }

@@ -6,14 +6,14 @@ import { describeFault } from '../../main/core/fault-text.ts';
 import type { BrokerView, Fault, MessageHold } from '../../main/contract/views.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 import { plural } from '../text/format.ts';
-import { standingOf } from './matrix-rows.ts';
-import type { NoticeTeller } from './notices.svelte.ts';
+import { brokerStatus } from './matrix-rows.ts';
+import type { Notifier } from './notices.svelte.ts';
 
-export type BrokerVerb = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
+export type BrokerAction = 'kill' | 'pause' | 'resume' | 'stop' | 'start' | 'restart';
 
-type VerbText = { readonly label: string; readonly hint: string; readonly done: string; readonly failed: string };
+type ActionText = { readonly label: string; readonly hint: string; readonly done: string; readonly failed: string };
 
-export const verbTexts: Readonly<Record<BrokerVerb, VerbText>> = {
+export const brokerActionTexts: Readonly<Record<BrokerAction, ActionText>> = {
   kill: { label: 'Kill', hint: 'SIGKILL', done: 'was killed', failed: 'could not be killed' },
   pause: { label: 'Freeze', hint: 'SIGSTOP', done: 'is frozen', failed: 'could not be frozen' },
   resume: { label: 'Resume', hint: 'SIGCONT', done: 'was resumed', failed: 'could not be resumed' },
@@ -22,12 +22,12 @@ export const verbTexts: Readonly<Record<BrokerVerb, VerbText>> = {
   restart: { label: 'Restart', hint: 'stop, then start', done: 'is restarting', failed: 'could not be restarted' },
 };
 
-export const brokerVerbs: readonly BrokerVerb[] = ['kill', 'pause', 'resume', 'stop', 'start', 'restart'];
+export const brokerActions: readonly BrokerAction[] = ['kill', 'pause', 'resume', 'stop', 'start', 'restart'];
 
 /** Returns the reason why `verb` is unavailable for the broker in its current state, or null if it is available. */
-export function blockedBecause(verb: BrokerVerb, broker: BrokerView): string | null {
-  if (isElsewhere(broker)) return 'not our process';
-  const standing = standingOf(broker);
+export function brokerActionBlocker(verb: BrokerAction, broker: BrokerView): string | null {
+  if (isExternalBroker(broker)) return 'not our process';
+  const standing = brokerStatus(broker);
   const down = standing === 'stopped' || standing === 'killed' || standing === 'crashed';
   if (verb === 'start') return down ? null : 'already running';
   if (down) return 'not running';
@@ -38,29 +38,29 @@ export function blockedBecause(verb: BrokerVerb, broker: BrokerView): string | n
 }
 
 /** Whether the broker is external. A broker that Highwater manages always has a log directory, even when stopped. */
-export function isElsewhere({ logDir }: BrokerView): boolean {
+export function isExternalBroker({ logDir }: BrokerView): boolean {
   return logDir === null;
 }
 
 export class Actions {
   readonly #bridge: Bridge;
-  readonly #notices: NoticeTeller;
+  readonly #notices: Notifier;
 
-  constructor(bridge: Bridge, notices: NoticeTeller) {
+  constructor(bridge: Bridge, notices: Notifier) {
     this.#bridge = bridge;
     this.#notices = notices;
   }
 
-  async broker(verb: BrokerVerb, brokerId: number): Promise<void> {
-    const text = verbTexts[verb];
-    const answered = await this.#ask(`broker.${verb}`, { brokerId }, `Broker ${brokerId} ${text.failed}`);
+  async broker(verb: BrokerAction, brokerId: number): Promise<void> {
+    const text = brokerActionTexts[verb];
+    const answered = await this.#requestOrNotify(`broker.${verb}`, { brokerId }, `Broker ${brokerId} ${text.failed}`);
     if (answered === undefined) return;
-    const back: BrokerVerb | null = verb === 'kill' || verb === 'stop' ? 'start' : verb === 'pause' ? 'resume' : null;
+    const back: BrokerAction | null = verb === 'kill' || verb === 'stop' ? 'start' : verb === 'pause' ? 'resume' : null;
     this.#notices.done(
       `Broker ${brokerId} ${text.done}.`,
       back === null
         ? null
-        : { label: `${verbTexts[back].label} broker ${brokerId}`, run: () => void this.broker(back, brokerId) },
+        : { label: `${brokerActionTexts[back].label} broker ${brokerId}`, run: () => void this.broker(back, brokerId) },
       `broker ${brokerId}`,
     );
   }
@@ -78,42 +78,42 @@ export class Actions {
 
   /** Cancels the replica moves of a broker change, or dismisses a failed change. Completed moves are not reverted. */
   async cancelMoves(): Promise<void> {
-    await this.#ask('broker.cancelMoves', {}, 'The replica moves could not be stopped');
+    await this.#requestOrNotify('broker.cancelMoves', {}, 'The replica moves could not be stopped');
   }
 
   async addFault(fault: Fault): Promise<void> {
-    const added = await this.#ask('fault.add', { fault }, 'The fault could not be added');
+    const added = await this.#requestOrNotify('fault.add', { fault }, 'The fault could not be added');
     if (added === undefined) return;
     const heal = { label: 'Heal it', run: () => void this.clearFault(added.id) };
     this.#notices.done(`Fault: ${describeFault(fault)}.`, heal);
   }
 
   async clearFault(faultId: string): Promise<void> {
-    await this.#ask('fault.clear', { faultId }, 'The fault could not be healed');
+    await this.#requestOrNotify('fault.clear', { faultId }, 'The fault could not be healed');
   }
 
   /** Shows no notice on success, because the Requests screen displays the hold and its progress. */
   async holdMessage(fault: MessageHold): Promise<void> {
-    await this.#ask('fault.add', { fault }, 'The message could not be held');
+    await this.#requestOrNotify('fault.add', { fault }, 'The message could not be held');
   }
 
   /** Drops the message that a hold has caught. */
   async dropMessage(faultId: string): Promise<void> {
-    await this.#ask('fault.drop', { faultId }, 'The message could not be dropped');
+    await this.#requestOrNotify('fault.drop', { faultId }, 'The message could not be dropped');
   }
 
   /** Clears and adds faults in a single request. Returns false if it was refused. */
   async replaceFaults(clear: string[], add: Fault[]): Promise<boolean> {
-    const answered = await this.#ask('fault.replace', { clear, add }, 'The network could not be changed');
+    const answered = await this.#requestOrNotify('fault.replace', { clear, add }, 'The network could not be changed');
     return answered !== undefined;
   }
 
   async clearFaults(): Promise<void> {
-    await this.#ask('fault.clearAll', {}, 'The faults could not be healed');
+    await this.#requestOrNotify('fault.clearAll', {}, 'The faults could not be healed');
   }
 
   async losePower(brokerId: number): Promise<void> {
-    const answered = await this.#ask(
+    const answered = await this.#requestOrNotify(
       'broker.powerLoss',
       { brokerId, torn: false },
       `Broker ${brokerId} could not be switched off`,
@@ -124,19 +124,27 @@ export class Actions {
   }
 
   async startWorkload(messagesPerSecond: number): Promise<void> {
-    await this.#ask('workload.start', { messagesPerSecond }, 'The workload could not be started');
+    await this.#requestOrNotify('workload.start', { messagesPerSecond }, 'The workload could not be started');
   }
 
   async stopWorkload(): Promise<void> {
-    await this.#ask('workload.stop', {}, 'The workload could not be stopped');
+    await this.#requestOrNotify('workload.stop', {}, 'The workload could not be stopped');
   }
 
   async electPreferred(topic: string, partition: number): Promise<void> {
-    await this.#ask('partition.electPreferred', { topic, partition }, `No election for ${topic}-${partition}`);
+    await this.#requestOrNotify(
+      'partition.electPreferred',
+      { topic, partition },
+      `No election for ${topic}-${partition}`,
+    );
   }
 
   async electLeaders(topic: string, partitions: number[] | null, unclean: boolean): Promise<void> {
-    const answer = await this.#ask('topic.electLeaders', { topic, partitions, unclean }, `No election for ${topic}`);
+    const answer = await this.#requestOrNotify(
+      'topic.electLeaders',
+      { topic, partitions, unclean },
+      `No election for ${topic}`,
+    );
     if (answer === undefined) return;
     const elected = answer.results.filter((result) => result.code === 'NONE').length;
     const refused = answer.results.find((result) => result.code !== 'NONE' && result.code !== 'ELECTION_NOT_NEEDED');
@@ -157,7 +165,7 @@ export class Actions {
     let elected = 0;
     for (const [topic, some] of partitions) {
       const input = { topic, partitions: [...some], unclean: false };
-      const answer = await this.#ask('topic.electLeaders', input, `No election for ${topic}`);
+      const answer = await this.#requestOrNotify('topic.electLeaders', input, `No election for ${topic}`);
       if (answer === undefined) return;
       elected += answer.results.filter(({ code }) => code === 'NONE').length;
     }
@@ -166,7 +174,11 @@ export class Actions {
 
   async deleteTopics(topics: readonly string[]): Promise<void> {
     const what = topics.length === 1 ? `Topic ${topics[0]}` : plural(topics.length, 'topic');
-    const answer = await this.#ask('topics.delete', { topics: [...topics] }, `${what} could not be deleted`);
+    const answer = await this.#requestOrNotify(
+      'topics.delete',
+      { topics: [...topics] },
+      `${what} could not be deleted`,
+    );
     if (answer === undefined) return;
     const [first] = answer.refused;
     if (first === undefined) this.#notices.done(`${what} ${topics.length === 1 ? 'was' : 'were'} deleted.`);
@@ -197,29 +209,29 @@ export class Actions {
 
   async undoOffsets(groupId: string, number: number): Promise<void> {
     const whatFailed = `The old offsets of ${groupId} were not put back`;
-    const answer = await this.#ask('groups.undoOffsetChange', { groupId, number }, whatFailed);
+    const answer = await this.#requestOrNotify('groups.undoOffsetChange', { groupId, number }, whatFailed);
     if (answer === undefined) return;
     this.#notices.done(`The old offsets of ${groupId} are back.`, null, `offsets of ${groupId}`);
   }
 
   async notice(): Promise<void> {
-    await this.#ask('incident.notice', {}, 'That could not be saved');
+    await this.#requestOrNotify('incident.notice', {}, 'That could not be saved');
   }
 
   async diagnose(cause: CauseKind, place: string): Promise<void> {
-    await this.#ask('incident.diagnose', { cause, place }, 'The diagnosis could not be saved');
+    await this.#requestOrNotify('incident.diagnose', { cause, place }, 'The diagnosis could not be saved');
   }
 
-  async haveRepaired(repair: RepairKind, place: string): Promise<void> {
-    const answered = await this.#ask('incident.repair', { repair, place }, 'The repair failed');
+  async requestRepair(repair: RepairKind, place: string): Promise<void> {
+    const answered = await this.#requestOrNotify('incident.repair', { repair, place }, 'The repair failed');
     if (answered !== undefined) this.#notices.done('Done. Watch the clients to see whether it helped.');
   }
 
   async closeIncident(): Promise<void> {
-    await this.#ask('incident.close', {}, 'The incident could not be closed');
+    await this.#requestOrNotify('incident.close', {}, 'The incident could not be closed');
   }
 
-  async #ask<Name extends Endpoint>(
+  async #requestOrNotify<Name extends Endpoint>(
     endpoint: Name,
     input: InputOf<Name>,
     whatFailed: string,

@@ -5,11 +5,11 @@ import type { JournalEntry, JournalEvent } from '../../main/contract/views.ts';
 import { type Family, familyOf } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
 /** Maximum gap between consecutive events of one burst. */
-const swarmGapMs = 150;
+const burstGapMs = 150;
 /** A longer gap for client errors and denied votes, which repeat at the retry interval. */
 const retryGapMs = 1_500;
 /** Events up to this long after a fault are shown with the time since that fault. */
-export const afterFaultMs = 30_000;
+export const faultTimingWindowMs = 30_000;
 
 /**
  * Returns the time used to order events and compute intervals. It is the wall clock, which all processes on the machine
@@ -39,25 +39,25 @@ export function toBursts(events: readonly JournalEvent[], shown: ReadonlySet<Fam
   for (const event of events) {
     const fault = faults.before(event);
     if (!shown.has(familyOf(event))) continue;
-    const swarm = swarmOf(event);
-    const last = swarm === null ? undefined : open.get(swarm.key);
+    const grouping = groupingOf(event);
+    const last = grouping === null ? undefined : open.get(grouping.key);
     const newest = last?.events.at(-1);
-    if (swarm && last && newest && timeOf(event) - timeOf(newest) <= swarm.gapMs) {
+    if (grouping && last && newest && timeOf(event) - timeOf(newest) <= grouping.gapMs) {
       last.events.push(event);
       continue;
     }
-    const burst: GrowingBurst = { key: event.id, events: [event], sinceFaultMs: sinceFault(fault, event) };
+    const burst: GrowingBurst = { key: event.id, events: [event], sinceFaultMs: msSinceFault(fault, event) };
     bursts.push(burst);
-    if (swarm !== null) open.set(swarm.key, burst);
+    if (grouping !== null) open.set(grouping.key, burst);
   }
   return bursts;
 }
 
-/** Returns the time from `fault` to `event`, or null unless the event falls within `afterFaultMs` after the fault. */
-export function sinceFault(fault: JournalEvent | null, event: JournalEvent): number | null {
+/** Returns the time from `fault` to `event`, or null unless the event falls within `faultTimingWindowMs` after the fault. */
+export function msSinceFault(fault: JournalEvent | null, event: JournalEvent): number | null {
   if (fault === null) return null;
   const since = timeOf(event) - timeOf(fault);
-  return since >= 0 && since <= afterFaultMs ? since : null;
+  return since >= 0 && since <= faultTimingWindowMs ? since : null;
 }
 
 /** Tracks the latest fault in a stream of journal events. A fault is a kill, stop, freeze or crash of a broker. */
@@ -94,11 +94,11 @@ export class FaultFinder {
 }
 
 /** Returns the key and maximum time gap by which an event is grouped, or null if it is never grouped. */
-function swarmOf({ source, entry }: JournalEvent): { key: string; gapMs: number } | null {
+function groupingOf({ source, entry }: JournalEvent): { key: string; gapMs: number } | null {
   const key = `${source} ${entry.kind}`;
   switch (entry.kind) {
     case 'partition.leaderElected':
-      return { key: `${key} ${entry.leader < 0} ${entry.unclean}`, gapMs: swarmGapMs };
+      return { key: `${key} ${entry.leader < 0} ${entry.unclean}`, gapMs: burstGapMs };
     case 'partition.isrShrunk':
     case 'partition.isrExpanded':
     case 'replica.leading':
@@ -111,9 +111,9 @@ function swarmOf({ source, entry }: JournalEvent): { key: string; gapMs: number 
     case 'group.rebalancing':
     case 'group.stable':
     case 'coordinator.loaded':
-      return { key, gapMs: swarmGapMs };
+      return { key, gapMs: burstGapMs };
     case 'quorum.voteAsked':
-      return { key: `${key} ${entry.epoch} ${entry.preVote}`, gapMs: swarmGapMs };
+      return { key: `${key} ${entry.epoch} ${entry.preVote}`, gapMs: burstGapMs };
     case 'quorum.voteAnswered':
       return entry.granted
         ? null
@@ -122,7 +122,7 @@ function swarmOf({ source, entry }: JournalEvent): { key: string; gapMs: number 
             gapMs: retryGapMs,
           };
     case 'group.memberHolds':
-      return { key: `${key} ${entry.groupId} ${entry.told}`, gapMs: swarmGapMs };
+      return { key: `${key} ${entry.groupId} ${entry.told}`, gapMs: burstGapMs };
     case 'client.error':
       return { key: `${key} ${entry.client} ${entry.error}`, gapMs: retryGapMs };
     default:

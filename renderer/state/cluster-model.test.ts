@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { figuresOf } from '../../main/contract/partition-figures.ts';
 import { eventsMax } from '../../main/contract/views.ts';
-import { modelOf, reduce } from './cluster-model.ts';
+import { modelOf, applyDelta } from './cluster-model.ts';
 import { anEvent, aPartition, aTopic, aView } from './fixtures.test-data.ts';
 
 test('sorts partitions by number, and topics as user topics, then drill and lab topics, then internal topics', () => {
@@ -25,7 +25,7 @@ test('keeps the identity of objects that a delta does not change', () => {
       partitions: [aPartition('orders', 0), aPartition('orders', 1), aPartition('payments', 0)],
     }),
   );
-  const after = reduce(before, { number: 1, partitions: [aPartition('orders', 1, { leader: 2, leaderEpoch: 1 })] });
+  const after = applyDelta(before, { number: 1, partitions: [aPartition('orders', 1, { leader: 2, leaderEpoch: 1 })] });
   expect(after.partitions.get('orders')?.[1]?.leader).toBe(2);
   expect(after.partitions.get('orders')?.[0]).toBe(before.partitions.get('orders')?.[0]);
   expect(after.partitions.get('payments')).toBe(before.partitions.get('payments'));
@@ -36,7 +36,7 @@ test('keeps the identity of objects that a delta does not change', () => {
 test('applies a figures delta only to the partition it names, and ignores unknown topics', () => {
   const before = modelOf(aView());
   const moved = aPartition('orders', 1, { logEndOffset: 120, highWatermark: 110, messagesInPerSecond: 4.26 });
-  const after = reduce(before, {
+  const after = applyDelta(before, {
     number: 1,
     figures: [
       { topic: 'orders', partitions: [[1, figuresOf(moved)]] },
@@ -50,19 +50,23 @@ test('applies a figures delta only to the partition it names, and ignores unknow
 
 test('does not mutate the previous model', () => {
   const before = modelOf(aView());
-  reduce(before, { number: 1, partitions: [aPartition('orders', 0, { leader: 3 })], cluster: { state: 'degraded' } });
+  applyDelta(before, {
+    number: 1,
+    partitions: [aPartition('orders', 0, { leader: 3 })],
+    cluster: { state: 'degraded' },
+  });
   expect(before.partitions.get('orders')?.[0]?.leader).toBe(1);
   expect(before.facts.state).toBe('ready');
 });
 
 test('removes the partitions of a removed topic', () => {
-  const model = reduce(modelOf(aView()), { number: 1, removedTopics: ['orders'] });
+  const model = applyDelta(modelOf(aView()), { number: 1, removedTopics: ['orders'] });
   expect(model.topics).toEqual([]);
   expect(model.partitions.has('orders')).toBe(false);
 });
 
 test('keeps only the new partitions of a topic that is deleted and recreated in one delta', () => {
-  const model = reduce(modelOf(aView()), {
+  const model = applyDelta(modelOf(aView()), {
     number: 1,
     removedTopics: ['orders'],
     topics: [aTopic('orders', 1)],
@@ -73,7 +77,7 @@ test('keeps only the new partitions of a topic that is deleted and recreated in 
 });
 
 test('splits the key of a removed partition at its last dash', () => {
-  const model = reduce(
+  const model = applyDelta(
     modelOf(aView({ topics: [aTopic('a-1', 2)], partitions: [aPartition('a-1', 0), aPartition('a-1', 1)] })),
     { number: 1, removedPartitions: ['a-1-0'] },
   );
@@ -81,7 +85,7 @@ test('splits the key of a removed partition at its last dash', () => {
 });
 
 test('sorts partitions that arrive out of order', () => {
-  const model = reduce(modelOf(aView({ topics: [], partitions: [] })), {
+  const model = applyDelta(modelOf(aView({ topics: [], partitions: [] })), {
     number: 1,
     partitions: [aPartition('x', 2), aPartition('x', 0), aPartition('x', 1)],
   });
@@ -92,7 +96,7 @@ test('keeps only the newest eventsMax events', () => {
   const events = Array.from({ length: eventsMax }, (_, index) =>
     anEvent(index, index, { kind: 'cluster.ready', readyMs: 1 }),
   );
-  const model = reduce(modelOf(aView({ events })), {
+  const model = applyDelta(modelOf(aView({ events })), {
     number: 1,
     events: [anEvent(eventsMax, eventsMax, { kind: 'cluster.ready', readyMs: 2 })],
   });
@@ -104,7 +108,7 @@ test('keeps only the newest eventsMax events', () => {
 test('merges events from several processes in time order', () => {
   const ready = { kind: 'cluster.ready', readyMs: 1 } as const;
   const model = modelOf(aView({ events: [anEvent(1, 100, ready, 'broker-1'), anEvent(2, 300, ready, 'broker-1')] }));
-  const after = reduce(model, {
+  const after = applyDelta(model, {
     number: 1,
     events: [anEvent(1, 200, ready, 'broker-2'), anEvent(2, 400, ready, 'broker-2')],
   });

@@ -44,7 +44,7 @@ export function modelOf(view: ClusterView): ClusterModel {
   };
 }
 
-export function reduce(model: ClusterModel, delta: ClusterDelta): ClusterModel {
+export function applyDelta(model: ClusterModel, delta: ClusterDelta): ClusterModel {
   return {
     facts: delta.cluster ? { ...model.facts, ...delta.cluster } : model.facts,
     brokers: merge(model.brokers, delta.brokers, delta.removedBrokers, (broker) => broker.id, byId),
@@ -164,10 +164,10 @@ function byGroup(a: GroupView, b: GroupView): number {
  * Returns a sort key that puts the topics and groups of drills and labs last. They are kept for inspection and must not
  * push the user's own off the screen.
  */
-export function orderOf(name: string): string {
+export function nameSortKey(name: string): string {
   return `${isRehearsalResource(name) ? '\uffff' : ''}${name}`;
 }
 
 function byName(a: string, b: string): number {
-  return compareNames(orderOf(a), orderOf(b));
+  return compareNames(nameSortKey(a), nameSortKey(b));
 }

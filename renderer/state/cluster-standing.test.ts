@@ -1,30 +1,28 @@
 import { expect, test } from 'vitest';
 import { modelOf } from './cluster-model.ts';
-import { clusterStanding } from './cluster-standing.ts';
+import { clusterStatus } from './cluster-standing.ts';
 import { aPartition, aView } from './fixtures.test-data.ts';
 
 test('is degraded with an under-replicated partition, and unavailable without a controller or a partition leader', () => {
-  expect(clusterStanding(modelOf(aView()))).toBe('ready');
-  expect(clusterStanding(modelOf(aView({ partitions: [aPartition('orders', 0, { inSyncReplicas: [1] })] })))).toBe(
+  expect(clusterStatus(modelOf(aView()))).toBe('ready');
+  expect(clusterStatus(modelOf(aView({ partitions: [aPartition('orders', 0, { inSyncReplicas: [1] })] })))).toBe(
     'degraded',
   );
-  expect(
-    clusterStanding(modelOf(aView({ quorum: { leaderId: null, epoch: 1, highWatermark: null, nodes: [] } }))),
-  ).toBe('unavailable');
-  expect(clusterStanding(modelOf(aView({ partitions: [aPartition('orders', 0, { leader: -1 })] })))).toBe(
+  expect(clusterStatus(modelOf(aView({ quorum: { leaderId: null, epoch: 1, highWatermark: null, nodes: [] } })))).toBe(
     'unavailable',
   );
+  expect(clusterStatus(modelOf(aView({ partitions: [aPartition('orders', 0, { leader: -1 })] })))).toBe('unavailable');
 });
 
 test('is unavailable with a leaderless partition, even if the engine reports only degraded', () => {
   const partitions = [aPartition('orders', 0, { leader: -1 })];
-  expect(clusterStanding(modelOf(aView({ state: 'degraded', partitions })))).toBe('unavailable');
-  expect(clusterStanding(modelOf(aView({ state: 'degraded' })))).toBe('degraded');
+  expect(clusterStatus(modelOf(aView({ state: 'degraded', partitions })))).toBe('unavailable');
+  expect(clusterStatus(modelOf(aView({ state: 'degraded' })))).toBe('degraded');
 });
 
 test('keeps the starting state that the engine reports, regardless of partition health', () => {
   expect(
-    clusterStanding(
+    clusterStatus(
       modelOf(aView({ state: 'starting', partitions: [aPartition('orders', 0, { inSyncReplicas: [1] })] })),
     ),
   ).toBe('starting');

@@ -4,26 +4,26 @@
 import { isUp } from '../../main/contract/broker-status.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
 import type { ClusterModel } from './cluster-model.ts';
-import { summarise } from './matrix-rows.ts';
+import { summarizePartitions } from './matrix-rows.ts';
 
 /**
  * `unavailable`: some reads, writes or metadata changes fail because a leader or in-sync replicas are missing.
  * `unreachable`: no broker of an external cluster responds, and the page shows the last known state.
  */
-export type ClusterStanding = ClusterView['state'] | 'unavailable' | 'unreachable';
+export type ClusterStatus = ClusterView['state'] | 'unavailable' | 'unreachable';
 
-export function clusterStanding(model: ClusterModel): ClusterStanding {
+export function clusterStatus(model: ClusterModel): ClusterStatus {
   const { state } = model.facts;
   if (isUnreachable(model)) return 'unreachable';
   if (state !== 'ready' && state !== 'degraded') return state;
   if (lacksController(model.facts)) return 'unavailable';
-  let isWhole = model.brokers.every(isUp);
+  let isHealthy = model.brokers.every(isUp);
   for (const partitions of model.partitions.values()) {
-    const { offline, refusing, underReplicated } = summarise(partitions);
+    const { offline, refusing, underReplicated } = summarizePartitions(partitions);
     if (offline + refusing > 0) return 'unavailable';
-    isWhole &&= underReplicated === 0;
+    isHealthy &&= underReplicated === 0;
   }
-  return isWhole ? state : 'degraded';
+  return isHealthy ? state : 'degraded';
 }
 
 /**

@@ -5,9 +5,9 @@ import { errorMessage } from '../../main/core/error-message.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
 import type { EngineLink, Connection } from '../engine/engine-link.ts';
 import { SnapshotSync, type SyncStep } from '../engine/snapshot-sync.ts';
-import { type ClusterModel, modelOf, reduce } from './cluster-model.ts';
+import { type ClusterModel, modelOf, applyDelta } from './cluster-model.ts';
 import { isUnreachable } from './cluster-standing.ts';
-import { RecentAnswers } from './recent-answers.ts';
+import { ResponseCache } from './recent-answers.ts';
 import { WorkloadHistory } from './workload-history.ts';
 
 /** The data is marked stale after this long without a delta. */
@@ -29,7 +29,7 @@ export class ClusterState {
 
   readonly history = new WorkloadHistory();
   readonly bridge: Bridge;
-  readonly answers: RecentAnswers;
+  readonly answers: ResponseCache;
   readonly #link: EngineLink;
   readonly #sync = new SnapshotSync();
   #latest: ClusterModel | null = null;
@@ -41,16 +41,16 @@ export class ClusterState {
   constructor(link: EngineLink) {
     this.#link = link;
     this.bridge = link.bridge;
-    this.answers = new RecentAnswers(link.bridge);
+    this.answers = new ResponseCache(link.bridge);
   }
 
   /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
     this.#isFollowed = true;
-    const endDeltas = this.bridge.subscribe('cluster.delta', (delta) => this.#carryOut(this.#sync.delta(delta)));
+    const endDeltas = this.bridge.subscribe('cluster.delta', (delta) => this.#execute(this.#sync.delta(delta)));
     const endConnection = this.#link.watch((connection) => {
       this.connection = connection;
-      if (connection.phase === 'connected') this.#carryOut(this.#sync.connected());
+      if (connection.phase === 'connected') this.#execute(this.#sync.connected());
       else this.#sync.disconnected();
     });
     const clock = setInterval(() => {
@@ -95,35 +95,35 @@ export class ClusterState {
   }
 
   /** Time to add to the engine's timestamps to bring them up to date: the data's age while live, otherwise 0. */
-  get carriedOnMs(): number {
+  get extrapolatedMs(): number {
     return this.freshness === 'live' ? this.ageMs : 0;
   }
 
   /** The engine's wall clock, extrapolated with the page's clock while the view is live. */
   get engineNowMs(): number {
     if (this.model === null) return 0;
-    return this.model.facts.wallMs + this.carriedOnMs;
+    return this.model.facts.wallMs + this.extrapolatedMs;
   }
 
-  #carryOut(step: SyncStep): void {
+  #execute(step: SyncStep): void {
     if (step.do === 'request-snapshot') void this.#requestSnapshot();
     if (step.do === 'replace') {
-      this.#accept(step.deltas.reduce(reduce, modelOf(step.view)));
+      this.#accept(step.deltas.reduce(applyDelta, modelOf(step.view)));
     }
-    if (step.do === 'apply' && this.#latest) this.#accept(reduce(this.#latest, step.delta));
+    if (step.do === 'apply' && this.#latest) this.#accept(applyDelta(this.#latest, step.delta));
   }
 
   async #requestSnapshot(): Promise<void> {
     try {
       const { number, view } = await this.bridge.request('cluster.snapshot', {});
       this.snapshotProblem = null;
-      this.#carryOut(this.#sync.snapshot(number, view));
+      this.#execute(this.#sync.snapshot(number, view));
     } catch (error) {
       // A reconnect requests a snapshot anyway, so only retry failures that occur while connected.
       if (!this.connected) return;
       this.snapshotProblem = errorMessage(error);
       setTimeout(() => {
-        if (this.connected && this.#isFollowed) this.#carryOut(this.#sync.connected());
+        if (this.connected && this.#isFollowed) this.#execute(this.#sync.connected());
       }, snapshotRetryMs);
     }
   }

@@ -5,8 +5,8 @@ import type { EngineLink } from '../engine/engine-link.ts';
 import type { Actions } from './actions.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { ClusterState } from './cluster-state.svelte.ts';
-import type { KeptInput } from './kept-input.svelte.ts';
-import type { Notices, NoticeTeller } from './notices.svelte.ts';
+import type { UnsavedInput } from './kept-input.svelte.ts';
+import type { Notices, Notifier } from './notices.svelte.ts';
 import type { DrillFeed } from './drill-feed.svelte.ts';
 import type { Generations } from './generation.svelte.ts';
 import type { ProbeFeed } from './probe-feed.svelte.ts';
@@ -19,9 +19,9 @@ import type { WorkspaceActions } from './workspace-actions.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
 
 /** State that survives a switch between workspaces. */
-export type AppOwners = {
+export type AppState = {
   readonly link: EngineLink;
-  readonly kept: KeptInput;
+  readonly kept: UnsavedInput;
   readonly preferences: Preferences;
   readonly notices: Notices;
   readonly router: Router;
@@ -31,8 +31,8 @@ export type AppOwners = {
 };
 
 /** The app-wide state plus the state of the displayed cluster. */
-export type Page = Omit<AppOwners, 'notices'> & {
-  readonly notices: NoticeTeller;
+export type Page = Omit<AppState, 'notices'> & {
+  readonly notices: Notifier;
   readonly cluster: ClusterState;
   readonly drills: DrillFeed;
   readonly generations: Generations;

@@ -4,7 +4,7 @@ import { drillCharactersMax } from '../../main/contract/drill-source.ts';
 import type { DrillSummary } from '../../main/contract/drill-views.ts';
 import { formatCount } from '../text/format.ts';
 
-export type Draft = {
+export type DrillDraft = {
   readonly source: string;
   /** Summary of the last valid version of the file, or null if it has never been valid. */
   readonly summary: DrillSummary | null;
@@ -12,11 +12,11 @@ export type Draft = {
 };
 
 /** The store for drafts, which outlives a `DrillDrafts` instance. */
-type Kept = { drills: ReadonlyMap<string, Draft> };
-type Check = (source: string) => Promise<Pick<Draft, 'problems' | 'summary'>>;
+type DraftStore = { drills: ReadonlyMap<string, DrillDraft> };
+type Check = (source: string) => Promise<Pick<DrillDraft, 'problems' | 'summary'>>;
 
 /** Returns a failed check if the source exceeds the engine's size limit, otherwise null. */
-function tooLong({ length }: string): Pick<Draft, 'problems' | 'summary'> | null {
+function tooLong({ length }: string): Pick<DrillDraft, 'problems' | 'summary'> | null {
   if (length <= drillCharactersMax) return null;
   const problem = `the file has ${formatCount(length)} characters, ${formatCount(drillCharactersMax)} are allowed`;
   return { problems: [problem], summary: null };
@@ -24,14 +24,14 @@ function tooLong({ length }: string): Pick<Draft, 'problems' | 'summary'> | null
 
 export class DrillDrafts {
   readonly #check: Check;
-  readonly #kept: Kept;
+  readonly #kept: DraftStore;
 
-  constructor(check: Check, kept: Kept) {
+  constructor(check: Check, kept: DraftStore) {
     this.#check = check;
     this.#kept = kept;
   }
 
-  get all(): ReadonlyMap<string, Draft> {
+  get all(): ReadonlyMap<string, DrillDraft> {
     return this.#kept.drills;
   }
 
@@ -42,7 +42,7 @@ export class DrillDrafts {
   }
 
   /** Saves the source and validates it. */
-  async write(name: string, source: string): Promise<Draft> {
+  async write(name: string, source: string): Promise<DrillDraft> {
     this.note(name, source);
     const before = this.all.get(name);
     const { problems, summary } = tooLong(source) ?? (await this.#check(source));
@@ -56,7 +56,7 @@ export class DrillDrafts {
     this.#kept.drills = new Map([...this.all].filter(([each]) => each !== name));
   }
 
-  #set(name: string, draft: Draft): void {
+  #set(name: string, draft: DrillDraft): void {
     this.#kept.drills = new Map(this.all).set(name, draft);
   }
 }

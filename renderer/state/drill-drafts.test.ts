@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
-import { KeptInput } from './kept-input.svelte.ts';
+import { UnsavedInput } from './kept-input.svelte.ts';
 
 test('keeps an edited drill file across a cluster switch', async () => {
-  const kept = new KeptInput();
+  const kept = new UnsavedInput();
   const check = () => Promise.resolve({ problems: [], summary: null });
   await new DrillDrafts(check, kept).write('kill-leader', 'title: Mine');
   const afterwards = new DrillDrafts(check, kept);

@@ -4,7 +4,7 @@ import { joinMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
-import type { KeptInput } from './kept-input.svelte.ts';
+import type { UnsavedInput } from './kept-input.svelte.ts';
 
 /** An incident can run for a long time, so only its latest samples and marks are kept. */
 const onCallSamplesMax = 3000;
@@ -16,7 +16,7 @@ export class DrillFeed {
   readonly drafts: DrillDrafts;
   readonly #link: EngineLink;
 
-  constructor(link: EngineLink, kept: KeptInput) {
+  constructor(link: EngineLink, kept: UnsavedInput) {
     this.#link = link;
     this.drafts = new DrillDrafts((source) => link.bridge.request('drill.check', { source }), kept);
   }
@@ -27,9 +27,9 @@ export class DrillFeed {
 
   /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
-    const endPushes = this.#link.bridge.subscribe('drill.progress', (progress) => this.#take(progress));
+    const endPushes = this.#link.bridge.subscribe('drill.progress', (progress) => this.#merge(progress));
     const endConnection = this.#link.watch(({ phase }) => {
-      if (phase === 'connected') void this.#ask();
+      if (phase === 'connected') void this.#load();
     });
     return () => {
       endPushes();
@@ -37,7 +37,7 @@ export class DrillFeed {
     };
   }
 
-  async #ask(): Promise<void> {
+  async #load(): Promise<void> {
     try {
       const { current } = await this.#link.bridge.request('drill.runs', {});
       if (current !== null) this.run = current;
@@ -48,7 +48,7 @@ export class DrillFeed {
     }
   }
 
-  #take(progress: DrillProgress): void {
+  #merge(progress: DrillProgress): void {
     const known = this.run;
     if (known?.runId !== progress.runId) {
       this.run = progress;

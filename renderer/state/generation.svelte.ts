@@ -6,7 +6,7 @@ import type { Bridge, InputOf, Refusal } from '../../main/contract/contract.ts';
 import { type GenerationBatch, runGeneration } from '../../main/serde/generator/generation-run.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 
-export type GenerationChoices = {
+export type GenerationOptions = {
   readonly topic: string;
   readonly plan: InputOf<'messages.generate'>['plan'];
   readonly perSecond: number;
@@ -17,7 +17,7 @@ export type GenerationChoices = {
 const rateOverMs = 5000;
 
 export class Generation {
-  readonly choices: GenerationChoices;
+  readonly choices: GenerationOptions;
   written = $state(0);
   failed = $state(0);
   /** Error message of the latest failure. It is cleared by the next successful portion. */
@@ -30,7 +30,7 @@ export class Generation {
   #begun = 0;
   #samples: { readonly atMs: number; readonly written: number }[] = [];
 
-  constructor(bridge: Bridge, choices: GenerationChoices) {
+  constructor(bridge: Bridge, choices: GenerationOptions) {
     this.#bridge = bridge;
     this.choices = choices;
   }
@@ -41,7 +41,7 @@ export class Generation {
 
   /** Writes a single message without pacing, so that a refusal is reported immediately. */
   async begin(): Promise<void> {
-    await this.#ask({ from: 0, count: 1, atLeastMs: 0 });
+    await this.#writePortion({ from: 0, count: 1, atLeastMs: 0 });
     this.#begun = 1;
   }
 
@@ -54,7 +54,7 @@ export class Generation {
         nowMs: () => performance.now(),
         pause: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
         isRunning: () => this.isRunning,
-        ask: (portion) => this.#ask(portion),
+        ask: (portion) => this.#writePortion(portion),
         onRefused: ({ count }, error) => this.#refused(count, toRefusal(error)),
         onPortion: (tookMs) => {
           this.tookMs = tookMs;
@@ -65,7 +65,7 @@ export class Generation {
     this.isRunning = false;
   }
 
-  async #ask(portion: GenerationBatch): Promise<void> {
+  async #writePortion(portion: GenerationBatch): Promise<void> {
     const { topic, plan } = this.choices;
     const answer = await this.#bridge.request('messages.generate', { topic, plan, ...portion });
     this.written += answer.written;
@@ -98,7 +98,7 @@ export class Generations {
   }
 
   /** Starts a run, replacing any existing run for the topic. Throws if the cluster refuses the first message. */
-  async start(choices: GenerationChoices): Promise<void> {
+  async start(choices: GenerationOptions): Promise<void> {
     const run = new Generation(this.#bridge, choices);
     await run.begin();
     for (const other of this.runs) if (other.choices.topic === choices.topic) this.remove(other);

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Bridge } from '../../main/contract/contract.ts';
-import { Generations, type GenerationChoices } from './generation.svelte.ts';
+import { Generations, type GenerationOptions } from './generation.svelte.ts';
 
-const plan: GenerationChoices['plan'] = {
+const plan: GenerationOptions['plan'] = {
   value: { kind: 'template', template: 'x' },
   key: { kind: 'none' },
   keyCount: 1,

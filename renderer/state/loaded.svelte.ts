@@ -8,29 +8,29 @@ export class Loaded<Value> {
   value = $state.raw<Value | null>(null);
   refusal = $state.raw<Refusal | null>(null);
   loading = $state(false);
-  #asked = 0;
+  #latestRequest = 0;
 
   constructor(known: Value | null = null) {
     this.value = known;
   }
 
   /** Pass `forget` to clear the previous result first, for example when the request is for a different object. */
-  async load(question: Promise<Value>, options: { readonly forget?: boolean } = {}): Promise<void> {
-    const number = ++this.#asked;
+  async load(request: Promise<Value>, options: { readonly forget?: boolean } = {}): Promise<void> {
+    const number = ++this.#latestRequest;
     this.loading = true;
     if (options.forget === true) {
       this.value = null;
       this.refusal = null;
     }
     try {
-      const value = await question;
-      if (number !== this.#asked) return;
+      const value = await request;
+      if (number !== this.#latestRequest) return;
       this.value = value;
       this.refusal = null;
     } catch (error) {
-      if (number === this.#asked) this.refusal = toRefusal(error);
+      if (number === this.#latestRequest) this.refusal = toRefusal(error);
     } finally {
-      if (number === this.#asked) this.loading = false;
+      if (number === this.#latestRequest) this.loading = false;
     }
   }
 }

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { modelOf } from './cluster-model.ts';
 import { aPartition, aTopic, aView } from './fixtures.test-data.ts';
 import {
-  behindBy,
+  replicaLag,
   isLeaderless,
   matrixRows,
   matrixShape,
   misplacedPartitions,
-  nothingShown,
-  type RowChoice,
+  emptyListTitle,
+  type MatrixRowOptions,
 } from './matrix-rows.ts';
 
 const { topics, partitions } = modelOf(
@@ -22,8 +22,8 @@ const { topics, partitions } = modelOf(
     ],
   }),
 );
-const everything: RowChoice = { filter: '', condition: 'all', showInternal: false, folded: new Set() };
-const keys = (choice: Partial<RowChoice>): string[] =>
+const everything: MatrixRowOptions = { filter: '', condition: 'all', showInternal: false, folded: new Set() };
+const keys = (choice: Partial<MatrixRowOptions>): string[] =>
   matrixRows(topics, partitions, { ...everything, ...choice }).map((row) => row.key);
 
 test('lists each topic above its partitions and hides internal topics by default', () => {
@@ -79,8 +79,8 @@ test('matrixShape changes with the replication factor', () => {
 
 test("behindBy returns a replica's lag in records, or null if its log end offset is unknown", () => {
   const replica = { brokerId: 2, state: 'lagging', logEndOffset: 60, highWatermark: 60, sizeBytes: 0 } as const;
-  expect(behindBy(aPartition('orders', 0), replica)).toBe(40);
-  expect(behindBy(aPartition('orders', 0), { ...replica, logEndOffset: null })).toBeNull();
+  expect(replicaLag(aPartition('orders', 0), replica)).toBe(40);
+  expect(replicaLag(aPartition('orders', 0), { ...replica, logEndOffset: null })).toBeNull();
 });
 
 test('misplacedPartitions finds partitions whose preferred leader is in sync but not leading', () => {
@@ -94,7 +94,7 @@ test('misplacedPartitions finds partitions whose preferred leader is in sync but
 });
 
 test('the empty-list message names the filter and the condition', () => {
-  expect(nothingShown('topic', 'orders', 'all')).toBe('No topic matches “orders”');
-  expect(nothingShown('partition', 'orders', 'offline')).toBe('Nothing without a leader matches “orders”');
-  expect(nothingShown('partition', '', 'offline')).toBe('Every partition has a leader');
+  expect(emptyListTitle('topic', 'orders', 'all')).toBe('No topic matches “orders”');
+  expect(emptyListTitle('partition', 'orders', 'offline')).toBe('Nothing without a leader matches “orders”');
+  expect(emptyListTitle('partition', '', 'offline')).toBe('Every partition has a leader');
 });

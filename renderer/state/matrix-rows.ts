@@ -8,24 +8,24 @@ export type MatrixRow =
   | { readonly kind: 'partition'; readonly key: string; readonly topic: string; readonly partition: number };
 
 /** A filter on partition health. `offline` means that the partition has no leader. */
-export type Condition = 'all' | 'under-replicated' | 'offline';
+export type HealthFilter = 'all' | 'under-replicated' | 'offline';
 
 /** Parses the `show` URL parameter. */
-export function conditionOf(name: string): Condition {
+export function parseHealthFilter(name: string): HealthFilter {
   return name === 'under-replicated' || name === 'offline' ? name : 'all';
 }
 
 /** Returns the message for an empty list of topics or partitions. */
-export function nothingShown(kind: 'topic' | 'partition', filter: string, condition: Condition): string {
+export function emptyListTitle(kind: 'topic' | 'partition', filter: string, condition: HealthFilter): string {
   if (condition === 'all') return `No ${kind} matches “${filter}”`;
   if (filter !== '')
     return `Nothing ${condition === 'offline' ? 'without a leader' : 'under-replicated'} matches “${filter}”`;
   return condition === 'offline' ? 'Every partition has a leader' : 'Every replica is in sync';
 }
 
-export type RowChoice = {
+export type MatrixRowOptions = {
   readonly filter: string;
-  readonly condition: Condition;
+  readonly condition: HealthFilter;
   readonly showInternal: boolean;
   readonly folded: ReadonlySet<string>;
 };
@@ -33,7 +33,7 @@ export type RowChoice = {
 export function matrixRows(
   topics: readonly TopicView[],
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
-  choice: RowChoice,
+  choice: MatrixRowOptions,
 ): readonly MatrixRow[] {
   const rows: MatrixRow[] = [];
   const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
@@ -80,7 +80,7 @@ function names(topic: string, partition: number): string {
   return `${topic}-${partition}`.toLowerCase();
 }
 
-function meets(partition: PartitionView, condition: Condition): boolean {
+function meets(partition: PartitionView, condition: HealthFilter): boolean {
   if (condition === 'offline') return isLeaderless(partition);
   if (condition === 'under-replicated') return isUnderReplicated(partition);
   return true;
@@ -148,7 +148,7 @@ export function diskUse(partitions: ReadonlyMap<string, readonly PartitionView[]
 }
 
 /** Returns how many records a replica is behind the leader's log end offset, or null if either offset is unknown. */
-export function behindBy(partition: PartitionView, replica: ReplicaView): number | null {
+export function replicaLag(partition: PartitionView, replica: ReplicaView): number | null {
   const leaderEnd = replicaOn(partition, partition.leader)?.logEndOffset ?? partition.logEndOffset;
   if (leaderEnd === null || replica.logEndOffset === null) return null;
   return Math.max(0, leaderEnd - replica.logEndOffset);
@@ -170,7 +170,7 @@ export type TopicSummary = {
  */
 const summaries = new WeakMap<readonly PartitionView[], TopicSummary>();
 
-export function summarise(partitions: readonly PartitionView[]): TopicSummary {
+export function summarizePartitions(partitions: readonly PartitionView[]): TopicSummary {
   const known = summaries.get(partitions);
   if (known !== undefined) return known;
   const summary = summaryOf(partitions);
@@ -194,7 +194,7 @@ function summaryOf(partitions: readonly PartitionView[]): TopicSummary {
 }
 
 /** A broker's status, combining the state of its process with its registration in the cluster. */
-export type BrokerStanding =
+export type BrokerStatus =
   | 'starting'
   | 'fenced'
   | 'active'
@@ -206,7 +206,7 @@ export type BrokerStanding =
   | 'absent'
   | 'unreachable';
 
-export function standingOf(broker: BrokerView): BrokerStanding {
+export function brokerStatus(broker: BrokerView): BrokerStatus {
   if (broker.process === 'paused') return 'frozen';
   if (broker.process !== 'running') return broker.process;
   if (broker.registration === 'controlled-shutdown') return 'stopping';

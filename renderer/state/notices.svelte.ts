@@ -13,7 +13,7 @@ export type Notice = {
 };
 
 /** The interface through which components show notices. */
-export type NoticeTeller = Pick<Notices, 'done' | 'refused'>;
+export type Notifier = Pick<Notices, 'done' | 'refused'>;
 
 const noticesMax = 4;
 const doneForMs = 7_000;
@@ -86,11 +86,11 @@ export class Notices {
  * action could target the wrong cluster or open a confirmation that is not displayed. Notices that arrive later are
  * prefixed with the cluster's name.
  */
-export class ClusterNotices implements NoticeTeller {
+export class ClusterNotices implements Notifier {
   readonly #all: Notices;
   readonly #nameOf: () => string;
-  readonly #ways = new Set<Notice['action']>();
-  #isLeft = false;
+  readonly #undoActions = new Set<Notice['action']>();
+  #hasLeft = false;
 
   constructor(all: Notices, nameOf: () => string) {
     this.#all = all;
@@ -98,8 +98,8 @@ export class ClusterNotices implements NoticeTeller {
   }
 
   done(title: string, action: Notice['action'] = null, subject: string | null = null): void {
-    if (this.#isLeft) return this.#all.done(this.#named(title));
-    if (action !== null) this.#ways.add(action);
+    if (this.#hasLeft) return this.#all.done(this.#named(title));
+    if (action !== null) this.#undoActions.add(action);
     this.#all.done(title, action, subject);
   }
 
@@ -108,13 +108,13 @@ export class ClusterNotices implements NoticeTeller {
   }
 
   leave(): void {
-    this.#isLeft = true;
-    this.#all.withdraw(({ action }) => this.#ways.has(action));
+    this.#hasLeft = true;
+    this.#all.withdraw(({ action }) => this.#undoActions.has(action));
     // A hovered notice that is removed with the page fires no pointer-leave event, so release the hold here.
     this.#all.hold(false);
   }
 
   #named(text: string): string {
-    return this.#isLeft ? `${this.#nameOf()}: ${text}` : text;
+    return this.#hasLeft ? `${this.#nameOf()}: ${text}` : text;
   }
 }

@@ -1,6 +1,6 @@
 // Display preferences, stored in the browser.
 
-import { followZone, type TimeZone } from '../text/time-zone.ts';
+import { setTimeZoneSource, type TimeZone } from '../text/time-zone.ts';
 
 export type Theme = 'system' | 'dark' | 'light';
 export type Density = 'compact' | 'comfortable';
@@ -57,7 +57,7 @@ export class Preferences {
     this.valueEditor = saved.valueEditor;
     this.timeZone = saved.timeZone;
     this.messageFilters = saved.messageFilters;
-    followZone(() => this.timeZone);
+    setTimeZoneSource(() => this.timeZone);
   }
 
   get resolvedTheme(): 'dark' | 'light' {

@@ -21,10 +21,10 @@ export class ProbeFeed {
   follow(): () => void {
     const endPushes = this.#link.bridge.subscribe('probe.progress', (view) => {
       this.current = view;
-      if (view.isOver) void this.#ask();
+      if (view.isOver) void this.#load();
     });
     const endConnection = this.#link.watch(({ phase }) => {
-      if (phase === 'connected') void this.#ask();
+      if (phase === 'connected') void this.#load();
     });
     return () => {
       endPushes();
@@ -32,7 +32,7 @@ export class ProbeFeed {
     };
   }
 
-  async #ask(): Promise<void> {
+  async #load(): Promise<void> {
     try {
       const { current, probes } = await this.#link.bridge.request('probe.list', {});
       this.kept = probes;

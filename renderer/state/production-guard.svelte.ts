@@ -5,7 +5,7 @@ import { untrack } from 'svelte';
 import { effectOf } from '../../main/contract/changes.ts';
 import { type EngineLink, RequestRefused } from '../engine/engine-link.ts';
 
-export type ProductionQuestion = {
+export type ProductionConfirmation = {
   readonly cluster: string;
   readonly endpoint: string;
   readonly input: unknown;
@@ -15,7 +15,7 @@ export type ProductionQuestion = {
 const notConfirmed = { code: 'NOT_CONFIRMED', message: 'Nothing was changed: its name was not typed.', advice: null };
 
 export class ProductionGuard {
-  question = $state.raw<ProductionQuestion | null>(null);
+  question = $state.raw<ProductionConfirmation | null>(null);
   readonly #guardedName: () => string | null;
 
   /** `guardedName` returns the name of the displayed cluster if it needs confirmations, otherwise null. */
@@ -31,14 +31,14 @@ export class ProductionGuard {
         request: async (endpoint, input) => {
           // Read untracked. Otherwise an effect that sends a request would rerun on every update of the cluster list.
           const cluster = untrack(this.#guardedName);
-          if (cluster !== null && effectOf(endpoint, input) === 'loss') await this.#ask(cluster, endpoint, input);
+          if (cluster !== null && effectOf(endpoint, input) === 'loss') await this.#confirm(cluster, endpoint, input);
           return link.bridge.request(endpoint, input);
         },
       },
     };
   }
 
-  async #ask(cluster: string, endpoint: string, input: unknown): Promise<void> {
+  async #confirm(cluster: string, endpoint: string, input: unknown): Promise<void> {
     this.question?.answer(false);
     const isConfirmed = await new Promise<boolean>((resolve) => {
       this.question = { cluster, endpoint, input, answer: resolve };

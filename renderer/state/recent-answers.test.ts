@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Bridge } from '../../main/contract/contract.ts';
-import { RecentAnswers } from './recent-answers.ts';
+import { ResponseCache } from './recent-answers.ts';
 
 /** Creates a cache whose bridge responds with the request's sequence number. */
-function answersOf(): RecentAnswers {
+function answersOf(): ResponseCache {
   let asked = 0;
   const bridge = { request: () => Promise.resolve({ configs: [], asked: ++asked }) } as unknown as Bridge;
-  return new RecentAnswers(bridge);
+  return new ResponseCache(bridge);
 }
 
 test('returns the latest response for the same endpoint and input', async () => {
@@ -27,7 +27,7 @@ test('evicts the oldest responses', async () => {
 
 test('keeps the previous response when a request fails', async () => {
   const requests = [Promise.resolve({ configs: [] }), Promise.reject(new Error('no broker answers'))];
-  const answers = new RecentAnswers({ request: () => requests.shift() } as unknown as Bridge);
+  const answers = new ResponseCache({ request: () => requests.shift() } as unknown as Bridge);
   await answers.ask('topic.configs', { topic: 'orders' });
   await expect(answers.ask('topic.configs', { topic: 'orders' })).rejects.toThrow('no broker answers');
   expect(answers.last('topic.configs', { topic: 'orders' })).toEqual({ configs: [] });

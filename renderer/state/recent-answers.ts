@@ -3,9 +3,9 @@
 
 import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 
-const answersKeptMax = 64;
+const responsesMax = 64;
 
-export class RecentAnswers {
+export class ResponseCache {
   readonly #bridge: Bridge;
   /** Responses by request key, oldest first. */
   readonly #known = new Map<string, unknown>();
@@ -25,7 +25,7 @@ export class RecentAnswers {
     this.#known.delete(key);
     this.#known.set(key, output);
     for (const oldest of this.#known.keys()) {
-      if (this.#known.size <= answersKeptMax) break;
+      if (this.#known.size <= responsesMax) break;
       this.#known.delete(oldest);
     }
     return output;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { home, readRoute, writeRoute } from './route.ts';
+import { homeRoute, readRoute, writeRoute } from './route.ts';
 
 test('round-trips a route that contains special characters', () => {
   const route = {
@@ -16,11 +16,12 @@ test('reads and writes the workspace prefix', () => {
   const route = { workspace: 'orders-dev', screen: 'topics', path: ['a'], query: {} } as const;
   expect(writeRoute(route)).toBe('#/@orders-dev/topics/a');
   expect(readRoute('#/@orders-dev/topics/a')).toEqual(route);
-  expect(readRoute('#/@orders-dev')).toEqual({ ...home, workspace: 'orders-dev' });
+  expect(readRoute('#/@orders-dev')).toEqual({ ...homeRoute, workspace: 'orders-dev' });
 
-  expect(readRoute('#/@a%2Fb/topics')).toEqual(home);
+  expect(readRoute('#/@a%2Fb/topics')).toEqual(homeRoute);
 });
 
 test('falls back to the home route for an empty or invalid hash', () => {
-  for (const hash of ['', '#', '#/', '#/nowhere', '#cluster/', '#/%E0%A4%A']) expect(readRoute(hash)).toEqual(home);
+  for (const hash of ['', '#', '#/', '#/nowhere', '#cluster/', '#/%E0%A4%A'])
+    expect(readRoute(hash)).toEqual(homeRoute);
 });

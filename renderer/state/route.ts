@@ -1,6 +1,6 @@
 // Parses and formats the app's routes, which are stored in the URL hash: `#/@orders-dev/topics/orders?tab=configs`.
 
-import { screenFacts, type ScreenName } from './screen-list.ts';
+import { screenDefinitions, type ScreenName } from './screen-list.ts';
 
 export type { ScreenName };
 
@@ -16,7 +16,7 @@ export type Route = {
   readonly query: Query;
 };
 
-export const home: Route = { workspace: null, screen: 'cluster', path: [], query: {} };
+export const homeRoute: Route = { workspace: null, screen: 'cluster', path: [], query: {} };
 
 /** Parses a URL hash. An unknown screen falls back to the home screen. */
 export function readRoute(hash: string): Route {
@@ -24,8 +24,8 @@ export function readRoute(hash: string): Route {
   const parts = place.split('/').map(decode);
   const workspace = /^@[\w.-]{1,64}$/.test(parts[0] ?? '') ? (parts.shift()?.slice(1) ?? null) : null;
   const [first = '', ...rest] = parts;
-  const screen = screenFacts.find(({ name }) => name === first)?.name;
-  if (screen === undefined) return { ...home, workspace };
+  const screen = screenDefinitions.find(({ name }) => name === first)?.name;
+  if (screen === undefined) return { ...homeRoute, workspace };
   return {
     workspace,
     screen,

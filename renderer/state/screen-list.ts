@@ -2,7 +2,7 @@
 // are derived from it. Icons are in features/shell/screens.ts, and loaders in views/screens.ts.
 
 /** The sidebar's sections, which group the screens by task. */
-export const tasks = [
+export const sidebarSections = [
   { id: 'home', label: null },
   { id: 'manage', label: 'Manage' },
   { id: 'rehearse', label: 'Rehearse' },
@@ -11,7 +11,7 @@ export const tasks = [
 ] as const;
 
 /** A section of a screen that has its own entry in the command palette. */
-export type ScreenPart = {
+export type ScreenSection = {
   readonly label: string;
   readonly hint: string;
   /** Additional search keywords for the palette. */
@@ -19,10 +19,10 @@ export type ScreenPart = {
   readonly path?: readonly string[];
   readonly query?: Readonly<Record<string, string>>;
   /** Whether the section also has its own sidebar entry. */
-  readonly inSideBar?: boolean;
+  readonly inSidebar?: boolean;
 };
 
-export type ScreenFacts = {
+export type ScreenDefinition = {
   readonly name: string;
   readonly label: string;
   /** A short description, shown in the palette. */
@@ -33,10 +33,10 @@ export type ScreenFacts = {
   readonly key: string;
   /** The digit that opens the screen with Ctrl or ⌘ in the desktop app. */
   readonly digit?: number;
-  readonly task: (typeof tasks)[number]['id'];
+  readonly task: (typeof sidebarSections)[number]['id'];
   /** If set, the screen is unavailable for external clusters and this text explains why. */
   readonly needsLocal?: string;
-  readonly parts?: readonly ScreenPart[];
+  readonly parts?: readonly ScreenSection[];
 };
 
 const screenList = [
@@ -123,7 +123,7 @@ const screenList = [
     task: 'rehearse',
     needsLocal: 'Drills run only on local clusters: they kill, freeze and cut off brokers.',
     parts: [
-      { label: 'On call', hint: 'Something breaks, and you find the cause', path: ['on-call'], inSideBar: true },
+      { label: 'On call', hint: 'Something breaks, and you find the cause', path: ['on-call'], inSidebar: true },
       { label: 'Probe your program', hint: 'Find the moment that breaks it', path: ['probe'] },
     ],
   },
@@ -219,7 +219,7 @@ const screenList = [
       },
     ],
   },
-] as const satisfies readonly ScreenFacts[];
+] as const satisfies readonly ScreenDefinition[];
 
 export type ScreenName = (typeof screenList)[number]['name'];
-export const screenFacts: readonly (ScreenFacts & { readonly name: ScreenName })[] = screenList;
+export const screenDefinitions: readonly (ScreenDefinition & { readonly name: ScreenName })[] = screenList;

@@ -1,18 +1,18 @@
 // Labels, glyphs and descriptions for the statuses of brokers, replicas, the cluster and quorum nodes.
 
 import type { ClusterView, ReplicaView } from '../../main/contract/views.ts';
-import type { ClusterStanding } from './cluster-standing.ts';
-import type { BrokerStanding } from './matrix-rows.ts';
+import type { ClusterStatus } from './cluster-standing.ts';
+import type { BrokerStatus } from './matrix-rows.ts';
 import type { GlyphShape, GlyphTone } from '../ui/StateGlyph.svelte';
 
-export type Look = {
+export type StatusStyle = {
   readonly word: string;
   readonly shape: GlyphShape;
   readonly tone: GlyphTone;
   readonly meaning: string;
 };
 
-export const brokerLooks: Readonly<Record<BrokerStanding, Look>> = {
+export const brokerStatusStyles: Readonly<Record<BrokerStatus, StatusStyle>> = {
   starting: {
     word: 'Starting',
     shape: 'clock',
@@ -55,7 +55,7 @@ export const brokerLooks: Readonly<Record<BrokerStanding, Look>> = {
   },
 };
 
-export const replicaLooks: Readonly<Record<ReplicaView['state'], Look>> = {
+export const replicaStatusStyles: Readonly<Record<ReplicaView['state'], StatusStyle>> = {
   leader: { word: 'leader', shape: 'diamond', tone: 'accent', meaning: 'Takes the writes.' },
   'in-sync': {
     word: 'in sync',
@@ -78,7 +78,7 @@ export const replicaLooks: Readonly<Record<ReplicaView['state'], Look>> = {
 };
 
 /** Style of a replica that a reassignment is adding and that has not caught up yet. */
-export const copyingReplicaLook: Look = {
+export const copyingReplicaStyle: StatusStyle = {
   word: 'copying',
   shape: 'half',
   tone: 'accent',
@@ -86,7 +86,7 @@ export const copyingReplicaLook: Look = {
 };
 
 /** Style of a replica that the metadata still names as leader although its broker is down. */
-export const deadLeaderLook: Look = {
+export const deadLeaderStyle: StatusStyle = {
   word: 'leader down',
   shape: 'hollow-diamond',
   tone: 'lost',
@@ -94,20 +94,20 @@ export const deadLeaderLook: Look = {
 };
 
 /** Style of a frozen leader. The cluster treats it as the leader until its session expires. */
-export const frozenLeaderLook: Look = {
+export const frozenLeaderStyle: StatusStyle = {
   word: 'leader frozen',
   shape: 'hollow-diamond',
   tone: 'frozen',
   meaning: 'Still the leader in the metadata, but its process is frozen. Writes fail until another is elected.',
 };
-export const frozenReplicaLook: Look = {
+export const frozenReplicaStyle: StatusStyle = {
   word: 'frozen',
   shape: 'snow',
   tone: 'frozen',
   meaning: 'Its process is frozen; in the metadata it keeps its place until its session ends.',
 };
 
-export const clusterLooks: Readonly<Record<ClusterStanding, Look>> = {
+export const clusterStatusStyles: Readonly<Record<ClusterStatus, StatusStyle>> = {
   starting: { word: 'Starting', shape: 'clock', tone: 'degraded', meaning: 'Brokers are registering.' },
   ready: {
     word: 'Ready',
@@ -142,14 +142,14 @@ export const clusterLooks: Readonly<Record<ClusterStanding, Look>> = {
   },
 };
 
-export const profileMeanings: Readonly<Record<NonNullable<ClusterView['profile']>, string>> = {
+export const profileDescriptions: Readonly<Record<NonNullable<ClusterView['profile']>, string>> = {
   laptop:
     'Timing profile “laptop”: shorter session, fetch and election timeouts than Kafka’s defaults, so that a drill takes a second instead of ten.',
   kafka: 'Timing profile “kafka”: Kafka’s own timeouts.',
 };
 
-export function quorumLook(role: string): Look {
-  const known: Record<string, Look> = {
+export function quorumRoleStyle(role: string): StatusStyle {
+  const known: Record<string, StatusStyle> = {
     leader: {
       word: 'leader',
       shape: 'diamond',

@@ -32,19 +32,19 @@ export class WorkspaceActions {
 
   async start({ id, name, settings }: WorkspaceView): Promise<void> {
     if (settings.kind === 'external') return this.startById(id, name);
-    await this.#ask('workspaces.start', { id }, `${name} could not be started`);
+    await this.#requestOrNotify('workspaces.start', { id }, `${name} could not be started`);
   }
 
   /** Connects by id, because a newly created connection may not be in the workspace list yet. */
   async startById(id: string, name: string): Promise<void> {
-    await this.#ask('workspaces.start', { id }, `No connection to ${name}`);
+    await this.#requestOrNotify('workspaces.start', { id }, `No connection to ${name}`);
   }
 
   /** Stops the workspace, or opens a confirmation dialog if stopping would delete its data. */
   async stop(workspace: WorkspaceView): Promise<void> {
     if (losesDataOnStop(workspace)) return this.open({ kind: 'stop', workspace });
     const { id, name } = workspace;
-    const stopped = await this.#ask('workspaces.stop', { id }, `${name} could not be stopped`);
+    const stopped = await this.#requestOrNotify('workspaces.stop', { id }, `${name} could not be stopped`);
     if (stopped === undefined) return;
     const again = () => void this.start(workspace);
     if (workspace.settings.kind === 'external') {
@@ -56,7 +56,7 @@ export class WorkspaceActions {
   }
 
   async export({ id, name }: WorkspaceView, withSecrets = false): Promise<void> {
-    const file = await this.#ask('workspaces.export', { id, withSecrets }, `${name} could not be exported`);
+    const file = await this.#requestOrNotify('workspaces.export', { id, withSecrets }, `${name} could not be exported`);
     if (file !== undefined) saveFile(file.fileName, 'application/json', file.text);
   }
 
@@ -67,7 +67,7 @@ export class WorkspaceActions {
   }
 
   /** Stops an ephemeral cluster, which deletes its data. */
-  async stopForGood({ id, name }: WorkspaceView): Promise<void> {
+  async stopAndDeleteData({ id, name }: WorkspaceView): Promise<void> {
     await this.#bridge.request('workspaces.stop', { id });
     this.#notices.done(`${name} has stopped; its data were removed.`);
   }
@@ -82,11 +82,11 @@ export class WorkspaceActions {
     this.#notices.done(`${name} was deleted.`);
   }
 
-  said(text: string): void {
+  notify(text: string): void {
     this.#notices.done(text);
   }
 
-  async #ask<Name extends Endpoint>(
+  async #requestOrNotify<Name extends Endpoint>(
     endpoint: Name,
     input: InputOf<Name>,
     whatFailed: string,

@@ -1,9 +1,9 @@
 // Labels and glyphs for the state and kind of a workspace, and the actions that each state allows.
 
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { environmentLooks } from '../text/external-words.ts';
-import type { Look } from './standings.ts';
-import { clusterLooks } from './standings.ts';
+import { environmentStyles } from '../text/external-words.ts';
+import type { StatusStyle } from './standings.ts';
+import { clusterStatusStyles } from './standings.ts';
 
 /**
  * Whether stopping the workspace deletes its data. This applies to the initial cluster if it was started without a data
@@ -13,7 +13,7 @@ export function losesDataOnStop({ ephemeral, isHome }: WorkspaceView): boolean {
   return ephemeral && isHome;
 }
 
-export function workspaceLook(workspace: WorkspaceView): Look {
+export function workspaceStatusStyle(workspace: WorkspaceView): StatusStyle {
   const { state, figures, problem, runBy } = workspace;
   if (runBy !== null) {
     return {
@@ -23,16 +23,16 @@ export function workspaceLook(workspace: WorkspaceView): Look {
       meaning: `Another Highwater runs this directory now (pid ${runBy}). Stop that one to use it here.`,
     };
   }
-  if (workspace.settings.kind === 'external') return connectionLook(workspace);
+  if (workspace.settings.kind === 'external') return connectionStatusStyle(workspace);
   switch (state) {
     case 'running':
-      return clusterLooks[figures?.state ?? 'ready'];
+      return clusterStatusStyles[figures?.state ?? 'ready'];
     case 'starting':
-      return clusterLooks.starting;
+      return clusterStatusStyles.starting;
     case 'stopping':
-      return clusterLooks.stopping;
+      return clusterStatusStyles.stopping;
     case 'failed':
-      return { ...clusterLooks.failed, meaning: problem ?? clusterLooks.failed.meaning };
+      return { ...clusterStatusStyles.failed, meaning: problem ?? clusterStatusStyles.failed.meaning };
     case 'stopped':
       return {
         word: 'Stopped',
@@ -45,7 +45,7 @@ export function workspaceLook(workspace: WorkspaceView): Look {
   }
 }
 
-function connectionLook({ state, figures, problem }: WorkspaceView): Look {
+function connectionStatusStyle({ state, figures, problem }: WorkspaceView): StatusStyle {
   switch (state) {
     case 'running':
       return figures?.state === 'degraded'
@@ -71,15 +71,15 @@ function connectionLook({ state, figures, problem }: WorkspaceView): Look {
   }
 }
 
-export type Environment = {
+export type EnvironmentBadge = {
   readonly word: string;
   readonly tone: 'plain' | 'accent' | 'degraded' | 'lost';
   readonly meaning: string;
 };
 
-export function environmentOf(workspace: WorkspaceView): Environment {
+export function environmentBadge(workspace: WorkspaceView): EnvironmentBadge {
   const { drilling, ephemeral, settings } = workspace;
-  if (settings.kind === 'external') return environmentLooks[settings.environment];
+  if (settings.kind === 'external') return environmentStyles[settings.environment];
   if (drilling) return { word: 'drill', tone: 'degraded', meaning: 'A drill is breaking things here on purpose.' };
   const kept = ephemeral
     ? ` Nothing of it is kept when ${losesDataOnStop(workspace) ? 'it stops' : 'Highwater ends'}.`
@@ -88,7 +88,7 @@ export function environmentOf(workspace: WorkspaceView): Environment {
 }
 
 /** Returns the reason why `verb` is unavailable for the workspace in its current state, or null if it is available. */
-export function workspaceBlocked(
+export function workspaceActionBlocker(
   verb: 'start' | 'stop' | 'edit' | 'duplicate' | 'reset' | 'delete',
   workspace: WorkspaceView,
 ): string | null {

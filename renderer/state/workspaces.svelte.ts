@@ -18,7 +18,7 @@ export class WorkspacesState {
 
   /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
-    const endPushes = this.#link.bridge.subscribe('workspaces.changed', (list) => this.#take(list));
+    const endPushes = this.#link.bridge.subscribe('workspaces.changed', (list) => this.#update(list));
     const endConnection = this.#link.watch(({ phase }) => {
       if (phase === 'connected') void this.#load();
     });
@@ -39,13 +39,13 @@ export class WorkspacesState {
 
   async #load(): Promise<void> {
     try {
-      this.#take(await this.#link.bridge.request('workspaces.list', {}));
+      this.#update(await this.#link.bridge.request('workspaces.list', {}));
     } catch (error) {
       this.refusal = toRefusal(error);
     }
   }
 
-  #take(list: WorkspaceList): void {
+  #update(list: WorkspaceList): void {
     const restarts = new Map(this.#restarts);
     for (const { id, run } of list.workspaces) {
       const before = this.list?.workspaces.find((each) => each.id === id)?.run ?? run;

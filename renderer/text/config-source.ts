@@ -4,7 +4,7 @@ import type { ConfigSource, ConfigView } from '../../main/contract/endpoints/top
 
 type SourceWords = { readonly word: string; readonly meaning: string; readonly order: number };
 
-export const sourceWords: Readonly<Record<ConfigSource, SourceWords>> = {
+export const configSourceLabels: Readonly<Record<ConfigSource, SourceWords>> = {
   topic: { word: 'this topic', meaning: 'Overridden for this topic (DYNAMIC_TOPIC_CONFIG)', order: 0 },
   broker: { word: 'one broker', meaning: 'Set at run time for one broker (DYNAMIC_BROKER_CONFIG)', order: 1 },
   cluster: {
@@ -28,7 +28,7 @@ const unitMs: Readonly<Record<string, number>> = {
 };
 
 /** Returns the value that applies without a topic override, in the topic config's unit, or null if it is unknown. */
-export function inheritedOf(config: ConfigView): Inherited | null {
+export function inheritedConfig(config: ConfigView): Inherited | null {
   const below = config.synonyms.find((synonym) => synonym.source !== 'topic');
   if (below) {
     const unit = unitMs[below.name];

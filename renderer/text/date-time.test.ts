@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { formatDateTime, formatMoment, formatTime } from './date-time.ts';
+import { formatDateTime, formatTimestamp, formatTime } from './date-time.ts';
 
 test('formats a timestamp outside the Date range as a plain number', () => {
   expect(formatDateTime(1_767_225_600_000_000_000)).toBe('1767225600000000000');
@@ -10,13 +10,13 @@ test('includes the date for times that are not today', () => {
   vi.useFakeTimers({ now: new Date(2026, 5, 2, 0, 10) });
   try {
     const [today, yesterday] = [new Date(2026, 5, 2, 0, 5, 1, 7), new Date(2026, 5, 1, 23, 59, 1, 7)];
-    expect(formatMoment(today.getTime())).toBe('00:05:01.007');
-    expect(formatMoment(yesterday.getTime())).toBe('06-01 23:59:01');
+    expect(formatTimestamp(today.getTime())).toBe('00:05:01.007');
+    expect(formatTimestamp(yesterday.getTime())).toBe('06-01 23:59:01');
     expect(formatTime(today.getTime())).toBe('00:05:01');
     expect(formatTime(yesterday.getTime())).toBe('06-01 23:59:01');
-    expect(formatMoment(new Date(2025, 11, 31, 8, 0, 0).getTime())).toBe('2025-12-31 08:00:00');
+    expect(formatTimestamp(new Date(2025, 11, 31, 8, 0, 0).getTime())).toBe('2025-12-31 08:00:00');
     // A batch without a timestamp reports −1.
-    expect(formatMoment(-1)).toBe('—');
+    expect(formatTimestamp(-1)).toBe('—');
   } finally {
     vi.useRealTimers();
   }

@@ -1,41 +1,41 @@
 // Formats dates and times in the time zone that the user selected.
 
 import { formatClock, unknown } from './format.ts';
-import { wallClock } from './time-zone.ts';
+import { zonedDate } from './time-zone.ts';
 
 /** Formats the date and time to the second, for example for the start of a drill run. */
-export function formatWhen(wallMs: number): string {
+export function formatDateTimeSeconds(wallMs: number): string {
   return formatDateTime(wallMs).slice(0, -'.000'.length);
 }
 
 /** Formats the time of day to the second, adding the date if it is not today. */
 export function formatTime(wallMs: number): string {
-  return isToday(wallMs) ? formatClock(wallMs).slice(0, -'.000'.length) : formatMoment(wallMs);
+  return isToday(wallMs) ? formatClock(wallMs).slice(0, -'.000'.length) : formatTimestamp(wallMs);
 }
 
 /** Formats a time today to the millisecond, and any other time as a date and time to the second. */
-export function formatMoment(wallMs: number): string {
+export function formatTimestamp(wallMs: number): string {
   if (isToday(wallMs)) return formatClock(wallMs);
-  const at = wallClock(wallMs);
+  const at = zonedDate(wallMs);
   if (wallMs < 0 || Number.isNaN(at.getTime())) return formatDateTime(wallMs);
-  const isThisYear = at.getUTCFullYear() === wallClock(Date.now()).getUTCFullYear();
-  return formatWhen(wallMs).slice(isThisYear ? 'YYYY-'.length : 0);
+  const isThisYear = at.getUTCFullYear() === zonedDate(Date.now()).getUTCFullYear();
+  return formatDateTimeSeconds(wallMs).slice(isThisYear ? 'YYYY-'.length : 0);
 }
 
 export function isToday(wallMs: number): boolean {
   const day = (at: Date): number => Math.floor(at.getTime() / 86_400_000);
-  return day(wallClock(wallMs)) === day(wallClock(Date.now()));
+  return day(zonedDate(wallMs)) === day(zonedDate(Date.now()));
 }
 
 /** Formats a time as the value of a `datetime-local` input. */
-export function fieldTime(wallMs: number): string {
-  return wallClock(wallMs).toISOString().slice(0, 19);
+export function formatDateTimeInput(wallMs: number): string {
+  return zonedDate(wallMs).toISOString().slice(0, 19);
 }
 
 /** Formats the date and time with milliseconds. A value outside the Date range is shown as a plain number. */
 export function formatDateTime(wallMs: number): string {
   if (wallMs < 0) return unknown;
-  const at = wallClock(wallMs);
+  const at = zonedDate(wallMs);
   if (Number.isNaN(at.getTime())) return String(wallMs);
   const two = (value: number): string => String(value).padStart(2, '0');
   return `${at.getUTCFullYear()}-${two(at.getUTCMonth() + 1)}-${two(at.getUTCDate())} ${formatClock(wallMs)}`;

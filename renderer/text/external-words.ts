@@ -10,19 +10,19 @@ import type { ClusterView } from '../../main/contract/views.ts';
 import type { RegistrySettings } from '../../main/contract/registry-settings.ts';
 
 /** Explains why a topic is missing. Kafka omits topics that the user is not authorized to describe. */
-export function absenceText({ external }: Pick<ClusterView, 'external'>): string {
+export function missingTopicText({ external }: Pick<ClusterView, 'external'>): string {
   return external === null
     ? 'It was deleted, or never existed in this cluster.'
     : 'It was deleted, never existed in this cluster, or this user may not describe it.';
 }
 
-export type EnvironmentLook = {
+export type EnvironmentStyle = {
   readonly word: string;
   readonly tone: 'plain' | 'accent' | 'lost';
   readonly meaning: string;
 };
 
-export const environmentLooks: Readonly<Record<Environment, EnvironmentLook>> = {
+export const environmentStyles: Readonly<Record<Environment, EnvironmentStyle>> = {
   local: { word: 'local', tone: 'plain', meaning: 'A cluster for experiments that Highwater did not start.' },
   test: { word: 'test', tone: 'accent', meaning: 'A shared cluster whose data can be recreated.' },
   production: {
@@ -32,7 +32,7 @@ export const environmentLooks: Readonly<Record<Environment, EnvironmentLook>> = 
   },
 };
 
-export const protocolMeanings: Readonly<Record<SecurityProtocol, string>> = {
+export const protocolDescriptions: Readonly<Record<SecurityProtocol, string>> = {
   PLAINTEXT: 'No login, nothing encrypted.',
   SSL: 'Encrypted, with a client certificate if the brokers ask for one.',
   SASL_PLAINTEXT: 'Login, not encrypted.',
@@ -46,7 +46,7 @@ type MechanismWords = {
   readonly secret: string;
 };
 
-export const mechanismWords: Readonly<Record<ExternalSettings['mechanism'], MechanismWords>> = {
+export const mechanismLabels: Readonly<Record<ExternalSettings['mechanism'], MechanismWords>> = {
   'SCRAM-SHA-512': {
     label: 'SCRAM-SHA-512',
     meaning: 'The password itself is never sent.',
@@ -85,7 +85,7 @@ export const loginSources: readonly { readonly id: LoginSource['from']; readonly
   { id: 'file', label: 'File' },
 ];
 
-export const registryLoginWords: Readonly<Record<RegistrySettings['login'], string>> = {
+export const registryLoginLabels: Readonly<Record<RegistrySettings['login'], string>> = {
   none: 'None',
   basic: 'User and password',
   bearer: 'Token',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ExternalFacts, QuorumView } from '../../main/contract/views.ts';
-import { quorumWords } from './quorum-words.ts';
+import { describeQuorum } from './quorum-words.ts';
 
 const none: QuorumView = { leaderId: null, epoch: 0, highWatermark: null, nodes: [] };
 const node = { id: 3, role: 'leader', epoch: 7, votedFor: null, logEndOffset: 9, deadlineInMs: null };
@@ -20,5 +20,5 @@ test.each([
   ],
   ['a cluster of ours without a leader', null, none, 'no leader', true, ', epoch 0'],
 ])('%s', (_name, facts, quorum, leader, isLeaderless, epoch) => {
-  expect(quorumWords({ external: facts, quorum })).toEqual({ leader, isLeaderless, epoch });
+  expect(describeQuorum({ external: facts, quorum })).toEqual({ leader, isLeaderless, epoch });
 });

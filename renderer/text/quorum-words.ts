@@ -2,7 +2,7 @@
 
 import type { ClusterView } from '../../main/contract/views.ts';
 
-export type QuorumWords = {
+export type QuorumSummary = {
   readonly leader: string;
   /** Whether there is known to be no leader, so that metadata cannot change. False if the leader is not reported. */
   readonly isLeaderless: boolean;
@@ -10,7 +10,7 @@ export type QuorumWords = {
   readonly epoch: string;
 };
 
-export function quorumWords({ quorum, external }: Pick<ClusterView, 'quorum' | 'external'>): QuorumWords {
+export function describeQuorum({ quorum, external }: Pick<ClusterView, 'quorum' | 'external'>): QuorumSummary {
   const { leaderId, nodes } = quorum;
   if (external === null || nodes.length > 0) {
     const leader = leaderId === null ? 'no leader' : `node ${leaderId} leads`;

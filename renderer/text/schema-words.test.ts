@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { levelTakenBack, levelText, readReferences } from './schema-words.ts';
+import { levelRemovedText, levelText, readReferences } from './schema-words.ts';
 
 test('parses one NAME = SUBJECT VERSION reference per line', () => {
   expect(readReferences('\n shop.Customer = customers 2 \na.proto=a.proto 1')).toEqual({
@@ -12,12 +12,12 @@ test('parses one NAME = SUBJECT VERSION reference per line', () => {
 });
 
 test('reports that a subject follows the default compatibility level only if it has no other settings', () => {
-  expect(levelTakenBack('orders', { level: null })).toBe('orders follows the default now.');
+  expect(levelRemovedText('orders', { level: null })).toBe('orders follows the default now.');
   const other = { level: null, builtInLevel: 'BACKWARD' };
-  expect(levelTakenBack('orders', other)).toBe(
+  expect(levelRemovedText('orders', other)).toBe(
     'orders has no level of its own now. Since it has other settings, BACKWARD holds, whatever the default is.',
   );
-  expect(levelTakenBack('orders', {})).toBe('orders has no level of its own now.');
+  expect(levelRemovedText('orders', {})).toBe('orders has no level of its own now.');
   expect([{ level: null }, other, {}, { level: 'NONE' }].map((levels) => levelText(levels, 'FULL'))).toEqual([
     ...['FULL (default)', 'BACKWARD (built-in default)', '—', 'NONE'],
   ]);

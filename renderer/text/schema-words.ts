@@ -3,13 +3,13 @@
 import type { CompatibilityLevel, SchemaKind, SubjectView } from '../../main/contract/endpoints/schemas.ts';
 import { unknown } from './format.ts';
 
-export const kindWords: Readonly<Record<SchemaKind, string>> = {
+export const schemaKindLabels: Readonly<Record<SchemaKind, string>> = {
   AVRO: 'Avro',
   PROTOBUF: 'Protobuf',
   JSON: 'JSON Schema',
 };
 
-export const levelMeanings: Readonly<Record<CompatibilityLevel, string>> = {
+export const compatibilityDescriptions: Readonly<Record<CompatibilityLevel, string>> = {
   BACKWARD: 'A new schema reads data of the latest one. Upgrade consumers first.',
   BACKWARD_TRANSITIVE: 'A new schema reads data of all earlier ones. Upgrade consumers first.',
   FORWARD: 'The latest schema reads data of a new one. Upgrade producers first.',
@@ -19,8 +19,8 @@ export const levelMeanings: Readonly<Record<CompatibilityLevel, string>> = {
   NONE: 'Nothing is checked.',
 };
 
-export function levelMeaning(level: string): string {
-  return levelMeanings[level as CompatibilityLevel] ?? '';
+export function describeCompatibility(level: string): string {
+  return compatibilityDescriptions[level as CompatibilityLevel] ?? '';
 }
 
 type Levels = Pick<SubjectView, 'level' | 'builtInLevel'>;
@@ -33,7 +33,7 @@ export function levelText({ level, builtInLevel }: Levels, forAll: string | null
 }
 
 /** Returns the notice shown after a subject's own level is removed. `now` is what the registry reports afterwards. */
-export function levelTakenBack(subject: string, now: Levels | null): string {
+export function levelRemovedText(subject: string, now: Levels | null): string {
   if (now?.level === null && now.builtInLevel === undefined) return `${subject} follows the default now.`;
   const inForce = now?.level ?? now?.builtInLevel;
   const why = inForce === undefined ? '' : ` Since it has other settings, ${inForce} holds, whatever the default is.`;

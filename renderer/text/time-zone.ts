@@ -5,7 +5,7 @@ export type TimeZone = 'local' | 'utc';
 let chosen: () => TimeZone = () => 'local';
 
 /** Registers the getter for the selected zone. It is called on every use, so displayed times react to a change. */
-export function followZone(choice: () => TimeZone): void {
+export function setTimeZoneSource(choice: () => TimeZone): void {
   chosen = choice;
 }
 
@@ -14,12 +14,12 @@ export function zoneText(): string {
 }
 
 /** Returns a shifted Date whose UTC fields give the time in the selected zone. */
-export function wallClock(wallMs: number): Date {
+export function zonedDate(wallMs: number): Date {
   const at = new Date(wallMs);
   return chosen() === 'utc' ? at : new Date(wallMs - at.getTimezoneOffset() * 60_000);
 }
 
 /** Parses the value of a `datetime-local` input in the selected zone. Returns NaN for an empty value. */
-export function typedTime(text: string): number {
+export function parseDateTimeInput(text: string): number {
   return new Date(chosen() === 'utc' && text !== '' ? `${text}Z` : text).getTime();
 }

@@ -39,11 +39,11 @@
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import { tick, untrack } from 'svelte';
   import CutText from './CutText.svelte';
-  import { later } from './later.ts';
-  import { getRowRoom } from './row-room.ts';
+  import { deferRendering } from './later.ts';
+  import { getExtraRowHeight } from './row-room.ts';
   import { sortRows } from './sort-rows.ts';
-  import { rowsBeyond, scrollToRow, windowOfRows } from './window-of-rows.ts';
-  import { sizeOf } from './size-of.ts';
+  import { overscanRows, scrollToRow, visibleRowWindow } from './window-of-rows.ts';
+  import { observeSize } from './size-of.ts';
 
   type Props = {
     rows: readonly Row[];
@@ -84,8 +84,8 @@
     empty,
   }: Props = $props();
 
-  const rowRoom = getRowRoom();
-  const rowHeight = $derived(leastHeight + rowRoom());
+  const extraRowHeight = getExtraRowHeight();
+  const rowHeight = $derived(leastHeight + extraRowHeight());
   const headHeight = 28;
   const columnWidthMin = 40;
   /** Weight of the name column relative to the other columns when the spare width is shared. */
@@ -97,8 +97,8 @@
   // Set by a ResizeObserver after the first layout, to avoid forcing a layout. The initial estimate covers only rows
   // that are certainly visible. The other visible rows are added before the first paint, and the overscan rows later.
   let viewHeight = $state(innerHeight * 0.4);
-  let beyond = $state(0);
-  $effect(() => later(() => (beyond = rowsBeyond)));
+  let overscan = $state(0);
+  $effect(() => deferRendering(() => (overscan = overscanRows)));
   let viewWidth = $state(innerWidth);
   let widened = $state.raw<ReadonlyMap<string, number>>(new Map());
   let focused = $state(false);
@@ -113,20 +113,20 @@
     const places = held;
     return order.toSorted((a, b) => (places.get(keyOf(a)) ?? Infinity) - (places.get(keyOf(b)) ?? Infinity) || 0);
   });
-  const visible = $derived(windowOfRows(scrollTop, viewHeight - headHeight, rowHeight, sorted.length, beyond));
+  const visible = $derived(visibleRowWindow(scrollTop, viewHeight - headHeight, rowHeight, sorted.length, overscan));
   const shown = $derived(sorted.slice(visible.first, visible.end));
   $effect(() => onview?.(shown));
   const current = $derived(selectedKey ?? activeKey);
   const active = $derived(current === null ? -1 : sorted.findIndex((row) => keyOf(row) === current));
 
   /** Last index of the active row. If that row is removed, keyboard navigation continues from here. */
-  let stood = -1;
+  let lastActiveIndex = -1;
   $effect.pre(() => {
-    if (active >= 0) stood = active;
+    if (active >= 0) lastActiveIndex = active;
   });
   function step(by: number): void {
-    const isGone = active < 0 && current !== null && stood >= 0;
-    activate((isGone ? (by > 0 ? stood - 1 : stood) : active) + by);
+    const isGone = active < 0 && current !== null && lastActiveIndex >= 0;
+    activate((isGone ? (by > 0 ? lastActiveIndex - 1 : lastActiveIndex) : active) + by);
   }
 
   const widthOf = (column: Column<Row>): number => widened.get(column.id) ?? column.width;
@@ -292,7 +292,7 @@
 <div
   class="table"
   bind:this={scroller}
-  {@attach sizeOf((view) => ([viewWidth, viewHeight] = [view.width, view.height]))}
+  {@attach observeSize((view) => ([viewWidth, viewHeight] = [view.width, view.height]))}
   onscroll={(event) => {
     scrollTop = event.currentTarget.scrollTop;
     if (keepPlace) notePlace();

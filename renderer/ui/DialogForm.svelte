@@ -9,7 +9,7 @@
   import type { Refusal } from '../../main/contract/contract.ts';
   import { toRefusal } from '../engine/engine-link.ts';
   import Button from './Button.svelte';
-  import { getLateRefusal } from './late-refusal.ts';
+  import { getLateRefusalHandler } from './late-refusal.ts';
   import RefusalBox from './RefusalBox.svelte';
 
   type Props = {
@@ -46,7 +46,7 @@
     before,
   }: Props = $props();
   let sending = $state(false);
-  const tellLate = getLateRefusal();
+  const reportLateRefusal = getLateRefusalHandler();
   let isClosed = false;
   onDestroy(() => (isClosed = true));
 
@@ -63,7 +63,7 @@
     try {
       await onsubmit?.();
     } catch (error) {
-      if (isClosed) tellLate(`“${what}” failed`, toRefusal(error));
+      if (isClosed) reportLateRefusal(`“${what}” failed`, toRefusal(error));
       else refusal = toRefusal(error);
     } finally {
       sending = false;

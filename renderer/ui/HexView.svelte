@@ -3,9 +3,9 @@
   byte under the pointer or the keyboard cursor.
 -->
 <script lang="ts">
-  import { bytesPerRow, type ByteRange, hexRow, hexRowCount, holds } from './hex-rows.ts';
-  import { scrollToRow, windowOfRows } from './window-of-rows.ts';
-  import { sizeOf } from './size-of.ts';
+  import { bytesPerRow, type ByteRange, hexRow, hexRowCount, rangeContains } from './hex-rows.ts';
+  import { scrollToRow, visibleRowWindow } from './window-of-rows.ts';
+  import { observeSize } from './size-of.ts';
 
   type Props = {
     bytes: Uint8Array;
@@ -42,7 +42,7 @@
   let at = $state(0);
   let focused = $state(false);
   const rowCount = $derived(hexRowCount(bytes));
-  const visible = $derived(windowOfRows(scrollTop, viewHeight, rowHeight, rowCount));
+  const visible = $derived(visibleRowWindow(scrollTop, viewHeight, rowHeight, rowCount));
   const rows = $derived(
     Array.from({ length: visible.end - visible.first }, (_, index) => ({
       row: visible.first + index,
@@ -89,7 +89,7 @@
   aria-label="{label}, {bytes.length} bytes"
   tabindex="0"
   bind:this={scroller}
-  {@attach sizeOf((view) => (viewHeight = view.height))}
+  {@attach observeSize((view) => (viewHeight = view.height))}
   onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
   onpointermove={aim}
   onpointerleave={() => onhover?.(null)}
@@ -110,16 +110,16 @@
         <span class="bytes">
           {#each cells as byte (byte.at)}<span
               class="byte tint{tintOf?.(byte.at) ?? ''}"
-              class:marked={holds(marked, byte.at)}
-              class:chosen={holds(chosen, byte.at)}
+              class:marked={rangeContains(marked, byte.at)}
+              class:chosen={rangeContains(chosen, byte.at)}
               class:here={focused && byte.at === at}
               data-at={byte.at}>{isMissing?.(byte.at) ? '··' : byte.hex}</span
             >{/each}
         </span>
         <span class="text" aria-hidden="true">
           {#each cells as byte (byte.at)}<span
-              class:marked={holds(marked, byte.at)}
-              class:chosen={holds(chosen, byte.at)}
+              class:marked={rangeContains(marked, byte.at)}
+              class:chosen={rangeContains(chosen, byte.at)}
               data-at={byte.at}>{byte.text}</span
             >{/each}
         </span>

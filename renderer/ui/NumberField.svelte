@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import Field from './Field.svelte';
-  import { numberProblem, rangeWords } from './number-problem.ts';
+  import { numberProblem, describeRange } from './number-problem.ts';
 
   /**
    * An inline field has no room for an error message. Its border marks an invalid value, and its tooltip explains why.
@@ -71,7 +71,7 @@
       bind:this={input}
       style:width={width && `${width}px`}
       aria-invalid={misfit !== null || props['aria-invalid']}
-      data-tip={inline ? (misfit ?? rangeWords(min, max)) : undefined}
+      data-tip={inline ? (misfit ?? describeRange(min, max)) : undefined}
       oninput={read}
       oninvalid={check}
     />

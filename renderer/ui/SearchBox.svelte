@@ -5,7 +5,7 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search';
   import X from '@lucide/svelte/icons/x';
-  import { enterList } from './enter-list.ts';
+  import { focusNextList } from './enter-list.ts';
 
   type Props = {
     value: string;
@@ -25,7 +25,7 @@
     }
     // Inside a form, Enter submits the form instead.
     const goesOn = event.key === 'ArrowDown' || (event.key === 'Enter' && event.currentTarget.form === null);
-    if (goesOn && enterList(event.currentTarget)) event.preventDefault();
+    if (goesOn && focusNextList(event.currentTarget)) event.preventDefault();
   }
 </script>
 

@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { sizeOf } from './size-of.ts';
+  import { observeSize } from './size-of.ts';
 
   type Props = {
     /** Whether the second pane is to the right of the first (`side`) or under it (`below`). */
@@ -48,7 +48,7 @@
   }
 </script>
 
-<div class="split {direction}" {@attach sizeOf((view) => ([width, height] = [view.width, view.height]))}>
+<div class="split {direction}" {@attach observeSize((view) => ([width, height] = [view.width, view.height]))}>
   <div class="first">{@render first()}</div>
   {#if second}
     <!-- ARIA makes a movable separator focusable, but Svelte's checker treats every separator as non-interactive. -->

@@ -18,9 +18,9 @@
   import { untrack } from 'svelte';
   import uPlot from 'uplot';
   import { formatClock } from '../text/format.ts';
-  import { lonePoints } from './lone-points.ts';
-  import { sizeOf } from './size-of.ts';
-  import { type Gap, joinedGaps, timeGaps } from './time-gaps.ts';
+  import { isolatedPoints } from './lone-points.ts';
+  import { observeSize } from './size-of.ts';
+  import { type Gap, mergeGaps, timeGaps } from './time-gaps.ts';
 
   /**
    * Pixels reserved left of the plot for the y axis, and right of it. A time label that would be clipped is omitted.
@@ -114,7 +114,7 @@
   function refineGaps(plot: uPlot, _: number, __: number, ___: number, ofNulls: Gap[]): Gap[] {
     const place = (time: number): number => plot.valToPos(time, 'x', true);
     const ofTime = timeGaps([...plot.data[0]], (missesMost * (everyMs ?? 0)) / 1000);
-    return joinedGaps([...ofNulls, ...ofTime.map(([from, to]): Gap => [place(from), place(to)])]);
+    return mergeGaps([...ofNulls, ...ofTime.map(([from, to]): Gap => [place(from), place(to)])]);
   }
 
   function options(): uPlot.Options {
@@ -182,7 +182,7 @@
             show: false,
             size: 4,
             fill: colourOf(one.colour),
-            filter: (plot: uPlot, index: number) => lonePoints([...(plot.data[index] ?? [])]),
+            filter: (plot: uPlot, index: number) => isolatedPoints([...(plot.data[index] ?? [])]),
           },
           ...(one.fill ? { fill: `color-mix(in srgb, ${colourOf(one.colour)} 14%, transparent)` } : {}),
           ...(one.dashed ? { dash: [4, 3] } : {}),
@@ -249,7 +249,7 @@
   <div
     class="canvas"
     bind:this={host}
-    {@attach sizeOf((view) => (width = Math.floor(view.width)))}
+    {@attach observeSize((view) => (width = Math.floor(view.width)))}
     style:height="{height}px"
     onclick={pick}
     aria-hidden="true"

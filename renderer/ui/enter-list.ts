@@ -9,7 +9,7 @@ import { tick } from 'svelte';
  * If the list has no active row, the first row is activated. When `from` is null, navigation instead resumes at the
  * position of the last active row.
  */
-export function enterList(from: Element | null): boolean {
+export function focusNextList(from: Element | null): boolean {
   const lists = [...document.querySelectorAll<HTMLElement>('main [role="grid"], main [role="listbox"]')];
   const follows = (list: Element): boolean =>
     from === null || (from.compareDocumentPosition(list) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;

@@ -20,6 +20,6 @@ export function hexRowCount(bytes: Uint8Array): number {
   return Math.ceil(bytes.length / bytesPerRow);
 }
 
-export function holds(range: ByteRange | null, at: number): boolean {
+export function rangeContains(range: ByteRange | null, at: number): boolean {
   return range !== null && at >= range.from && at < range.to;
 }

@@ -3,4 +3,4 @@
 import { createContext } from 'svelte';
 import type { Refusal } from '../../main/contract/contract.ts';
 
-export const [getLateRefusal, setLateRefusal] = createContext<(what: string, refusal: Refusal) => void>();
+export const [getLateRefusalHandler, setLateRefusalHandler] = createContext<(what: string, refusal: Refusal) => void>();

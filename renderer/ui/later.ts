@@ -4,7 +4,7 @@
 /** Long enough for the first frames to paint, and short enough for a user who scrolls immediately. */
 const laterMs = 150;
 
-export function later(run: () => void): () => void {
+export function deferRendering(run: () => void): () => void {
   const timer = setTimeout(run, laterMs);
   return () => clearTimeout(timer);
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { lonePoints } from './lone-points.ts';
+import { isolatedPoints } from './lone-points.ts';
 
 test('finds values that have no neighbor on either side', () => {
-  expect(lonePoints([5, null, 0, null, 1, 2, null, 7])).toEqual([0, 2, 7]);
+  expect(isolatedPoints([5, null, 0, null, 1, 2, null, 7])).toEqual([0, 2, 7]);
 });

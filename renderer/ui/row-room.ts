@@ -3,4 +3,4 @@
 import { createContext } from 'svelte';
 
 /** Pixels to add to the compact row height of every list. */
-export const [getRowRoom, setRowRoom] = createContext<() => number>();
+export const [getExtraRowHeight, setExtraRowHeight] = createContext<() => number>();

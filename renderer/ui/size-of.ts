@@ -3,9 +3,9 @@
 
 import type { Attachment } from 'svelte/attachments';
 
-export function sizeOf(told: (size: DOMRectReadOnly) => void): Attachment {
+export function observeSize(onResize: (size: DOMRectReadOnly) => void): Attachment {
   return (element) => {
-    const observer = new ResizeObserver(([entry]) => entry && told(entry.contentRect));
+    const observer = new ResizeObserver(([entry]) => entry && onResize(entry.contentRect));
     observer.observe(element);
     return () => observer.disconnect();
   };

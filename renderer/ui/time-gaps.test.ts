@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { joinedGaps, timeGaps } from './time-gaps.ts';
+import { mergeGaps, timeGaps } from './time-gaps.ts';
 
 test('finds a gap between samples that are too far apart', () => {
   expect(timeGaps([0, 1000, 2050, 9000, 10_000], 3000)).toEqual([[2050, 9000]]);
@@ -8,7 +8,7 @@ test('finds a gap between samples that are too far apart', () => {
 
 test('merges gaps that touch or overlap', () => {
   expect(
-    joinedGaps([
+    mergeGaps([
       [20, 30],
       [0, 10],
       [2, 5],

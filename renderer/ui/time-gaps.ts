@@ -13,7 +13,7 @@ export function timeGaps(times: readonly number[], mostApart: number): Gap[] {
 }
 
 /** Sorts gaps and merges those that touch or overlap. */
-export function joinedGaps(gaps: readonly Gap[]): Gap[] {
+export function mergeGaps(gaps: readonly Gap[]): Gap[] {
   const joined: Gap[] = [];
   for (const [from, to] of [...gaps].sort(([one], [other]) => one - other)) {
     const last = joined.at(-1);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { scrollToRow, windowOfRows } from './window-of-rows.ts';
+import { scrollToRow, visibleRowWindow } from './window-of-rows.ts';
 
 test('returns the visible rows plus a few beyond each edge', () => {
-  expect(windowOfRows(2_600, 520, 26, 10_000)).toEqual({ first: 94, end: 126 });
+  expect(visibleRowWindow(2_600, 520, 26, 10_000)).toEqual({ first: 94, end: 126 });
 });
 
 test('clamps the window to the list', () => {
-  expect(windowOfRows(0, 520, 26, 3)).toEqual({ first: 0, end: 3 });
-  expect(windowOfRows(90_000, 520, 26, 3)).toEqual({ first: 3, end: 3 });
+  expect(visibleRowWindow(0, 520, 26, 3)).toEqual({ first: 0, end: 3 });
+  expect(visibleRowWindow(90_000, 520, 26, 3)).toEqual({ first: 3, end: 3 });
 });
 
 test('scrollToRow scrolls the minimum distance', () => {

@@ -1,16 +1,16 @@
 // Computes which rows of a virtualized list with a fixed row height must be rendered at a scroll position.
 
 /** Overscan: rows rendered beyond each edge, so that fast scrolling shows no blank areas. */
-export const rowsBeyond = 6;
+export const overscanRows = 6;
 
 export type RowWindow = { readonly first: number; readonly end: number };
 
-export function windowOfRows(
+export function visibleRowWindow(
   scrollTop: number,
   viewHeight: number,
   rowHeight: number,
   rowCount: number,
-  beyond = rowsBeyond,
+  beyond = overscanRows,
 ): RowWindow {
   const first = Math.max(0, Math.floor(scrollTop / rowHeight) - beyond);
   const end = Math.min(rowCount, Math.ceil((scrollTop + viewHeight) / rowHeight) + beyond);

@@ -8,9 +8,9 @@
   import { schemasTopic } from '../../main/core/internal-topics.ts';
   import EventInspector from '../features/events/EventInspector.svelte';
   import { exportCsv, exportJson, filterEvents, isOfInternalTopic } from '../features/events/event-filter.ts';
-  import { FaultFinder, sinceFault } from '../state/bursts.ts';
+  import { FaultFinder, msSinceFault } from '../state/bursts.ts';
   import { getModel, getPage } from '../state/context.ts';
-  import { formatMoment } from '../text/date-time.ts';
+  import { formatTimestamp } from '../text/date-time.ts';
   import { formatCount, formatDuration, plural } from '../text/format.ts';
   import {
     families,
@@ -57,7 +57,7 @@
   const rows = $derived.by((): readonly Row[] => {
     const faults = new FaultFinder();
     const since = new Map<string, number | null>();
-    for (const event of events) since.set(event.id, sinceFault(faults.before(event), event));
+    for (const event of events) since.set(event.id, msSinceFault(faults.before(event), event));
     return found.map((event) => ({ event, sinceMs: since.get(event.id) ?? null })).toReversed();
   });
   const selected = $derived(events.find((event) => event.id === chosen) ?? null);
@@ -183,7 +183,7 @@
         selectedKey={chosen || null}
         onselect={(row) => router.setQuery({ event: row.event.id })}
         columns={[
-          { id: 'time', label: 'Time', width: 118, text: (row) => formatMoment(row.event.wallMs) },
+          { id: 'time', label: 'Time', width: 118, text: (row) => formatTimestamp(row.event.wallMs) },
           {
             id: 'since',
             label: 'After fault',

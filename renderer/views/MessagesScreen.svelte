@@ -3,7 +3,7 @@
   import MessageBrowser from '../features/messages/MessageBrowser.svelte';
   import { topicsByTraffic } from '../features/messages/topics-by-traffic.ts';
   import { getModel, getPage } from '../state/context.ts';
-  import { absenceText } from '../text/external-words.ts';
+  import { missingTopicText } from '../text/external-words.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
   import PageHead from '../ui/PageHead.svelte';
@@ -28,7 +28,7 @@
   {:else}
     <PageHead title="Messages" />
     <EmptyState title={named === undefined ? 'No topics yet' : `There is no topic ${named}`}>
-      {named === undefined ? 'Its messages appear here once it exists.' : absenceText(model.current.facts)}
+      {named === undefined ? 'Its messages appear here once it exists.' : missingTopicText(model.current.facts)}
       {#snippet actions()}
         {#if named === undefined}<Button look="primary" onclick={() => (screen.createTopicOpen = true)}
             >Create a topic</Button

@@ -6,14 +6,14 @@
   import NeedsLocal from '../features/shell/NeedsLocal.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import { formatCount } from '../text/format.ts';
-  import { quorumWords } from '../text/quorum-words.ts';
+  import { describeQuorum } from '../text/quorum-words.ts';
   import PageHead from '../ui/PageHead.svelte';
   import Tabs from '../ui/Tabs.svelte';
 
   const { router } = getPage();
   const model = getModel();
   const quorum = $derived(model.current.facts.quorum);
-  const inWords = $derived(quorumWords(model.current.facts));
+  const inWords = $derived(describeQuorum(model.current.facts));
   const external = $derived(model.current.facts.external !== null);
   const whyNone = $derived(
     model.current.facts.external?.gaps.find(({ what }) => what === 'the metadata quorum')?.reason ??

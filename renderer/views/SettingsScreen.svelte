@@ -7,7 +7,7 @@
   import { formatDateTime } from '../text/date-time.ts';
   import { formatDuration, unknown } from '../text/format.ts';
   import type { TimeZone } from '../text/time-zone.ts';
-  import { profileMeanings } from '../state/standings.ts';
+  import { profileDescriptions } from '../state/standings.ts';
   import Button from '../ui/Button.svelte';
   import CopyButton from '../ui/CopyButton.svelte';
   import PageHead from '../ui/PageHead.svelte';
@@ -129,7 +129,7 @@
         {#if facts.profile !== null}
           <dt>Timing profile</dt>
           <dd class="profile">
-            <b>{facts.profile}</b><span>{profileMeanings[facts.profile].replace(/^[^:]*: /, '')}</span>
+            <b>{facts.profile}</b><span>{profileDescriptions[facts.profile].replace(/^[^:]*: /, '')}</span>
           </dd>
         {/if}
       </dl>

@@ -2,14 +2,14 @@
 <script lang="ts">
   import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
   import { getPage } from '../state/context.ts';
-  import { workspaceBlocked, workspaceLook } from '../state/workspace-words.ts';
+  import { workspaceActionBlocker, workspaceStatusStyle } from '../state/workspace-words.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
   import PageHead from '../ui/PageHead.svelte';
 
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { router, workspaceActions } = getPage();
-  const look = $derived(workspaceLook(workspace));
+  const look = $derived(workspaceStatusStyle(workspace));
   const words = $derived(
     workspace.settings.kind === 'external'
       ? { begin: 'Connect', doing: 'Connecting…' }
@@ -25,7 +25,7 @@
     {#snippet actions()}
       <Button
         look="primary"
-        disabled={starting || workspaceBlocked('start', workspace) !== null}
+        disabled={starting || workspaceActionBlocker('start', workspace) !== null}
         onclick={() => void workspaceActions.start(workspace)}>{words[starting ? 'doing' : 'begin']}</Button
       >
       <Button onclick={() => router.go('workspaces')}>All clusters</Button>

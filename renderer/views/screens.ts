@@ -1,7 +1,7 @@
 // Loads the component of each screen when the screen is first opened.
 
 import type { Component } from 'svelte';
-import { screenFacts, type ScreenFacts, type ScreenName } from '../state/screen-list.ts';
+import { screenDefinitions, type ScreenDefinition, type ScreenName } from '../state/screen-list.ts';
 import ClusterScreen from './ClusterScreen.svelte';
 
 type ScreenView = {
@@ -9,7 +9,7 @@ type ScreenView = {
   readonly constants?: readonly ('producers.presets' | 'drill.list')[];
   load(): Component | Promise<Component>;
 };
-export type ScreenEntry = ScreenFacts & ScreenView & { readonly name: ScreenName };
+export type ScreenEntry = ScreenDefinition & ScreenView & { readonly name: ScreenName };
 
 const view = (loading: Promise<{ default: Component }>): Promise<Component> => loading.then((module) => module.default);
 
@@ -31,7 +31,10 @@ const views: Readonly<Record<ScreenName, ScreenView>> = {
   settings: { load: () => view(import('./SettingsScreen.svelte')) },
 };
 
-export const screenViews: readonly ScreenEntry[] = screenFacts.map((facts) => ({ ...facts, ...views[facts.name] }));
+export const screenViews: readonly ScreenEntry[] = screenDefinitions.map((facts) => ({
+  ...facts,
+  ...views[facts.name],
+}));
 
 export function screenOf(name: ScreenName): ScreenEntry {
   const found = screenViews.find((screen) => screen.name === name);

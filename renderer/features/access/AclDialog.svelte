@@ -8,7 +8,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import type { AclView } from '../../../main/contract/endpoints/access.ts';
-  import { aclsFor, type AclPurpose, operationsOn } from './acl-purposes.ts';
+  import { aclsFor, type AclPurpose, operationsByResource } from './acl-purposes.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: () => Promise<void> } = $props();
   const { cluster, notices } = getPage();
@@ -18,7 +18,7 @@
     { id: 'own', label: 'Do everything with a topic' },
     { id: 'single', label: 'A single operation, allowed or denied' },
   ];
-  const kinds = Object.keys(operationsOn) as (keyof typeof operationsOn)[];
+  const kinds = Object.keys(operationsByResource) as (keyof typeof operationsByResource)[];
   let purpose = $state<AclPurpose>('produce');
   let principal = $state('');
   let host = $state('');
@@ -27,7 +27,7 @@
   let group = $state('');
   let transactionalId = $state('');
   let permission = $state<'allow' | 'deny'>('allow');
-  let resourceType = $state<keyof typeof operationsOn>('topic');
+  let resourceType = $state<keyof typeof operationsByResource>('topic');
   let operation = $state<AclView['operation']>('Read');
   const isCluster = $derived(purpose === 'single' && resourceType === 'cluster');
   const acls = $derived(
@@ -46,9 +46,9 @@
     principal.trim() !== '' && (topic.trim() !== '' || isCluster) && (purpose !== 'consume' || group.trim() !== ''),
   );
 
-  function choose(kind: keyof typeof operationsOn): void {
+  function choose(kind: keyof typeof operationsByResource): void {
     resourceType = kind;
-    if (!operationsOn[kind].includes(operation)) operation = operationsOn[kind][0] ?? 'All';
+    if (!operationsByResource[kind].includes(operation)) operation = operationsByResource[kind][0] ?? 'All';
   }
 
   async function save(): Promise<void> {
@@ -89,7 +89,7 @@
       <Field label="Operation">
         {#snippet control(props)}
           <select {...props} bind:value={operation}>
-            {#each operationsOn[resourceType] as each (each)}<option value={each}>{each}</option>{/each}
+            {#each operationsByResource[resourceType] as each (each)}<option value={each}>{each}</option>{/each}
           </select>
         {/snippet}
       </Field>
@@ -98,7 +98,7 @@
           <select
             {...props}
             value={resourceType}
-            onchange={(event) => choose(event.currentTarget.value as keyof typeof operationsOn)}
+            onchange={(event) => choose(event.currentTarget.value as keyof typeof operationsByResource)}
           >
             {#each kinds as kind (kind)}<option value={kind}>{kind}</option>{/each}
           </select>

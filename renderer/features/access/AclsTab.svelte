@@ -16,8 +16,8 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import { listed, plural } from '../../text/format.ts';
   import AclDialog from './AclDialog.svelte';
-  import { concerns, matches, verdictOf } from './acl-match.ts';
-  import { clusterName, operationsOn } from './acl-purposes.ts';
+  import { appliesToOperation, matchesResource, evaluateAcls } from './acl-match.ts';
+  import { clusterName, operationsByResource } from './acl-purposes.ts';
 
   const { cluster, notices, router } = getPage();
   const external = $derived((cluster.model?.facts.external ?? null) !== null);
@@ -28,20 +28,22 @@
   $effect(() => void ask());
   const text = $derived(router.query('q').toLowerCase());
   const keyOf = (acl: AclView): string => Object.values(acl).join(' ');
-  type Kind = keyof typeof operationsOn;
-  const kinds = Object.keys(operationsOn) as Kind[];
+  type Kind = keyof typeof operationsByResource;
+  const kinds = Object.keys(operationsByResource) as Kind[];
   /**
    * The resource and operation being checked. The tab shows the entries that apply to them and the resulting access.
    */
   const kind = $derived(kinds.find((each) => each === router.query('on')) ?? 'topic');
   const name = $derived(kind === 'cluster' && router.query('on') !== '' ? clusterName : router.query('name').trim());
-  const operation = $derived(operationsOn[kind].find((each) => each === router.query('may')) ?? null);
+  const operation = $derived(operationsByResource[kind].find((each) => each === router.query('may')) ?? null);
   const asked = $derived(
     (list.value?.acls ?? []).filter(
-      (acl) => name === '' || (matches(acl, { type: kind, name }) && (operation === null || concerns(acl, operation))),
+      (acl) =>
+        name === '' ||
+        (matchesResource(acl, { type: kind, name }) && (operation === null || appliesToOperation(acl, operation))),
     ),
   );
-  const verdict = $derived(name === '' || operation === null ? null : verdictOf(asked));
+  const verdict = $derived(name === '' || operation === null ? null : evaluateAcls(asked));
   const rows = $derived(asked.filter((acl) => keyOf(acl).toLowerCase().includes(text)));
   let sort = $state<Sort | null>({ column: 'principal', descending: false });
   let open = $state(false);
@@ -104,7 +106,7 @@
       onchange={(event) => router.setQuery({ may: event.currentTarget.value || null })}
     >
       <option value="">do anything</option>
-      {#each operationsOn[kind] as each (each)}<option value={each}>{each}</option>{/each}
+      {#each operationsByResource[kind] as each (each)}<option value={each}>{each}</option>{/each}
     </select>
     <select
       aria-label="Kind of resource"

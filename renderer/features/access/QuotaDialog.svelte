@@ -8,7 +8,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
-  import { entityText, quotaKeysFor, quotaWords } from './quota-text.ts';
+  import { entityText, quotaKeysFor, quotaLabels } from './quota-text.ts';
 
   type Props = {
     open: boolean;
@@ -106,8 +106,8 @@
     {/if}
     {#each keys as key (key)}
       <NumberField
-        label={quotaWords[key].label}
-        hint={quotaWords[key].unit}
+        label={quotaLabels[key].label}
+        hint={quotaLabels[key].unit}
         min={0}
         step="any"
         placeholder="no limit"

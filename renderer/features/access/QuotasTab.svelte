@@ -11,7 +11,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import QuotaDialog from './QuotaDialog.svelte';
-  import { entityText, quotaText, quotaWords } from './quota-text.ts';
+  import { entityText, quotaText, quotaLabels } from './quota-text.ts';
 
   const { cluster } = getPage();
   const quotas = new Loaded(cluster.answers.last('access.quotas', {}));
@@ -55,10 +55,10 @@
     },
     ...quotaKeys.map((key): Column<QuotaView> => ({
       id: key,
-      label: quotaWords[key].label,
+      label: quotaLabels[key].label,
       width: 116,
       align: 'end',
-      tip: quotaWords[key].tip,
+      tip: quotaLabels[key].tip,
       text: (row) => quotaText(key, row.values[key]),
       sortBy: (row) => row.values[key] ?? null,
     })),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { AclView } from '../../../main/contract/endpoints/access.ts';
-import { concerns, matches, verdictOf } from './acl-match.ts';
+import { appliesToOperation, matchesResource, evaluateAcls } from './acl-match.ts';
 
 const acl = (principal: string, resourceName: string, changes: Partial<AclView> = {}): AclView => ({
   principal: `User:${principal}`,
@@ -23,7 +23,7 @@ const acls = [
   acl('carol', 'orders', { permission: 'deny', host: '10.0.0.7' }),
   acl('grace', 'orders', { operation: 'Read' }),
 ];
-const onOrders = acls.filter((each) => matches(each, { type: 'topic', name: 'orders' }));
+const onOrders = acls.filter((each) => matchesResource(each, { type: 'topic', name: 'orders' }));
 
 test('matches literal, wildcard and prefixed entries', () => {
   expect(onOrders.map(({ principal, resourceName }) => `${principal} ${resourceName}`)).toEqual([
@@ -37,17 +37,17 @@ test('matches literal, wildcard and prefixed entries', () => {
 });
 
 test('allows a principal that has an allow entry and no matching deny entry', () => {
-  expect(verdictOf(onOrders.filter((each) => concerns(each, 'Write')))).toEqual({
+  expect(evaluateAcls(onOrders.filter((each) => appliesToOperation(each, 'Write')))).toEqual({
     allowed: ['User:alice', 'User:carol'],
     denied: ['User:bob', 'User:carol from 10.0.0.7'],
   });
   const everybody = [...onOrders, acl('*', 'orders', { permission: 'deny' })];
-  expect(verdictOf(everybody.filter((each) => concerns(each, 'Write'))).allowed).toEqual([]);
+  expect(evaluateAcls(everybody.filter((each) => appliesToOperation(each, 'Write'))).allowed).toEqual([]);
 });
 
 test('allowing Read implies Describe, but denying Read does not deny Describe', () => {
-  expect(concerns(acl('a', 'b', { operation: 'Read' }), 'Describe')).toBe(true);
-  expect(concerns(acl('a', 'b', { operation: 'Read', permission: 'deny' }), 'Describe')).toBe(false);
-  expect(concerns(acl('a', 'b', { operation: 'AlterConfigs' }), 'DescribeConfigs')).toBe(true);
-  expect(concerns(acl('a', 'b', { operation: 'Read' }), 'Write')).toBe(false);
+  expect(appliesToOperation(acl('a', 'b', { operation: 'Read' }), 'Describe')).toBe(true);
+  expect(appliesToOperation(acl('a', 'b', { operation: 'Read', permission: 'deny' }), 'Describe')).toBe(false);
+  expect(appliesToOperation(acl('a', 'b', { operation: 'AlterConfigs' }), 'DescribeConfigs')).toBe(true);
+  expect(appliesToOperation(acl('a', 'b', { operation: 'Read' }), 'Write')).toBe(false);
 });

@@ -6,7 +6,7 @@ import type { AclView } from '../../../main/contract/endpoints/access.ts';
 export type Resource = { readonly type: AclView['resourceType']; readonly name: string };
 
 /** Whether the entry applies to the resource by exact name, wildcard or prefix. */
-export function matches(acl: AclView, { type, name }: Resource): boolean {
+export function matchesResource(acl: AclView, { type, name }: Resource): boolean {
   if (acl.resourceType !== type) return false;
   if (acl.patternType === 'prefixed') return name.startsWith(acl.resourceName);
   return acl.resourceName === name || acl.resourceName === '*';
@@ -18,12 +18,12 @@ const implied: Readonly<Partial<Record<AclView['operation'], readonly AclView['o
   DescribeConfigs: ['AlterConfigs'],
 };
 
-export function concerns({ operation, permission }: AclView, wanted: AclView['operation']): boolean {
+export function appliesToOperation({ operation, permission }: AclView, wanted: AclView['operation']): boolean {
   if (operation === 'All' || operation === wanted) return true;
   return permission === 'allow' && (implied[wanted] ?? []).includes(operation);
 }
 
-export type Verdict = {
+export type AclVerdict = {
   /** Principals, formatted as `User:alice` or `User:alice from 10.0.0.7`. */
   readonly allowed: readonly string[];
   readonly denied: readonly string[];
@@ -32,7 +32,7 @@ export type Verdict = {
 /**
  * Evaluates the entries that apply to one operation on one resource. Deny entries take precedence over allow entries.
  */
-export function verdictOf(acls: readonly AclView[]): Verdict {
+export function evaluateAcls(acls: readonly AclView[]): AclVerdict {
   const named = ({ principal, host }: AclView): string => (host === '*' ? principal : `${principal} from ${host}`);
   const denials = acls.filter(({ permission }) => permission === 'deny');
   const isDenied = ({ principal, host }: AclView): boolean =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { aclsFor, type AclWish } from './acl-purposes.ts';
+import { aclsFor, type AclRequest } from './acl-purposes.ts';
 
-const wish: AclWish = {
+const wish: AclRequest = {
   purpose: 'produce',
   principal: 'alice',
   host: '',
@@ -11,7 +11,7 @@ const wish: AclWish = {
   transactionalId: '',
   single: { operation: 'Delete', resourceType: 'topic', permission: 'deny' },
 };
-const lines = (change: Partial<AclWish>): readonly string[] =>
+const lines = (change: Partial<AclRequest>): readonly string[] =>
   aclsFor({ ...wish, ...change }).map(
     ({ principal, host, operation, resourceType, resourceName, patternType }) =>
       `${principal} from ${host}: ${operation} on ${resourceType} ${resourceName} (${patternType})`,

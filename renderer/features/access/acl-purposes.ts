@@ -6,7 +6,7 @@ type Operation = AclView['operation'];
 export type AclPurpose = 'produce' | 'consume' | 'own' | 'single';
 
 /** The valid operations for each resource type, following Kafka's AclEntry.supportedOperations. */
-export const operationsOn: Readonly<Record<Exclude<AclView['resourceType'], ''>, readonly Operation[]>> = {
+export const operationsByResource: Readonly<Record<Exclude<AclView['resourceType'], ''>, readonly Operation[]>> = {
   topic: ['All', 'Read', 'Write', 'Create', 'Delete', 'Alter', 'Describe', 'DescribeConfigs', 'AlterConfigs'],
   group: ['All', 'Read', 'Describe', 'Delete', 'DescribeConfigs', 'AlterConfigs'],
   cluster: [
@@ -19,7 +19,7 @@ export const operationsOn: Readonly<Record<Exclude<AclView['resourceType'], ''>,
 };
 export const clusterName = 'kafka-cluster';
 
-export type AclWish = {
+export type AclRequest = {
   readonly purpose: AclPurpose;
   readonly principal: string;
   readonly host: string;
@@ -35,12 +35,12 @@ export type AclWish = {
   readonly single: Pick<AclView, 'operation' | 'resourceType' | 'permission'>;
 };
 
-export function aclsFor(wish: AclWish): readonly AclView[] {
-  const { purpose, isPrefix, topic, group, transactionalId } = wish;
-  const principal = wish.principal.trim();
+export function aclsFor(request: AclRequest): readonly AclView[] {
+  const { purpose, isPrefix, topic, group, transactionalId } = request;
+  const principal = request.principal.trim();
   const common = {
     principal: principal.includes(':') ? principal : `User:${principal}`,
-    host: wish.host.trim() || '*',
+    host: request.host.trim() || '*',
     permission: 'allow',
   } as const;
   const entries = (
@@ -66,7 +66,7 @@ export function aclsFor(wish: AclWish): readonly AclView[] {
     case 'own':
       return onTopic(['All']);
     case 'single': {
-      const { operation, resourceType, permission } = wish.single;
+      const { operation, resourceType, permission } = request.single;
       // The cluster resource always has the same fixed name.
       const name = resourceType === 'cluster' ? clusterName : topic;
       const pattern = isPrefix && name.trim() !== '*' && resourceType !== 'cluster' ? 'prefixed' : 'literal';

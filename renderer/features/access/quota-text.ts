@@ -3,7 +3,7 @@
 import type { QuotaEntityView, QuotaKey } from '../../../main/contract/endpoints/access.ts';
 import { formatByteRate } from '../../text/format.ts';
 
-export const quotaWords: Readonly<
+export const quotaLabels: Readonly<
   Record<QuotaKey, { readonly label: string; readonly unit: string; readonly tip: string }>
 > = {
   producer_byte_rate: {

@@ -4,7 +4,7 @@
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import type { BrokerView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { standingOf } from '../../state/matrix-rows.ts';
+  import { brokerStatus } from '../../state/matrix-rows.ts';
   import { formatTime } from '../../text/date-time.ts';
   import {
     formatByteRate,
@@ -14,12 +14,12 @@
     formatPercent,
     formatRate,
   } from '../../text/format.ts';
-  import { brokerLooks } from '../../state/standings.ts';
+  import { brokerStatusStyles } from '../../state/standings.ts';
   import Button from '../../ui/Button.svelte';
   import Menu from '../../ui/Menu.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { createFlash } from '../../ui/flash.ts';
-  import { isElsewhere } from '../../state/actions.ts';
+  import { isExternalBroker } from '../../state/actions.ts';
   import { brokerMenu, brokerMenuNotes } from './broker-menu.ts';
 
   /** Shorter pauses are not noticeable, so they are not shown. */
@@ -31,10 +31,10 @@
   const { actions, screen } = getPage();
   const model = getModel();
 
-  const standing = $derived(standingOf(broker));
-  const look = $derived(brokerLooks[standing]);
+  const standing = $derived(brokerStatus(broker));
+  const look = $derived(brokerStatusStyles[standing]);
   const down = $derived(standing === 'killed' || standing === 'stopped' || standing === 'crashed');
-  const elsewhere = $derived(isElsewhere(broker));
+  const elsewhere = $derived(isExternalBroker(broker));
   const longPauseMs = $derived(
     (broker.longestPauseMs ?? 0) >= pauseShownFromMs ? (broker.longestPauseMs ?? null) : null,
   );

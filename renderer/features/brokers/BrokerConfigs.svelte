@@ -8,7 +8,7 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { sourceWords } from '../../text/config-source.ts';
+  import { configSourceLabels } from '../../text/config-source.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -34,7 +34,8 @@
 
   type Scope = 'all' | 'changed' | 'dynamic';
   const scopes: readonly Scope[] = ['all', 'changed', 'dynamic'];
-  const wordOf = (source: ConfigSource): string => (source === 'broker' ? 'this broker' : sourceWords[source].word);
+  const wordOf = (source: ConfigSource): string =>
+    source === 'broker' ? 'this broker' : configSourceLabels[source].word;
 
   const configs = $derived(loaded.value?.configs ?? []);
   const text = $derived(router.query('q').toLowerCase());
@@ -90,7 +91,7 @@
   >
 {/snippet}
 {#snippet sourceCell(config: ConfigView)}
-  {@const { meaning } = sourceWords[config.source]}
+  {@const { meaning } = configSourceLabels[config.source]}
   {#if config.source === 'default'}<span class="default" data-tip={meaning}>{wordOf(config.source)}</span>
   {:else}<Badge tone={config.source === 'static' ? 'plain' : 'accent'} tip={meaning}>{wordOf(config.source)}</Badge
     >{/if}

@@ -2,10 +2,10 @@
 <script lang="ts">
   import type { BrokerView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { isElsewhere } from '../../state/actions.ts';
-  import { standingOf } from '../../state/matrix-rows.ts';
+  import { isExternalBroker } from '../../state/actions.ts';
+  import { brokerStatus } from '../../state/matrix-rows.ts';
   import { formatBytes, plural } from '../../text/format.ts';
-  import { brokerLooks } from '../../state/standings.ts';
+  import { brokerStatusStyles } from '../../state/standings.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Menu from '../../ui/Menu.svelte';
@@ -23,9 +23,9 @@
   const { broker }: { broker: BrokerView } = $props();
   const { router, screen, actions: verbs } = getPage();
   const model = getModel();
-  const look = $derived(brokerLooks[standingOf(broker)]);
+  const look = $derived(brokerStatusStyles[brokerStatus(broker)]);
   const tab = $derived(router.query('tab') || 'metrics');
-  const elsewhere = $derived(isElsewhere(broker));
+  const elsewhere = $derived(isExternalBroker(broker));
   const answers = $derived(broker.process === 'running');
   /** `broker` is replaced ten times per second. Deriving the id keeps effects that need only the id from rerunning. */
   const brokerId = $derived(broker.id);

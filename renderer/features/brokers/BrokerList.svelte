@@ -3,7 +3,7 @@
   import Plus from '@lucide/svelte/icons/plus';
   import type { BrokerView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { diskUse, misplacedPartitions, standingOf } from '../../state/matrix-rows.ts';
+  import { diskUse, misplacedPartitions, brokerStatus } from '../../state/matrix-rows.ts';
   import {
     formatBytes,
     formatByteRate,
@@ -13,7 +13,7 @@
     plural,
     unknown,
   } from '../../text/format.ts';
-  import { brokerLooks } from '../../state/standings.ts';
+  import { brokerStatusStyles } from '../../state/standings.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -24,7 +24,7 @@
   const { actions: verbs, router, screen } = getPage();
   const model = getModel();
   const rows = $derived(model.current.brokers);
-  const up = $derived(rows.filter((broker) => standingOf(broker) === 'active').length);
+  const up = $derived(rows.filter((broker) => brokerStatus(broker) === 'active').length);
   const leaders = $derived(rows.map((broker) => broker.leaderCount));
   /** Leader skew: the fraction by which the highest leader count exceeds the average. */
   const skew = $derived.by(() => {
@@ -44,7 +44,7 @@
 
   const columns: readonly Column<BrokerView>[] = [
     { id: 'name', label: 'Broker', width: 170, grow: true, cell: nameCell, sortBy: (broker) => broker.id },
-    { id: 'state', label: 'State', width: 100, cell: stateCell, sortBy: (broker) => standingOf(broker) },
+    { id: 'state', label: 'State', width: 100, cell: stateCell, sortBy: (broker) => brokerStatus(broker) },
     {
       id: 'address',
       label: 'Address',
@@ -138,7 +138,7 @@
     >{/if}
 {/snippet}
 {#snippet stateCell(broker: BrokerView)}
-  {@const look = brokerLooks[standingOf(broker)]}
+  {@const look = brokerStatusStyles[brokerStatus(broker)]}
   <StateGlyph shape={look.shape} tone={look.tone} size={10} /><span data-tip={look.meaning}>{look.word}</span>
 {/snippet}
 
@@ -177,7 +177,7 @@
   bind:sort
   keyOf={(broker) => broker.id}
   onopen={(broker) => router.go('brokers', [broker.id])}
-  tone={(broker) => (['killed', 'crashed', 'absent', 'unreachable'].includes(standingOf(broker)) ? 'lost' : null)}
+  tone={(broker) => (['killed', 'crashed', 'absent', 'unreachable'].includes(brokerStatus(broker)) ? 'lost' : null)}
   columns={columns.filter(({ id }) => !external || !ownOnly.has(id))}
 >
   {#snippet empty()}<EmptyState title="No broker" />{/snippet}

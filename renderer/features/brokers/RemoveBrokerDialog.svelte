@@ -1,7 +1,7 @@
 <!-- Confirms the permanent removal of a broker, and shows how many replicas must move first. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { bytesGone } from '../topics/deletion-sums.ts';
+  import { totalBytesText } from '../topics/deletion-sums.ts';
   import { plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -42,7 +42,7 @@
   >
     <ul class="consequences">
       <li>
-        {plural(broker?.replicaCount ?? 0, 'replica')} ({bytesGone(own)}) {broker?.replicaCount === 1
+        {plural(broker?.replicaCount ?? 0, 'replica')} ({totalBytesText(own)}) {broker?.replicaCount === 1
           ? 'moves'
           : 'move'} to the other brokers first; clients are not interrupted.
       </li>

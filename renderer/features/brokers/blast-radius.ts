@@ -1,7 +1,7 @@
 // Predicts the impact of losing a broker, from the same cluster model that the screens show.
 
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { standingOf } from '../../state/matrix-rows.ts';
+import { brokerStatus } from '../../state/matrix-rows.ts';
 import { votersOf } from '../../state/quorum-voters.ts';
 
 export type BlastRadius = {
@@ -26,7 +26,7 @@ export type BlastRadius = {
 export function blastRadius(model: ClusterModel, brokerId: number): BlastRadius | null {
   const isUp = (id: number): boolean => {
     const broker = model.brokers.find((each) => each.id === id);
-    return broker !== undefined && ['active', 'fenced', 'starting'].includes(standingOf(broker));
+    return broker !== undefined && ['active', 'fenced', 'starting'].includes(brokerStatus(broker));
   };
   if (!isUp(brokerId)) return null;
   let moved = 0;

@@ -12,11 +12,11 @@ import type { BrokerView } from '../../../main/contract/views.ts';
 import LogOut from '@lucide/svelte/icons/log-out';
 import {
   type Actions,
-  blockedBecause,
-  brokerVerbs,
-  type BrokerVerb,
-  isElsewhere,
-  verbTexts,
+  brokerActionBlocker,
+  brokerActions,
+  type BrokerAction,
+  isExternalBroker,
+  brokerActionTexts,
 } from '../../state/actions.ts';
 import type { Screen } from '../../state/screen.svelte.ts';
 import { blastRadius } from './blast-radius.ts';
@@ -25,7 +25,7 @@ import { blastSentences } from './blast-sentences.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 import { faultMenu } from './fault-menu.ts';
 
-const verbIcons: Readonly<Record<BrokerVerb, Component<{ size?: number }>>> = {
+const verbIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> = {
   kill: Skull,
   pause: Pause,
   resume: Sun,
@@ -41,13 +41,13 @@ export function brokerMenuNotes(model: ClusterModel, brokerId: number): readonly
 }
 
 export function brokerMenu(broker: BrokerView, actions: Actions, screen: Screen): readonly MenuItem[] {
-  const verbs = brokerVerbs.map((verb): MenuItem => ({
+  const verbs = brokerActions.map((verb): MenuItem => ({
     kind: 'action',
-    label: verbTexts[verb].label,
-    hint: verbTexts[verb].hint,
+    label: brokerActionTexts[verb].label,
+    hint: brokerActionTexts[verb].hint,
     icon: verbIcons[verb],
     danger: verb === 'kill',
-    blocked: blockedBecause(verb, broker),
+    blocked: brokerActionBlocker(verb, broker),
     run: () => void actions.broker(verb, broker.id),
   }));
   const removal: MenuItem = {
@@ -55,7 +55,7 @@ export function brokerMenu(broker: BrokerView, actions: Actions, screen: Screen)
     label: 'Remove…',
     hint: 'moves its replicas first',
     icon: LogOut,
-    blocked: isElsewhere(broker) ? 'not our process' : broker.isAdded === true ? null : 'is a quorum voter',
+    blocked: isExternalBroker(broker) ? 'not our process' : broker.isAdded === true ? null : 'is a quorum voter',
     run: () => (screen.brokerToRemove = broker.id),
   };
   const emptying: MenuItem = {

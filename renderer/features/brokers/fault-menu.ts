@@ -6,7 +6,7 @@ import PlugZap from '@lucide/svelte/icons/plug-zap';
 import Unlink from '@lucide/svelte/icons/unlink';
 import Unplug from '@lucide/svelte/icons/unplug';
 import type { BrokerView, Fault } from '../../../main/contract/views.ts';
-import { type Actions, blockedBecause, isElsewhere } from '../../state/actions.ts';
+import { type Actions, brokerActionBlocker, isExternalBroker } from '../../state/actions.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 
 type Offer = { readonly label: string; readonly hint: string; readonly icon: Component<{ size?: number }> };
@@ -39,7 +39,7 @@ export function faultMenu(broker: BrokerView, actions: Actions): readonly MenuIt
     label,
     hint,
     icon,
-    blocked: isElsewhere(broker) ? 'not our process' : null,
+    blocked: isExternalBroker(broker) ? 'not our process' : null,
     run: () => void actions.addFault(fault(broker.id)),
   }));
   const powerOff: MenuItem = {
@@ -48,7 +48,7 @@ export function faultMenu(broker: BrokerView, actions: Actions): readonly MenuIt
     hint: 'unsynced data is lost',
     icon: PlugZap,
     danger: true,
-    blocked: blockedBecause('pause', broker),
+    blocked: brokerActionBlocker('pause', broker),
     run: () => void actions.losePower(broker.id),
   };
   return [...given, powerOff];

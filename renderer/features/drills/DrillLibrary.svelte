@@ -7,7 +7,7 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { levelWords, stateWords } from './drill-words.ts';
+  import { drillLevelLabels, runStateLabels } from './drill-words.ts';
   import { plural } from '../../text/format.ts';
   import { readText } from '../../text/read-text.ts';
   import Button from '../../ui/Button.svelte';
@@ -129,7 +129,7 @@
         shape={run.state === 'passed' ? 'disc' : 'cross'}
         tone={run.state === 'passed' ? 'ok' : 'lost'}
         size={10}
-      />{stateWords[run.state].toLowerCase()}</span
+      />{runStateLabels[run.state].toLowerCase()}</span
     >
   {/if}
 {/snippet}
@@ -159,7 +159,7 @@
       {/each}
     {/if}
     {#each levels as level (level)}
-      <h2>{levelWords[level]}</h2>
+      <h2>{drillLevelLabels[level]}</h2>
       {#each drills.filter((each) => each.level === level) as each (each.name)}
         {@render entry(each.name, each.title, each.teaches)}
       {/each}

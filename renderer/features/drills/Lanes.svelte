@@ -1,7 +1,7 @@
 <!-- A timeline with a lane for each broker and client, and a cursor. Its events are also listed for screen readers. -->
 <script lang="ts">
   import type { Lane, LaneTone } from '../../../main/rehearsal/timeline/lane-types.ts';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/size-of.ts';
 
   type Props = {
     lanes: readonly Lane[];
@@ -47,7 +47,7 @@
   }
 </script>
 
-<div class="lanes" {@attach sizeOf((view) => (width = view.width))}>
+<div class="lanes" {@attach observeSize((view) => (width = view.width))}>
   <!-- The slider and the step buttons provide the keyboard equivalent. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
   <svg {width} {height} viewBox="0 0 {width} {height}" role="img" aria-label="Timeline" onclick={seek}>

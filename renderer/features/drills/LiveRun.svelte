@@ -6,7 +6,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import type { TimedEvent } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { controllerOf, lanesOf } from '../../../main/rehearsal/timeline/run-lanes.ts';
-  import { stateWords } from './drill-words.ts';
+  import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import Lanes from './Lanes.svelte';
@@ -43,7 +43,7 @@
 </script>
 
 <PageHead title={run.title} crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
-  {#snippet facts()}<span>{stateWords[run.state]}</span><span>{(run.elapsedMs / 1000).toFixed(1)} s</span>{/snippet}
+  {#snippet facts()}<span>{runStateLabels[run.state]}</span><span>{(run.elapsedMs / 1000).toFixed(1)} s</span>{/snippet}
   {#snippet actions()}
     <Button look="danger" disabled={stopping} onclick={stop}><Square size={12} /> Stop and heal</Button>
   {/snippet}

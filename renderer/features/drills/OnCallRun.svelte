@@ -8,7 +8,7 @@
   import { causes, choiceText, type OnCallView, repairs } from '../../../main/contract/incident-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatDuration } from '../../text/format.ts';
-  import { formatWatch, repeatedText } from '../incidents/incident-words.ts';
+  import { formatStopwatch, repeatedText } from '../incidents/incident-words.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
@@ -62,13 +62,13 @@
   const close = (): void => void actions.closeIncident();
   async function repair(kind: keyof typeof repairs, place: string): Promise<void> {
     repairing = true;
-    await actions.haveRepaired(kind, place);
+    await actions.requestRepair(kind, place);
     repairing = false;
   }
 </script>
 
 <PageHead title="On call" crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
-  {#snippet facts()}<span>for {formatWatch(run.elapsedMs)}</span>{/snippet}
+  {#snippet facts()}<span>for {formatStopwatch(run.elapsedMs)}</span>{/snippet}
   {#snippet actions()}
     <Button look="primary" disabled={isBusy} tip="Ends the incident, fixed or not, and shows its cause" onclick={close}
       >Close the incident</Button

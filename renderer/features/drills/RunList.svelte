@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { DrillRunSummary } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatWhen } from '../../text/date-time.ts';
-  import { stateWords } from './drill-words.ts';
+  import { formatDateTimeSeconds } from '../../text/date-time.ts';
+  import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -19,7 +19,7 @@
       id: 'when',
       label: 'When',
       width: 170,
-      text: (run) => formatWhen(run.startedWallMs),
+      text: (run) => formatDateTimeSeconds(run.startedWallMs),
       sortBy: (run) => run.startedWallMs,
     },
     {
@@ -38,7 +38,7 @@
   <StateGlyph
     shape={run.state === 'passed' ? 'disc' : run.state === 'failed' ? 'cross' : 'square'}
     tone={run.state === 'passed' ? 'ok' : run.state === 'failed' ? 'lost' : 'muted'}
-  />{stateWords[run.state]}
+  />{runStateLabels[run.state]}
 {/snippet}
 {#snippet empty()}
   <EmptyState title="No runs yet">

@@ -12,10 +12,10 @@
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { laneInputOf, lanesOf } from '../../../main/rehearsal/timeline/run-lanes.ts';
-  import { RunReplay, storyOf } from './run-timeline.ts';
+  import { RunReplay, narrateRun } from './run-timeline.ts';
   import { outageAt, outagesOf } from '../../../main/rehearsal/timeline/waterfall.ts';
-  import { formatWhen } from '../../text/date-time.ts';
-  import { stateWords } from './drill-words.ts';
+  import { formatDateTimeSeconds } from '../../text/date-time.ts';
+  import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import PageHead from '../../ui/PageHead.svelte';
@@ -30,7 +30,7 @@
   import RunMatrix from './RunMatrix.svelte';
   import StepList from './StepList.svelte';
   import RunMoment from './RunMoment.svelte';
-  import { showing, type TimeWindow, windowOf, zoomed } from './time-axis.ts';
+  import { panWindow, type TimeWindow, parseTimeWindow, zoomWindow } from './time-axis.ts';
   import VerdictHead from './VerdictHead.svelte';
   import Waterfall from './Waterfall.svelte';
   import ZoomArea from './ZoomArea.svelte';
@@ -67,7 +67,7 @@
   const lanes = $derived(run === null ? [] : lanesOf(laneInputOf(run)));
   const otherLanes = $derived(other === null ? [] : lanesOf(laneInputOf(other)));
   const nameOf = ({ title, startedWallMs }: DrillRunSummary | DrillRunRecord): string =>
-    `${title}, ${formatWhen(startedWallMs)}`;
+    `${title}, ${formatDateTimeSeconds(startedWallMs)}`;
   /** The time axis always spans at least one second. */
   const lengthMs = $derived(Math.max(1000, run?.elapsedMs ?? 0, other?.elapsedMs ?? 0));
   /** By default, the replay starts at the first fault, or else at the first step that is not a wait. */
@@ -76,11 +76,11 @@
   const model = $derived(replay?.at(atMs) ?? null);
   const outages = $derived(run === null ? [] : outagesOf(run.marks, run.verdict?.elections ?? []));
   const waited = $derived(outageAt(outages, atMs)?.election ?? null);
-  const story = $derived(run === null ? [] : storyOf(run));
+  const story = $derived(run === null ? [] : narrateRun(run));
   const moment = $derived(story.findLast((each) => each.atMs <= atMs)?.sentence ?? 'Before the first step.');
 
   /** The visible time range. */
-  const shown = $derived(windowOf(router.query('from'), router.query('to'), lengthMs));
+  const shown = $derived(parseTimeWindow(router.query('from'), router.query('to'), lengthMs));
   const isWhole = $derived(shown.fromMs === 0 && shown.toMs === lengthMs);
   const queryOf = ({ fromMs, toMs }: TimeWindow): Record<string, string | null> =>
     fromMs === 0 && toMs === lengthMs ? { from: null, to: null } : { from: String(fromMs), to: String(toMs) };
@@ -89,11 +89,11 @@
   /** Zooms around the cursor if it is visible, otherwise around the center. */
   function zoom(factor: number): void {
     const isSeen = atMs >= shown.fromMs && atMs <= shown.toMs;
-    look(zoomed(shown, factor, isSeen ? atMs : (shown.fromMs + shown.toMs) / 2, lengthMs));
+    look(zoomWindow(shown, factor, isSeen ? atMs : (shown.fromMs + shown.toMs) / 2, lengthMs));
   }
   function seek(time: number): void {
     const moment = Math.max(0, Math.round(time));
-    router.setQuery({ at: String(moment), ...queryOf(showing(shown, moment, lengthMs)) });
+    router.setQuery({ at: String(moment), ...queryOf(panWindow(shown, moment, lengthMs)) });
   }
   const next = (among = stops): void => seek(among.find((each) => each > atMs) ?? run?.elapsedMs ?? 0);
   const previous = (among = stops): void => seek(among.findLast((each) => each < atMs) ?? 0);
@@ -130,7 +130,7 @@
   crumbs={[{ label: 'Drills', href: router.href('drills') }, wayBack]}
 >
   {#snippet facts()}
-    {#if run}<span>{stateWords[run.state]}</span><span>{(run.elapsedMs / 1000).toFixed(1)} s</span><span
+    {#if run}<span>{runStateLabels[run.state]}</span><span>{(run.elapsedMs / 1000).toFixed(1)} s</span><span
         >{#if probeId === undefined}seed {run.seed}{/if}</span
       >{/if}
   {/snippet}

@@ -2,7 +2,7 @@
 
 import type { RunState } from '../../../main/contract/drill-views.ts';
 
-export const stateWords: Readonly<Record<RunState, string>> = {
+export const runStateLabels: Readonly<Record<RunState, string>> = {
   preparing: 'Preparing',
   running: 'Running',
   settling: 'Reading the log',
@@ -11,4 +11,4 @@ export const stateWords: Readonly<Record<RunState, string>> = {
   aborted: 'Stopped',
 };
 
-export const levelWords = { first: 'Start here', basic: 'Basic', advanced: 'Advanced' } as const;
+export const drillLevelLabels = { first: 'Start here', basic: 'Basic', advanced: 'Advanced' } as const;

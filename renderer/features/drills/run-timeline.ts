@@ -4,10 +4,10 @@ import { type DrillRunRecord, isWaiting } from '../../../main/contract/drill-vie
 import type { TopicView } from '../../../main/contract/views.ts';
 import { laneInputOf, lanesOf } from '../../../main/rehearsal/timeline/run-lanes.ts';
 import { RunNarrator } from '../../../main/rehearsal/timeline/run-narrator.ts';
-import { type ClusterModel, modelOf, reduce } from '../../state/cluster-model.ts';
+import { type ClusterModel, modelOf, applyDelta } from '../../state/cluster-model.ts';
 
 /** Returns the run's narration in time order: its notable events, and all steps except waits. */
-export function storyOf(run: DrillRunRecord): readonly { readonly atMs: number; readonly sentence: string }[] {
+export function narrateRun(run: DrillRunRecord): readonly { readonly atMs: number; readonly sentence: string }[] {
   const narrator = new RunNarrator(run.topics);
   const happened = run.events.flatMap((event) => {
     const told = narrator.narrate(event);
@@ -34,7 +34,7 @@ export class RunReplay {
     this.#checkpoints = [modelOf(run.snapshot)];
     let model = modelOf(run.snapshot);
     run.deltas.forEach(({ delta }, index) => {
-      model = reduce(model, delta);
+      model = applyDelta(model, delta);
       if ((index + 1) % checkpointEvery === 0) this.#checkpoints.push(model);
     });
     this.#ownTopics = new Map(model.topics.map(({ topic, topicId }) => [topic, topicId]));
@@ -47,7 +47,7 @@ export class RunReplay {
     if (count < 0) count = deltas.length;
     const checkpoint = Math.floor(count / checkpointEvery);
     let model = this.#checkpoints[checkpoint] ?? modelOf(this.#run.snapshot);
-    for (const { delta } of deltas.slice(checkpoint * checkpointEvery, count)) model = reduce(model, delta);
+    for (const { delta } of deltas.slice(checkpoint * checkpointEvery, count)) model = applyDelta(model, delta);
     return this.#withoutLeftovers(model);
   }
 

@@ -1,36 +1,36 @@
 import { expect, test } from 'vitest';
-import { showing, windowOf, zoomed } from './time-axis.ts';
+import { panWindow, parseTimeWindow, zoomWindow } from './time-axis.ts';
 
 const whole = { fromMs: 0, toMs: 10_000 };
 
 test('parses the time window from the URL, and falls back to the whole run if it is invalid', () => {
-  expect(windowOf('2000', '3000', 10_000)).toEqual({ fromMs: 2000, toMs: 3000 });
-  expect(windowOf('2000', '', 10_000)).toEqual({ fromMs: 2000, toMs: 10_000 });
+  expect(parseTimeWindow('2000', '3000', 10_000)).toEqual({ fromMs: 2000, toMs: 3000 });
+  expect(parseTimeWindow('2000', '', 10_000)).toEqual({ fromMs: 2000, toMs: 10_000 });
   for (const [from, to] of [
     ['', ''],
     ['3000', '2000'],
     ['x', '5'],
     ['12000', '13000'],
   ] as const)
-    expect(windowOf(from, to, 10_000)).toEqual(whole);
+    expect(parseTimeWindow(from, to, 10_000)).toEqual(whole);
 });
 
 test('keeps the anchor point in place when zooming', () => {
-  const closer = zoomed(whole, 0.5, 2000, 10_000);
+  const closer = zoomWindow(whole, 0.5, 2000, 10_000);
   expect(closer).toEqual({ fromMs: 1000, toMs: 6000 });
-  expect(zoomed(closer, 2, 2000, 10_000)).toEqual(whole);
+  expect(zoomWindow(closer, 2, 2000, 10_000)).toEqual(whole);
 });
 
 test('limits zooming to the minimum width and to the length of the run', () => {
-  const closest = zoomed(whole, 0.000_01, 10_000, 10_000);
+  const closest = zoomWindow(whole, 0.000_01, 10_000, 10_000);
   expect(closest.toMs - closest.fromMs).toBe(20);
   expect(closest.toMs).toBe(10_000);
-  expect(zoomed(closest, 1_000_000, 5000, 10_000)).toEqual(whole);
+  expect(zoomWindow(closest, 1_000_000, 5000, 10_000)).toEqual(whole);
 });
 
 test('pans the window to reveal a time outside it', () => {
   const part = { fromMs: 2000, toMs: 2800 };
-  expect(showing(part, 2500, 10_000)).toEqual(part);
-  expect(showing(part, 3000, 10_000)).toEqual({ fromMs: 2300, toMs: 3100 });
-  expect(showing(part, 50, 10_000)).toEqual({ fromMs: 0, toMs: 800 });
+  expect(panWindow(part, 2500, 10_000)).toEqual(part);
+  expect(panWindow(part, 3000, 10_000)).toEqual({ fromMs: 2300, toMs: 3100 });
+  expect(panWindow(part, 50, 10_000)).toEqual({ fromMs: 0, toMs: 800 });
 });

@@ -12,21 +12,26 @@ export type TimeWindow = { readonly fromMs: number; readonly toMs: number };
 const narrowestMs = 20;
 
 /** Parses the `from` and `to` URL parameters. Returns the whole run if they are missing or invalid. */
-export function windowOf(from: string, to: string, lengthMs: number): TimeWindow {
+export function parseTimeWindow(from: string, to: string, lengthMs: number): TimeWindow {
   const fromMs = Number(from || 0);
   const toMs = Math.min(Number(to || lengthMs), lengthMs);
   return fromMs >= 0 && toMs - fromMs >= narrowestMs ? { fromMs, toMs } : { fromMs: 0, toMs: lengthMs };
 }
 
 /** Scales the window by `factor`; a factor below 1 zooms in. The time `aroundMs` keeps its position on the page. */
-export function zoomed({ fromMs, toMs }: TimeWindow, factor: number, aroundMs: number, lengthMs: number): TimeWindow {
+export function zoomWindow(
+  { fromMs, toMs }: TimeWindow,
+  factor: number,
+  aroundMs: number,
+  lengthMs: number,
+): TimeWindow {
   const widthMs = Math.min(lengthMs, Math.max(narrowestMs, (toMs - fromMs) * factor));
   const share = Math.min(1, Math.max(0, (aroundMs - fromMs) / (toMs - fromMs)));
   return within(aroundMs - share * widthMs, widthMs, lengthMs);
 }
 
 /** Pans the window just far enough to show `atMs` with a small margin. */
-export function showing({ fromMs, toMs }: TimeWindow, atMs: number, lengthMs: number): TimeWindow {
+export function panWindow({ fromMs, toMs }: TimeWindow, atMs: number, lengthMs: number): TimeWindow {
   const widthMs = toMs - fromMs;
   if (atMs >= fromMs && atMs <= toMs) return { fromMs, toMs };
   const margin = widthMs / 8;

@@ -3,7 +3,7 @@
   import CornerLeftUp from '@lucide/svelte/icons/corner-left-up';
   import { getModel, getPage } from '../../state/context.ts';
   import type { Burst } from '../../state/bursts.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount } from '../../text/format.ts';
   import { familyOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -22,7 +22,7 @@
 <aside class="details" aria-label="Chosen event">
   <header>
     <span class="caption mono">{first.id}{burst.events.length > 1 ? ` … ${burst.events.at(-1)?.id ?? ''}` : ''}</span>
-    <time class="caption">{formatMoment(first.wallMs)}</time>
+    <time class="caption">{formatTimestamp(first.wallMs)}</time>
     <CloseButton label="Close details" onclick={() => (screen.selectedEvent = null)} />
   </header>
   <!-- A scrollable region must be focusable by keyboard. -->

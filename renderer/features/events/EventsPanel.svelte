@@ -7,7 +7,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { type Burst, toBursts } from '../../state/bursts.ts';
   import { burstSentence } from './burst-sentences.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
   import {
     families,
@@ -19,10 +19,10 @@
   import Panel from '../../ui/Panel.svelte';
   import type { GlyphShape, GlyphTone } from '../../ui/StateGlyph.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { rowsBeyond, windowOfRows } from '../../ui/window-of-rows.ts';
+  import { overscanRows, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import EventDetails from './EventDetails.svelte';
-  import { later } from '../../ui/later.ts';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { deferRendering } from '../../ui/later.ts';
+  import { observeSize } from '../../ui/size-of.ts';
 
   const { screen } = getPage();
   const model = getModel();
@@ -46,9 +46,9 @@
   let scrollTop = $state(0);
   let viewHeight = $state(innerHeight * 0.25);
   let beyond = $state(0);
-  $effect(() => later(() => (beyond = rowsBeyond)));
+  $effect(() => deferRendering(() => (beyond = overscanRows)));
   let unseen = $state(0);
-  const visible = $derived(windowOfRows(scrollTop, viewHeight, rowHeight, bursts.length, beyond));
+  const visible = $derived(visibleRowWindow(scrollTop, viewHeight, rowHeight, bursts.length, beyond));
 
   // New rows are prepended. If the user has scrolled down, keep the same rows in view and count the new ones. The
   // scroll position is tracked from scroll events, because reading it here would force a layout in the middle of an
@@ -147,7 +147,7 @@
         ? `event-${selected.key}`
         : undefined}
       bind:this={scroller}
-      {@attach sizeOf((view) => (viewHeight = view.height))}
+      {@attach observeSize((view) => (viewHeight = view.height))}
       {onscroll}
       onkeydown={move}
     >
@@ -178,7 +178,7 @@
               {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Since the fault before it (exact)"
                   >+{formatDuration(burst.sinceFaultMs)}</span
                 >{/if}
-              <time datetime={new Date(event.wallMs).toISOString()}>{formatMoment(event.wallMs)}</time>
+              <time datetime={new Date(event.wallMs).toISOString()}>{formatTimestamp(event.wallMs)}</time>
             </div>
             <div class="sentence truncate">{burstSentence(burst)}</div>
           </div>

@@ -4,14 +4,14 @@
   import { timeOf } from '../../state/bursts.ts';
   import { headlineOf } from './headline.ts';
   import { narrate } from './narrator.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import { formatAge } from '../../text/format.ts';
   import { familyOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import Button from '../../ui/Button.svelte';
 
   const { cluster, screen } = getPage();
   const model = getModel();
-  const headline = $derived(headlineOf(model.current, cluster.carriedOnMs));
+  const headline = $derived(headlineOf(model.current, cluster.extrapolatedMs));
   const narration = $derived(narrate(model.current.events));
   const ageMs = $derived(narration === null ? 0 : cluster.engineNowMs - timeOf(narration.event));
 </script>
@@ -22,7 +22,7 @@
   <span class="visually-hidden" role="status">{headline.spoken ?? headline.sentence}</span>
   {#if narration}
     <p class="truncate" aria-live="polite">{narration.sentence}</p>
-    <span class="caption age" data-tip={formatMoment(narration.event.wallMs)}>{formatAge(ageMs)}</span>
+    <span class="caption age" data-tip={formatTimestamp(narration.event.wallMs)}>{formatAge(ageMs)}</span>
     <Button look="quiet" size="small" onclick={() => screen.revealEvent(narration.event.id, familyOf(narration.event))}
       >Show in events</Button
     >

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { modelOf } from '../../state/cluster-model.ts';
-import { clusterStanding } from '../../state/cluster-standing.ts';
+import { clusterStatus } from '../../state/cluster-standing.ts';
 import { aPartition, aView } from '../../state/fixtures.test-data.ts';
 import { headlineOf } from './headline.ts';
 
@@ -30,8 +30,8 @@ const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
   ...changes,
 });
 const brokers = [broker(1), broker(2), broker(3)];
-const said = (changes: Partial<ClusterView> = {}, carriedOnMs = 0) =>
-  headlineOf(modelOf(aView({ brokers, ...changes })), carriedOnMs);
+const said = (changes: Partial<ClusterView> = {}, extrapolatedMs = 0) =>
+  headlineOf(modelOf(aView({ brokers, ...changes })), extrapolatedMs);
 
 test('describes the current state of the brokers and partitions', () => {
   expect(said()).toEqual({ sentence: 'All 3 brokers are up, and every replica is in sync.', tone: 'good' });
@@ -53,7 +53,7 @@ test('reports a problem while writes are rejected or the workload is blocked', (
     sentence: '1 partition refuses writes with acks=all: fewer replicas are in sync than min.insync.replicas.',
     tone: 'bad',
   });
-  expect(clusterStanding(modelOf(aView({ brokers, partitions: refusing })))).toBe('unavailable');
+  expect(clusterStatus(modelOf(aView({ brokers, partitions: refusing })))).toBe('unavailable');
   const workload = { ...aView().workload, running: true, unavailableForMs: 900 };
   expect(said({ workload })).toMatchObject({ tone: 'good' });
   expect(said({ workload }, 2300)).toEqual({
@@ -67,7 +67,7 @@ test('reports a problem while writes are rejected or the workload is blocked', (
 test('reports an external cluster as unreachable when no broker responds', () => {
   const external = { environment: 'test', isReadOnly: false, everyMs: 2000, lookedWallMs: 0, gaps: [] } as const;
   const gone = brokers.map((each) => ({ ...each, process: 'unreachable' as const }));
-  expect(clusterStanding(modelOf(aView({ brokers: gone, external })))).toBe('unreachable');
+  expect(clusterStatus(modelOf(aView({ brokers: gone, external })))).toBe('unreachable');
   expect(said({ brokers: gone, external })).toMatchObject({ tone: 'bad' });
-  expect(clusterStanding(modelOf(aView({ brokers: [...gone.slice(1), broker(1)], external })))).toBe('degraded');
+  expect(clusterStatus(modelOf(aView({ brokers: [...gone.slice(1), broker(1)], external })))).toBe('degraded');
 });

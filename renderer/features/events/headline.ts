@@ -7,7 +7,7 @@ import { formatDuration, listed, plural } from '../../text/format.ts';
 import { isUnreachable, lacksController } from '../../state/cluster-standing.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { moveProgress, moveText } from '../topics/partition-moves.ts';
-import { type BrokerStanding, standingOf, summarise, type TopicSummary } from '../../state/matrix-rows.ts';
+import { type BrokerStatus, brokerStatus, summarizePartitions, type TopicSummary } from '../../state/matrix-rows.ts';
 
 export type Headline = {
   readonly sentence: string;
@@ -21,7 +21,7 @@ export type Headline = {
 /** Report blocked writes only after this long. Shorter pauses are normal on a busy machine. */
 const blockedFromMs = 1000;
 
-const standings: Readonly<Record<BrokerStanding, string>> = {
+const standings: Readonly<Record<BrokerStatus, string>> = {
   starting: 'is starting',
   fenced: 'is fenced',
   active: 'is up',
@@ -34,8 +34,8 @@ const standings: Readonly<Record<BrokerStanding, string>> = {
   unreachable: 'does not answer',
 };
 
-/** `carriedOnMs` is the time since the engine's last report. */
-export function headlineOf(model: ClusterModel, carriedOnMs: number): Headline {
+/** `extrapolatedMs` is the time since the engine's last report. */
+export function headlineOf(model: ClusterModel, extrapolatedMs: number): Headline {
   const { facts, brokers } = model;
   if (isUnreachable(model)) return bad('No broker answers. The page shows the last known state.');
   if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
@@ -50,7 +50,7 @@ export function headlineOf(model: ClusterModel, carriedOnMs: number): Headline {
     return bad(`${them}: fewer replicas are in sync than min.insync.replicas.${who}`);
   }
   const { unavailableForMs } = facts.workload;
-  const blockedMs = unavailableForMs === null ? 0 : unavailableForMs + carriedOnMs;
+  const blockedMs = unavailableForMs === null ? 0 : unavailableForMs + extrapolatedMs;
   if (blockedMs >= blockedFromMs)
     return {
       ...bad(`The workload has written nothing for ${formatDuration(blockedMs)}.${who}`),
@@ -62,7 +62,9 @@ export function headlineOf(model: ClusterModel, carriedOnMs: number): Headline {
   const short = `${plural(underReplicated, 'partition')} ${underReplicated === 1 ? 'has' : 'have'} fewer in-sync replicas than configured.`;
   if (down.length > 0) return warn(`${brokersText(down)}${underReplicated > 0 ? ` ${short}` : ''}`);
   if (underReplicated > 0) return warn(short);
-  const moves = moveProgress([...model.partitions.values()].filter((list) => summarise(list).moving > 0).flat());
+  const moves = moveProgress(
+    [...model.partitions.values()].filter((list) => summarizePartitions(list).moving > 0).flat(),
+  );
   if (moves.partitions > 0) {
     const spoken = 'All brokers are up. Partitions are moving.';
     return { sentence: `All brokers are up. ${moveText(moves)}.`, tone: 'good', spoken };
@@ -80,7 +82,7 @@ function warn(sentence: string): Headline {
 }
 
 function brokersText(brokers: readonly BrokerView[]): string {
-  return `${listed(brokers.map((broker) => `broker ${broker.id} ${standings[standingOf(broker)]}`))}.`.replace(
+  return `${listed(brokers.map((broker) => `broker ${broker.id} ${standings[brokerStatus(broker)]}`))}.`.replace(
     /^b/,
     'B',
   );
@@ -89,7 +91,7 @@ function brokersText(brokers: readonly BrokerView[]): string {
 function countPartitions({ partitions }: ClusterModel): Pick<TopicSummary, 'offline' | 'underReplicated' | 'refusing'> {
   const sum = { offline: 0, underReplicated: 0, refusing: 0 };
   for (const list of partitions.values()) {
-    const { offline, underReplicated, refusing } = summarise(list);
+    const { offline, underReplicated, refusing } = summarizePartitions(list);
     sum.offline += offline;
     sum.underReplicated += underReplicated;
     sum.refusing += refusing;

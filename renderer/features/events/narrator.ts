@@ -10,7 +10,7 @@ import {
   eventStyleOf,
   type Tone,
 } from '../../../main/rehearsal/timeline/journal-sentences.ts';
-import { type Burst, FaultFinder, sinceFault, toBursts } from '../../state/bursts.ts';
+import { type Burst, FaultFinder, msSinceFault, toBursts } from '../../state/bursts.ts';
 
 /** Number of recent events to consider. */
 const narratedEventsMax = 400;
@@ -37,7 +37,7 @@ function timed(sentence: string, event: JournalEvent, recent: readonly JournalEv
     if (finder.isFault(earlier.entry)) fault = earlier;
   }
   if (finder.isFault(event.entry)) return sentence;
-  const since = sinceFault(fault, event);
+  const since = msSinceFault(fault, event);
   if (fault === null || since === null) return sentence;
   return `${sentence.replace(/\.$/, '')}, ${formatDuration(since)} after ${faultClause(fault.entry)}.`;
 }

@@ -3,7 +3,7 @@
   import X from '@lucide/svelte/icons/x';
   import { describeActive } from '../../../main/core/fault-text.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -19,7 +19,7 @@
       {#each faults as active (active.id)}
         {@const { id } = active}
         {@const text = describeActive(active)}
-        <li data-tip="{id}, since {formatMoment(active.sinceWallMs)}">
+        <li data-tip="{id}, since {formatTimestamp(active.sinceWallMs)}">
           <StateGlyph shape="triangle" tone="lost" size={10} />
           <span>{text}</span>
           <IconButton label="Heal {text}" onclick={() => void actions.clearFault(id)}><X size={12} /></IconButton>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { LinkCondition, LinkEnd } from '../../../main/core/link-conditions.ts';
   import type { Link } from './network-plan.ts';
-  import { conditionText, endName } from './network-words.ts';
+  import { conditionText, linkEndName } from './network-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = {
@@ -66,7 +66,7 @@
 
   function spoken(link: Link): string {
     const text = conditionText(conditionOf(link)) || 'no fault';
-    return `From ${endName(link.from)} to ${endName(link.to)}: ${text}${isChanged(link) ? ', not applied yet' : ''}`;
+    return `From ${linkEndName(link.from)} to ${linkEndName(link.to)}: ${text}${isChanged(link) ? ', not applied yet' : ''}`;
   }
 </script>
 
@@ -84,11 +84,11 @@
 >
   <div role="row" class="row">
     <span role="columnheader" class="corner">from ↓ to →</span>
-    {#each ends as to (to)}<span role="columnheader" class="head">{endName(to)}</span>{/each}
+    {#each ends as to (to)}<span role="columnheader" class="head">{linkEndName(to)}</span>{/each}
   </div>
   {#each ends as from, row (from)}
     <div role="row" class="row">
-      <span role="rowheader" class="head from">{endName(from)}</span>
+      <span role="rowheader" class="head from">{linkEndName(from)}</span>
       {#each ends as to, column (to)}
         {@const link = { from, to }}
         {@const condition = conditionOf(link)}

@@ -4,7 +4,7 @@
 <script lang="ts">
   import { clearLink, isNetworkFault, type LinkCondition } from '../../../main/core/link-conditions.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { networkOutlook } from './network-outlook.ts';
+  import { predictNetworkEffects } from './network-outlook.ts';
   import {
     changedLinks,
     conditionOf,
@@ -16,7 +16,7 @@
   } from './network-plan.ts';
   import { networkPresets } from './network-presets.ts';
   import { plural } from '../../text/format.ts';
-  import { outlookSentences } from './network-words.ts';
+  import { predictionSentences } from './network-words.ts';
   import Button from '../../ui/Button.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -54,7 +54,9 @@
   });
   let minInSyncAsked = false;
 
-  const outlook = $derived(outlookSentences(networkOutlook(model.current, conditionAt, minInSync), minInSync));
+  const outlook = $derived(
+    predictionSentences(predictNetworkEffects(model.current, conditionAt, minInSync), minInSync),
+  );
   const presetItems = $derived(
     networkPresets(model.current).map(({ label, hint, draft: wanted }) => ({
       kind: 'action' as const,
@@ -138,7 +140,7 @@
     const plan = planFaults(faults, draft, ids);
     if (await actions.replaceFaults(plan.clear, plan.add)) draft = new Map();
   }
-  async function mendAll(): Promise<void> {
+  async function healAll(): Promise<void> {
     draft = new Map();
     const own = faults.filter(({ fault }) => isNetworkFault(fault)).map(({ id }) => id);
     await actions.replaceFaults(own, []);
@@ -160,7 +162,7 @@
       </Menu>
       <Button size="small" disabled={changed.length === 0} onclick={() => (draft = new Map())}>Discard</Button>
       <Button size="small" look="primary" disabled={changed.length === 0} onclick={() => void apply()}>Apply</Button>
-      <Button size="small" disabled={networkFaults === 0} onclick={() => void mendAll()}>Heal all</Button>
+      <Button size="small" disabled={networkFaults === 0} onclick={() => void healAll()}>Heal all</Button>
       <CloseButton label="Close the network" onclick={() => router.setQuery({ network: null })} />
     {/snippet}
   </PanelHead>

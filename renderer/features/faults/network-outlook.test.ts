@@ -3,7 +3,7 @@ import { clearLink } from '../../../main/core/link-conditions.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import { modelOf } from '../../state/cluster-model.ts';
 import { aPartition, aView } from '../../state/fixtures.test-data.ts';
-import { networkOutlook } from './network-outlook.ts';
+import { predictNetworkEffects } from './network-outlook.ts';
 import { linkKey, type LinkDraft } from './network-plan.ts';
 import { networkPresets } from './network-presets.ts';
 
@@ -20,7 +20,7 @@ const model = modelOf(
     ],
   }),
 );
-const outlook = (draft: LinkDraft) => networkOutlook(model, (link) => draft.get(linkKey(link)) ?? clearLink, 2);
+const outlook = (draft: LinkDraft) => predictNetworkEffects(model, (link) => draft.get(linkKey(link)) ?? clearLink, 2);
 function preset(label: string): LinkDraft {
   const found = networkPresets(model).find((each) => each.label === label);
   if (found === undefined) throw new Error(`no preset ${label}`);
@@ -47,7 +47,8 @@ test('does not count an added broker as a voter, but counts a dead voter toward 
   const cut = (...ends: number[]): LinkDraft =>
     new Map(ends.map((to) => [linkKey({ from: 1, to }), { ...clearLink, isCut: true }] as const));
   const look = (brokers: readonly BrokerView[], draft: LinkDraft) =>
-    networkOutlook(modelOf(aView({ brokers, quorum })), (link) => draft.get(linkKey(link)) ?? clearLink, 2).controllers;
+    predictNetworkEffects(modelOf(aView({ brokers, quorum })), (link) => draft.get(linkKey(link)) ?? clearLink, 2)
+      .controllers;
   expect(look([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
   // With two of five voters down, only a node that reaches both of the others has a majority.
   expect(look([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);

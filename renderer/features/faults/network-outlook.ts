@@ -3,11 +3,11 @@
 
 import type { LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { standingOf } from '../../state/matrix-rows.ts';
+import { brokerStatus } from '../../state/matrix-rows.ts';
 import type { Link } from './network-plan.ts';
 import { votersOf } from '../../state/quorum-voters.ts';
 
-export type NetworkOutlook = {
+export type NetworkPrediction = {
   /** Voters that can reach a majority and could therefore be the active controller. */
   readonly controllers: readonly number[];
   /** Whether the current controller keeps its majority. */
@@ -28,12 +28,12 @@ export type NetworkOutlook = {
   readonly addedMs: number;
 };
 
-export function networkOutlook(
+export function predictNetworkEffects(
   model: ClusterModel,
   conditionOf: (link: Link) => LinkCondition,
   minInSync: number,
-): NetworkOutlook {
-  const up = model.brokers.filter((broker) => ['active', 'fenced', 'starting'].includes(standingOf(broker)));
+): NetworkPrediction {
+  const up = model.brokers.filter((broker) => ['active', 'fenced', 'starting'].includes(brokerStatus(broker)));
   const ids = up.map(({ id }) => id);
   // A request and its response need both directions of a link.
   const isOpen = (one: Link['from'], other: Link['to']): boolean =>

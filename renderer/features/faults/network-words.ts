@@ -2,11 +2,11 @@
 
 import { cellText } from '../../../main/core/fault-text.ts';
 import { linkFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';
-import type { NetworkOutlook } from './network-outlook.ts';
+import type { NetworkPrediction } from './network-outlook.ts';
 import type { Link } from './network-plan.ts';
 import { formatDuration, listed, plural } from '../../text/format.ts';
 
-export function endName(end: Link['from']): string {
+export function linkEndName(end: Link['from']): string {
   return end === 'clients' ? 'clients' : `broker ${end}`;
 }
 
@@ -16,7 +16,7 @@ export function conditionText(link: LinkCondition): string {
   return faults.map(cellText).join(' ');
 }
 
-export function outlookSentences(outlook: NetworkOutlook, minInSync: number): readonly string[] {
+export function predictionSentences(outlook: NetworkPrediction, minInSync: number): readonly string[] {
   const { controllers, keepsController, fenced, moved, leaderless, belowMinInSync, stuck, unreachable, addedMs } =
     outlook;
   const lines = [

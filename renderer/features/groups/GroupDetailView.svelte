@@ -17,7 +17,7 @@
   import GroupLag from './GroupLag.svelte';
   import GroupMembers from './GroupMembers.svelte';
   import GroupRebalances from './GroupRebalances.svelte';
-  import { drainText, groupKind, groupLook, lagText } from './group-rows.ts';
+  import { drainText, groupKind, groupStatusStyle, lagText } from './group-rows.ts';
   import { historyOf } from '../../../main/rehearsal/timeline/rebalances.ts';
   import ResetOffsetsDialog from './ResetOffsetsDialog.svelte';
   import UndoOffsets from './UndoOffsets.svelte';
@@ -25,7 +25,7 @@
   const { group }: { group: GroupView } = $props();
   const { actions, cluster, router } = getPage();
   const model = getModel();
-  const look = $derived(groupLook(group.state));
+  const look = $derived(groupStatusStyle(group.state));
   const kind = $derived(groupKind(group.protocolType));
   const commitsNothing = $derived(group.protocolType === 'share');
   const tab = $derived(router.query('tab') || 'lag');

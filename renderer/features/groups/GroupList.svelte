@@ -12,7 +12,7 @@
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { drainText, groupKind, groupLook, knownLag, lagText } from './group-rows.ts';
+  import { drainText, groupKind, groupStatusStyle, knownLag, lagText } from './group-rows.ts';
   import StartWorkload from '../workload/StartWorkload.svelte';
 
   const { cluster, router } = getPage();
@@ -29,7 +29,7 @@
 </script>
 
 {#snippet stateCell(group: GroupView)}
-  {@const look = groupLook(group.state)}
+  {@const look = groupStatusStyle(group.state)}
   <StateGlyph shape={look.shape} tone={look.tone} size={10} /><span data-tip={look.meaning}>{look.word}</span>
 {/snippet}
 {#snippet nameCell(group: GroupView)}

@@ -1,7 +1,7 @@
 <!-- A table of a group's rebalances from the journal, with a timeline of the selected one. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, formatDuration, unknown } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -54,7 +54,7 @@
       onopen={(row) => router.go('events', [], { event: row.id })}
       tone={(row) => (row.tookMs === null && row.members === null ? 'degraded' : null)}
       columns={[
-        { id: 'time', label: 'Began', width: 118, text: (row) => formatMoment(row.wallMs) },
+        { id: 'time', label: 'Began', width: 118, text: (row) => formatTimestamp(row.wallMs) },
         {
           id: 'took',
           label: 'Took',

@@ -7,7 +7,7 @@
   import CutText from '../../ui/CutText.svelte';
   import Panel from '../../ui/Panel.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { groupLook, lagText } from './group-rows.ts';
+  import { groupStatusStyle, lagText } from './group-rows.ts';
 
   const { screen } = getPage();
   const model = getModel();
@@ -37,7 +37,7 @@
       {#each groups as group (group.groupId)}
         {@const open = isOpen(group)}
         {@const worst = Math.max(1, ...group.partitions.map((partition) => partition.lag ?? 0))}
-        {@const look = groupLook(group.state)}
+        {@const look = groupStatusStyle(group.state)}
         <li>
           <button
             type="button"

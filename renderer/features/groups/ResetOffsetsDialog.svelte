@@ -5,8 +5,8 @@
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { fieldTime } from '../../text/date-time.ts';
-  import { typedTime, zoneText } from '../../text/time-zone.ts';
+  import { formatDateTimeInput } from '../../text/date-time.ts';
+  import { parseDateTimeInput, zoneText } from '../../text/time-zone.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import { compareNames } from '../../text/name-order.ts';
   import Button from '../../ui/Button.svelte';
@@ -38,7 +38,7 @@
   let amount = $state(-100);
   let offset = $state(0);
   const anHourAgoMs = Date.now() - 3_600_000;
-  let at = $derived(fieldTime(anHourAgoMs));
+  let at = $derived(formatDateTimeInput(anHourAgoMs));
   let minutes = $state(10);
   let topic = $state('');
   let partitions = $state('');
@@ -78,7 +78,7 @@
       case 'offset':
         return { to, offset: Math.max(0, Math.trunc(offset)) };
       case 'timestamp':
-        return at === '' ? null : { to, timestampMs: Math.max(0, typedTime(at)) };
+        return at === '' ? null : { to, timestampMs: Math.max(0, parseDateTimeInput(at)) };
       case 'duration':
         return { to, durationMs: Math.max(0, Math.round(minutes * 60_000)) };
     }

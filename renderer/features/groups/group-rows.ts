@@ -4,10 +4,10 @@ import type { GroupSample } from '../../../main/contract/sample-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 import { memberNames } from '../../../main/rehearsal/timeline/member-name.ts';
 import { formatCount, formatDuration, unknown } from '../../text/format.ts';
-import type { Look } from '../../state/standings.ts';
+import type { StatusStyle } from '../../state/standings.ts';
 
-export function groupLook(state: string): Look {
-  const known: Readonly<Record<string, Look>> = {
+export function groupStatusStyle(state: string): StatusStyle {
+  const known: Readonly<Record<string, StatusStyle>> = {
     stable: { word: 'Stable', shape: 'disc', tone: 'ok', meaning: 'Every member has its partitions.' },
     preparingrebalance: {
       word: 'Rebalancing',

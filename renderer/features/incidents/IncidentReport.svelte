@@ -10,7 +10,7 @@
     outcomeText,
   } from '../../../main/contract/incident-views.ts';
   import { lessonOf } from '../../../main/rehearsal/timeline/incident-lesson.ts';
-  import { afterText } from './incident-words.ts';
+  import { timeSinceFailureText } from './incident-words.ts';
   import Outcome from '../../ui/Outcome.svelte';
   import Tiles, { type Tile } from '../../ui/Tiles.svelte';
 
@@ -21,7 +21,7 @@
   const said = $derived(onCall?.diagnoses.at(-1));
   const isWell = $derived(areClientsHealthy(report) && (onCall === null || onCall.diagnosedAtMs !== null));
   const lesson = $derived(lessonOf(report));
-  const after = (atMs: number | null | undefined): string | null => afterText(report, atMs ?? null);
+  const after = (atMs: number | null | undefined): string | null => timeSinceFailureText(report, atMs ?? null);
   const tiles = $derived<readonly Tile[]>([
     {
       label: 'First symptom',

@@ -4,7 +4,7 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { gradeWords } from './incident-words.ts';
+  import { difficultyLabels } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -13,7 +13,7 @@
   const { busy }: { busy: boolean } = $props();
   const { cluster, router } = getPage();
 
-  type Level = 'any' | keyof typeof gradeWords;
+  type Level = 'any' | keyof typeof difficultyLabels;
   let level = $state<Level>('any');
   let seed = $state('');
   let refusal = $state.raw<Refusal | null>(null);
@@ -50,9 +50,9 @@
       value={level}
       choices={[
         { value: 'any', label: 'Any' },
-        { value: 'first', label: gradeWords.first },
-        { value: 'basic', label: gradeWords.basic },
-        { value: 'advanced', label: gradeWords.advanced },
+        { value: 'first', label: difficultyLabels.first },
+        { value: 'basic', label: difficultyLabels.basic },
+        { value: 'advanced', label: difficultyLabels.advanced },
       ]}
       onchange={(next: Level) => (level = next)}
     />

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatWatch, repeatedText } from './incident-words.ts';
+import { formatStopwatch, repeatedText } from './incident-words.ts';
 
 test('repeatedText indicates whether a repeated log line is still recurring', () => {
   const mark = {
@@ -12,5 +12,5 @@ test('repeatedText indicates whether a repeated log line is still recurring', ()
   } as const;
   expect(repeatedText(mark, 9500)).toBe('1,200 times, still');
   expect(repeatedText(mark, 60_000)).toBe('1,200 times, for 8.0 s');
-  expect(formatWatch(247_900)).toBe('4:07');
+  expect(formatStopwatch(247_900)).toBe('4:07');
 });

@@ -4,26 +4,26 @@ import type { ClientMark } from '../../../main/contract/drill-views.ts';
 import type { IncidentReport, IncidentTargetKind } from '../../../main/contract/incident-views.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 
-export const gradeWords = { first: 'Easy', basic: 'Medium', advanced: 'Hard' } as const;
+export const difficultyLabels = { first: 'Easy', basic: 'Medium', advanced: 'Hard' } as const;
 
 /** Formats an incident target. Brokers become `broker 2`; topics and clients are shown by name. */
-export function placeText(kind: IncidentTargetKind, place: string): string {
+export function incidentTargetText(kind: IncidentTargetKind, place: string): string {
   return kind === 'broker' ? `broker ${place}` : place;
 }
 
 /** Formats the time from the failure to `atMs`, or returns null if either did not occur. */
-export function afterText(report: IncidentReport, atMs: number | null): string | null {
+export function timeSinceFailureText(report: IncidentReport, atMs: number | null): string | null {
   return atMs === null || report.brokeAtMs === null ? null : formatDuration(Math.max(0, atMs - report.brokeAtMs));
 }
 
 /** Formats elapsed time like a stopwatch, as `4:07`. Whole seconds keep it readable while it runs. */
-export function formatWatch(ms: number): string {
+export function formatStopwatch(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
 /** A log line that last occurred within this time counts as still recurring. */
-const goesOnMs = 2_500;
+const recurringWithinMs = 2_500;
 
 /**
  * Describes how often a client logged a line and whether it still does. Returns an empty string for a single
@@ -32,6 +32,6 @@ const goesOnMs = 2_500;
 export function repeatedText({ atMs, count, untilMs }: ClientMark, nowMs: number): string {
   if (count === 1) return '';
   const times = `${formatCount(count)} times`;
-  if (nowMs - untilMs < goesOnMs) return `${times}, still`;
+  if (nowMs - untilMs < recurringWithinMs) return `${times}, still`;
   return untilMs - atMs < 100 ? times : `${times}, for ${formatDuration(untilMs - atMs)}`;
 }

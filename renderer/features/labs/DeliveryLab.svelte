@@ -19,8 +19,8 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { stateWords } from '../drills/drill-words.ts';
-  import { ledgerEquation, ledgerWord } from './ledger-sentences.ts';
+  import { runStateLabels } from '../drills/drill-words.ts';
+  import { ledgerEquation, ledgerSummary } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
@@ -113,7 +113,7 @@
                 onclick={() => router.setQuery({ cell: `${fault.name}/${way.client}` })}
               >
                 <strong class:lost={ledger.lost > 0} class:twice={ledger.lost === 0 && ledger.twice > 0}
-                  >{ledgerWord(ledger)}</strong
+                  >{ledgerSummary(ledger)}</strong
                 >
                 <LedgerBar {ledger} />
               </button>
@@ -177,7 +177,7 @@
 >
   {#if refusal}<RefusalBox {refusal} />{/if}
   <p class="said" role="status">
-    {#if running}<b>{stateWords[running.state]}, {(running.elapsedMs / 1000).toFixed(0)} s.</b> {running.narration}
+    {#if running}<b>{runStateLabels[running.state]}, {(running.elapsedMs / 1000).toFixed(0)} s.</b> {running.narration}
     {:else if cell[0] === ''}Run a fault, then choose a cell to see its records.
     {:else}{chosenFault?.story ?? ''}{/if}
   </p>

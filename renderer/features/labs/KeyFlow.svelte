@@ -5,7 +5,7 @@
 <script lang="ts">
   import type { Skew } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { formatByteRate, formatCount, formatPercent, formatRate, plural } from '../../text/format.ts';
-  import { bandWidth, type FlowLoad, type FlowMember, type FlowRow, pictureOf } from './flow-picture.ts';
+  import { bandWidth, type FlowLoad, type FlowMember, type FlowRow, layoutFlow } from './flow-picture.ts';
 
   type Props = {
     label: string;
@@ -22,7 +22,7 @@
   };
   const { label, load, skew, recordBytes, most, room = 0, marked = new Set(), onkey }: Props = $props();
 
-  const picture = $derived(pictureOf(load.flows, load.rows.length, most, room));
+  const picture = $derived(layoutFlow(load.flows, load.rows.length, most, room));
   const isLive = $derived(load.rows.some(({ lag }) => lag !== null));
   const colours = $derived(
     new Map(load.flows.map(({ key }, index) => [key, key === null ? 'var(--text-3)' : `var(--epoch-${index})`])),

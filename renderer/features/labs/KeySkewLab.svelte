@@ -3,15 +3,15 @@
   import { loadOf, partitionsOf, findSufficientConsumers } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { getPage } from '../../state/context.ts';
-  import { plainCureSentence, priceOf } from './lab-sentences.ts';
+  import { moreConsumersSentence, describeDrawbacks } from './lab-sentences.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KeyLookup from './KeyLookup.svelte';
-  import { ranges, readCure, readSetup } from './key-setup.ts';
+  import { parameterRanges, readFixLayout, readSetup } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
   import LoadPane from './LoadPane.svelte';
   import NumberField from './NumberField.svelte';
   import StreamBar from './StreamBar.svelte';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/size-of.ts';
   import TopicChoice from './TopicChoice.svelte';
 
   const { kept, router } = getPage();
@@ -20,17 +20,19 @@
   const streamText = $derived(JSON.stringify(setup.stream));
   // Depend on the serialized stream, so that keys are rehashed only when the stream changes.
   const keys = $derived(keysOf(JSON.parse(streamText) as typeof setup.stream));
-  const cured = $derived(readCure(query, setup.layout));
+  const cured = $derived(readFixLayout(query, setup.layout));
   const before = $derived(loadOf(setup, keys));
   const after = $derived(loadOf(setup, keys, cured));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /** Splitting keys breaks their ordering, so suggest adding consumers when that alone would be enough. */
   const cheaper = $derived.by(() => {
     const cure =
-      cured.keying.kind === 'composite' ? findSufficientConsumers(setup, keys, cured, ranges.members[1]) : null;
+      cured.keying.kind === 'composite'
+        ? findSufficientConsumers(setup, keys, cured, parameterRanges.members[1])
+        : null;
     if (cure === null) return null;
     const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${cure.members}` });
-    return { sentence: plainCureSentence(cure), use };
+    return { sentence: moreConsumersSentence(cure), use };
   });
   /** Height in pixels reserved for the header, the tiles and up to four lines of text. */
   const besides = $derived(cheaper === null ? 208 : 256);
@@ -46,7 +48,7 @@
 {#if keys.length === 0}
   <EmptyState title="No keys yet">Paste some, and see which partitions they go to.</EmptyState>
 {:else}
-  <div class="sides" {@attach sizeOf((view) => (height = view.height))}>
+  <div class="sides" {@attach observeSize((view) => (height = view.height))}>
     <LoadPane
       title="Current setup"
       {setup}
@@ -72,7 +74,7 @@
       {most}
       {room}
       marked={markedIn(cured)}
-      price={priceOf(setup, keys, cured)}
+      price={describeDrawbacks(setup, keys, cured)}
       {cheaper}
       {onkey}
     >

@@ -5,7 +5,7 @@
   import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount, formatDuration, formatPercent, formatRate, plural, unknown } from '../../text/format.ts';
-  import { priceOf, runSentence } from './lab-sentences.ts';
+  import { describeDrawbacks, runSentence } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type Tile } from '../../ui/Tiles.svelte';
@@ -13,9 +13,9 @@
   import Narrator from '../drills/Narrator.svelte';
   import { measuredLoad } from './flow-picture.ts';
   import KeyFlow from './KeyFlow.svelte';
-  import { readCure } from './key-setup.ts';
+  import { readFixLayout } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/size-of.ts';
 
   type Props = { run: KeyLabRunView; onchange: (layout: KeyLabRunView['layout']) => Promise<void> };
   const { run, onchange }: Props = $props();
@@ -32,7 +32,7 @@
   const most = $derived(
     Math.max(...loadOf(setup, keys).partitions.map(({ share }) => share), ...load.partitions.map(({ share }) => share)),
   );
-  const wanted = $derived(readCure((name) => router.query(name), run.setup.layout));
+  const wanted = $derived(readFixLayout((name) => router.query(name), run.setup.layout));
   const isNew = $derived(!layoutsEqual(wanted, run.layout));
   let applying = $state(false);
   /** Height in pixels reserved for the header and padding. */
@@ -78,7 +78,7 @@
 
 <Narrator>{runSentence(run)}</Narrator>
 <Tiles label="The run" {tiles} />
-<div class="sides" {@attach sizeOf((view) => (height = view.height))}>
+<div class="sides" {@attach observeSize((view) => (height = view.height))}>
   <section aria-label="Measured">
     <PanelHead
       title="Measured"
@@ -108,7 +108,7 @@
       {/snippet}
     </PanelHead>
     <div class="fields"><LayoutFields layout={wanted} /></div>
-    {#if priceOf(setup, keys, wanted)}<p class="price">{priceOf(setup, keys, wanted)}</p>{/if}
+    {#if describeDrawbacks(setup, keys, wanted)}<p class="price">{describeDrawbacks(setup, keys, wanted)}</p>{/if}
     <div class="chart">
       <TimeChart
         label="Lag by consumer"

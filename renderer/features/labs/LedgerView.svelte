@@ -8,7 +8,7 @@
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, listed, unknown } from '../../text/format.ts';
-  import { bucketWords, ledgerEquation } from './ledger-sentences.ts';
+  import { bucketLabels, ledgerEquation } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -115,7 +115,7 @@
           value={bucket}
           choices={buckets.map((each) => ({
             value: each,
-            label: bucketWords[each],
+            label: bucketLabels[each],
             count: formatCount(ledger[each]),
             alarm: ledger[each] === 0 || each === 'once' ? null : each === 'lost' ? 'lost' : 'degraded',
           }))}

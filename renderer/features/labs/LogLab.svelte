@@ -12,11 +12,18 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import ForecastTab from '../partition/ForecastTab.svelte';
   import LabFrame from './LabFrame.svelte';
-  import { keyCount, logWays, retentionCheckMs, tombstoneOf, updatesAtOnce, updatesFrom } from './log-lab.ts';
+  import {
+    keyCount,
+    cleanupScenarios,
+    retentionCheckMs,
+    tombstoneOf,
+    updatesPerWrite,
+    updatesFrom,
+  } from './log-lab.ts';
 
   const { cluster, router } = getPage();
   const model = getModel();
-  const way = $derived(logWays.find(({ name }) => name === router.query('way')) ?? logWays[0]);
+  const way = $derived(cleanupScenarios.find(({ name }) => name === router.query('way')) ?? cleanupScenarios[0]);
   const view = $derived(way && model.current.partitions.get(way.topic)?.[0]);
   /** The end offset from the last produce response, because the cluster model lags slightly behind. */
   let told = { topic: '', end: 0 };
@@ -51,7 +58,7 @@
         });
       }
       // Send two batches, because a single one would exceed Kafka's default limit of about 1 MB.
-      for (const some of [records.slice(0, updatesAtOnce / 2), records.slice(updatesAtOnce / 2)]) {
+      for (const some of [records.slice(0, updatesPerWrite / 2), records.slice(updatesPerWrite / 2)]) {
         if (some.length === 0) continue;
         const input = { topic: way.topic, compression: 'none', acks: -1, records: some } as const;
         const { results } = await cluster.bridge.request('messages.produceMany', input);
@@ -78,7 +85,7 @@
     >
   {/if}
   <Button look="primary" disabled={busy} onclick={() => void update()}
-    ><Play size={14} /> Write {formatCount(updatesAtOnce)} updates</Button
+    ><Play size={14} /> Write {formatCount(updatesPerWrite)} updates</Button
   >
 {/snippet}
 
@@ -87,7 +94,7 @@
     <Segmented
       label="Cleanup"
       value={way?.name ?? 'compaction'}
-      choices={logWays.map(({ name, title }) => ({ value: name, label: title }))}
+      choices={cleanupScenarios.map(({ name, title }) => ({ value: name, label: title }))}
       onchange={(name) => router.setQuery({ way: name })}
     />
     <p>{way?.story}</p>
@@ -97,7 +104,7 @@
     {#key view.topic}<ForecastTab {view} isFollowed />{/key}
   {:else}
     <EmptyState title="Nothing written yet">
-      The first click creates the topic {way?.topic}, with segments of 1 MB, and writes {formatCount(updatesAtOnce)} updates
+      The first click creates the topic {way?.topic}, with segments of 1 MB, and writes {formatCount(updatesPerWrite)} updates
       of {keyCount} keys. After three or four there is something to remove.
     </EmptyState>
   {/if}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import NumberField from '../../ui/NumberField.svelte';
-  import { type NumberName, numberOf, ranges } from './key-setup.ts';
+  import { type NumberName, readNumber, parameterRanges } from './key-setup.ts';
 
   type Props = {
     label: string;
@@ -16,9 +16,9 @@
   };
   const { label, name, as = name, value, width = 64, step = 1 }: Props = $props();
   const { router } = getPage();
-  const [min, max] = $derived(ranges[name]);
+  const [min, max] = $derived(parameterRanges[name]);
   const shown = $derived(
-    router.query(as) === '' && value !== undefined ? value : numberOf((each) => router.query(each), name, as),
+    router.query(as) === '' && value !== undefined ? value : readNumber((each) => router.query(each), name, as),
   );
 </script>
 

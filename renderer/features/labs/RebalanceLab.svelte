@@ -18,7 +18,7 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { stateWords } from '../drills/drill-words.ts';
+  import { runStateLabels } from '../drills/drill-words.ts';
   import { formatDuration, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -85,7 +85,7 @@
       onchange={(name) => router.setQuery({ event: name })}
     />
     <p role="status">
-      {#if running}<b>{stateWords[running.state]}, {(running.elapsedMs / 1000).toFixed(0)} s.</b>
+      {#if running}<b>{runStateLabels[running.state]}, {(running.elapsedMs / 1000).toFixed(0)} s.</b>
         {running.narration}{:else}{event?.story}{/if}
     </p>
   </Toolbar>

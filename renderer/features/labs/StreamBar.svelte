@@ -7,14 +7,14 @@
   import Segmented from '../../ui/Segmented.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { listKeysMax, parseHotKeys, parseKeyList } from './key-list.ts';
-  import { blackFriday, kindOf, numberOf, ranges, type StreamKind } from './key-setup.ts';
+  import { blackFridayHotKeys, readStreamKind, readNumber, parameterRanges, type StreamKind } from './key-setup.ts';
   import NumberField from './NumberField.svelte';
 
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
-  const kind = $derived(kindOf(query));
-  const hot = $derived(query('hot') || blackFriday);
-  const exponent = $derived(numberOf(query, 'exponent'));
+  const kind = $derived(readStreamKind(query));
+  const hot = $derived(query('hot') || blackFridayHotKeys);
+  const exponent = $derived(readNumber(query, 'exponent'));
   const list = $derived(parseKeyList(kept.keyList));
 
   async function open(event: DragEvent): Promise<void> {
@@ -54,8 +54,8 @@
       <input
         type="range"
         aria-label="Exponent"
-        min={ranges.exponent[0]}
-        max={ranges.exponent[1]}
+        min={parameterRanges.exponent[0]}
+        max={parameterRanges.exponent[1]}
         step="0.05"
         value={exponent}
         oninput={(event) => router.setQuery({ exponent: event.currentTarget.value })}

@@ -2,11 +2,11 @@
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import Field from '../../ui/Field.svelte';
-  import { layoutOfTopic, topicsToChoose } from './topic-layout.ts';
+  import { layoutOfTopic, selectableTopics } from './topic-layout.ts';
 
   const { router } = getPage();
   const model = getModel();
-  const topics = $derived(topicsToChoose(model.current));
+  const topics = $derived(selectableTopics(model.current));
   const chosen = $derived(router.query('topic'));
 
   function choose(topic: string): void {

@@ -2,7 +2,7 @@ import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-view
 import { expect, test } from 'vitest';
 import { loadOf } from '../../../main/rehearsal/labs/models/key-load.ts';
 import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { computedLoad, measuredLoad, pictureOf } from './flow-picture.ts';
+import { computedLoad, measuredLoad, layoutFlow } from './flow-picture.ts';
 
 const setup: KeyLabSetup = {
   stream: { kind: 'hot', keys: 100, hot: [{ key: 'shoes', share: 0.5 }] },
@@ -15,7 +15,7 @@ const load = loadOf(setup, keysOf(setup.stream));
 
 test("stacks the keys vertically, and fills the hottest partition's row with its bands", () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));
-  const { keys, bands, height, rowHeight } = pictureOf(load.flows, 4, most);
+  const { keys, bands, height, rowHeight } = layoutFlow(load.flows, 4, most);
   expect(keys.map(({ key }) => key)).toEqual(['shoes', null]);
   expect(keys[1]?.top).toBeGreaterThan((keys[0]?.top ?? 0) + (keys[0]?.height ?? 0));
   expect((keys[1]?.top ?? 0) + (keys[1]?.height ?? 0)).toBeCloseTo(height, 5);

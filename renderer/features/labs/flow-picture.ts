@@ -78,7 +78,7 @@ export type KeyNode = {
   readonly height: number;
 };
 export type Band = { readonly key: string | null; readonly partition: number; readonly path: string };
-export type FlowPicture = {
+export type FlowLayout = {
   readonly height: number;
   readonly rowHeight: number;
   readonly keys: readonly KeyNode[];
@@ -95,7 +95,7 @@ const keyHeightLeast = 18;
 export const bandWidth = 100;
 
 /** Lays out the diagram. `most` is the share at which a partition's bands fill its whole row. */
-export function pictureOf(flows: KeyLoad['flows'], rowCount: number, most: number, room = 0): FlowPicture {
+export function layoutFlow(flows: KeyLoad['flows'], rowCount: number, most: number, room = 0): FlowLayout {
   const rowHeight = Math.max(rowHeightLeast, Math.min(rowHeightMost, Math.max(heightLeast, room) / rowCount));
   const height = rowHeight * rowCount;
   const free = Math.max(0, height - flows.length * (keyHeightLeast + keyGap) + keyGap);

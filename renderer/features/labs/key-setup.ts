@@ -7,10 +7,10 @@ import { parseHotKeys, parseKeyList } from './key-list.ts';
 export const streamKinds = ['hot', 'zipf', 'uniform', 'list'] as const;
 export type StreamKind = KeyStream['kind'];
 
-export const blackFriday = 'shoes 20, games 20, phones 20';
+export const blackFridayHotKeys = 'shoes 20, games 20, phones 20';
 
 /** The minimum, maximum and default of each numeric parameter. */
-export const ranges = {
+export const parameterRanges = {
   keys: [1, 50_000, 2000],
   exponent: [0, 3, 1],
   rate: [1, 2000, 400],
@@ -20,20 +20,20 @@ export const ranges = {
   members: [1, 12, 4],
   suffixes: [2, 100, 12],
 } as const satisfies Readonly<Record<string, readonly [number, number, number]>>;
-export type NumberName = keyof typeof ranges;
+export type NumberName = keyof typeof parameterRanges;
 
 type Query = (name: string) => string;
 const fractions: readonly NumberName[] = ['exponent', 'work'];
 
 /** Reads a numeric URL parameter, clamped to its range. Returns the default if it is missing or not a number. */
-export function numberOf(query: Query, name: NumberName, as: string = name): number {
-  const [least, most, first] = ranges[name];
+export function readNumber(query: Query, name: NumberName, as: string = name): number {
+  const [least, most, first] = parameterRanges[name];
   const text = query(as);
   const value = fractions.includes(name) ? Number(text) : Math.round(Number(text));
   return text === '' || !Number.isFinite(value) ? first : Math.max(least, Math.min(most, value));
 }
 
-export function kindOf(query: Query): StreamKind {
+export function readStreamKind(query: Query): StreamKind {
   return streamKinds.find((kind) => kind === query('stream')) ?? 'hot';
 }
 
@@ -41,27 +41,27 @@ export function kindOf(query: Query): StreamKind {
 export function readSetup(query: Query, list: string): KeyLabSetup {
   return {
     stream: readStream(query, list),
-    perSecond: numberOf(query, 'rate'),
-    recordBytes: numberOf(query, 'bytes'),
-    workMs: numberOf(query, 'work'),
+    perSecond: readNumber(query, 'rate'),
+    recordBytes: readNumber(query, 'bytes'),
+    workMs: readNumber(query, 'work'),
     layout: {
-      partitions: numberOf(query, 'partitions'),
-      members: numberOf(query, 'members'),
+      partitions: readNumber(query, 'partitions'),
+      members: readNumber(query, 'members'),
       keying: { kind: 'plain' },
     },
   };
 }
 
 function readStream(query: Query, list: string): KeyStream {
-  const kind = kindOf(query);
-  const keys = numberOf(query, 'keys');
+  const kind = readStreamKind(query);
+  const keys = readNumber(query, 'keys');
   switch (kind) {
     case 'uniform':
       return { kind, keys };
     case 'zipf':
-      return { kind, keys, exponent: numberOf(query, 'exponent') };
+      return { kind, keys, exponent: readNumber(query, 'exponent') };
     case 'hot':
-      return { kind, keys, hot: parseHotKeys(query('hot') || blackFriday).keys };
+      return { kind, keys, hot: parseHotKeys(query('hot') || blackFridayHotKeys).keys };
     case 'list':
       return { kind, list: parseKeyList(list).keys };
   }
@@ -70,12 +70,12 @@ function readStream(query: Query, list: string): KeyStream {
 export const keyingKinds = ['composite', 'plain', 'none'] as const;
 
 /** Reads the layout of the fix. Partition and consumer counts default to the current ones, and keying to composite. */
-export function readCure(query: Query, { partitions, members }: Layout): Layout {
+export function readFixLayout(query: Query, { partitions, members }: Layout): Layout {
   const kind = keyingKinds.find((each) => each === query('keying')) ?? 'composite';
-  const keying: Keying = kind === 'composite' ? { kind, suffixes: numberOf(query, 'suffixes') } : { kind };
+  const keying: Keying = kind === 'composite' ? { kind, suffixes: readNumber(query, 'suffixes') } : { kind };
   return {
-    partitions: query('toPartitions') === '' ? partitions : numberOf(query, 'partitions', 'toPartitions'),
-    members: query('toMembers') === '' ? members : numberOf(query, 'members', 'toMembers'),
+    partitions: query('toPartitions') === '' ? partitions : readNumber(query, 'partitions', 'toPartitions'),
+    members: query('toMembers') === '' ? members : readNumber(query, 'members', 'toMembers'),
     keying,
   };
 }

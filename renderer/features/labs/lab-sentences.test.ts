@@ -2,7 +2,7 @@ import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-view
 import { expect, test } from 'vitest';
 import { loadOf, findSufficientConsumers } from '../../../main/rehearsal/labs/models/key-load.ts';
 import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { loadSentence, plainCureSentence, priceOf, runSentence } from './lab-sentences.ts';
+import { loadSentence, moreConsumersSentence, describeDrawbacks, runSentence } from './lab-sentences.ts';
 
 const setup: KeyLabSetup = {
   stream: { kind: 'list', list: [{ key: 'shoes', weight: 1 }] },
@@ -26,14 +26,14 @@ test('loadSentence reports how fast an overloaded consumer falls behind', () => 
 
 test('describes the drawback of each kind of fix', () => {
   const { layout } = setup;
-  expect(priceOf(setup, keys, layout)).toBeNull();
-  expect(priceOf(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
+  expect(describeDrawbacks(setup, keys, layout)).toBeNull();
+  expect(describeDrawbacks(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
     'Records without a key have no order',
   );
-  expect(priceOf(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
+  expect(describeDrawbacks(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
     /^Records of shoes keep their order by composite key only\. At the switch new records are read before the backlog\./,
   );
-  expect(priceOf(setup, keys, { ...layout, members: 3 })).toBe(
+  expect(describeDrawbacks(setup, keys, { ...layout, members: 3 })).toBe(
     '1 consumer will idle: in a consumer group a partition has one consumer.',
   );
 });
@@ -43,7 +43,7 @@ test('suggests more consumers instead of split keys if one consumer can handle t
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
   const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
   const cure = findSufficientConsumers(blackFriday, keysOf(blackFriday.stream), layout, 12);
-  expect(cure && plainCureSentence(cure)).toBe(
+  expect(cure && moreConsumersSentence(cure)).toBe(
     'Or keep the keys whole, with their order: with 12 consumers the busiest needs 47 % of its time.',
   );
   // A single key that needs two seconds of work per second overloads any consumer.

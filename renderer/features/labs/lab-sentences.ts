@@ -29,7 +29,7 @@ export function loadSentence({ perSecond }: KeyLabSetup, { members }: KeyLoad): 
 }
 
 /** Describes the drawbacks of `layout` compared with the current setup, or returns null if there are none. */
-export function priceOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: Layout): string | null {
+export function describeDrawbacks(setup: KeyLabSetup, keys: readonly HashedKey[], layout: Layout): string | null {
   const before = setup.layout;
   const sentences: string[] = [];
   if (layout.keying.kind === 'none')
@@ -54,7 +54,7 @@ export function priceOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: 
 }
 
 /** Suggests adding consumers, which preserves per-key ordering, as an alternative to splitting keys. */
-export function plainCureSentence({ members, busiest }: SufficientConsumers): string {
+export function moreConsumersSentence({ members, busiest }: SufficientConsumers): string {
   return `Or keep the keys whole, with their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ledgerEquation, ledgerWord } from './ledger-sentences.ts';
+import { ledgerEquation, ledgerSummary } from './ledger-sentences.ts';
 
 const ledger = { client: 'acks-1', sent: 1204, once: 1180, twice: 0, lost: 24, lostAcknowledged: 20, unknown: 0 };
 
@@ -7,6 +7,6 @@ test('ledgerEquation shows how many of the lost records were acknowledged', () =
   expect(ledgerEquation(ledger)).toBe(
     '1,204 sent = 1,180 once + 0 twice + 24 lost (of which 20 acknowledged) + 0 unknown',
   );
-  expect(ledgerWord(ledger)).toBe('24 lost');
-  expect(ledgerWord({ ...ledger, lost: 0 })).toBe('each once');
+  expect(ledgerSummary(ledger)).toBe('24 lost');
+  expect(ledgerSummary({ ...ledger, lost: 0 })).toBe('each once');
 });

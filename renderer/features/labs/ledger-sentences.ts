@@ -3,7 +3,7 @@
 import type { LedgerBucket, LedgerCounts } from '../../../main/contract/drill-views.ts';
 import { formatCount } from '../../text/format.ts';
 
-export const bucketWords: Readonly<Record<LedgerBucket, string>> = {
+export const bucketLabels: Readonly<Record<LedgerBucket, string>> = {
   once: 'once',
   twice: 'twice',
   lost: 'lost',
@@ -11,7 +11,7 @@ export const bucketWords: Readonly<Record<LedgerBucket, string>> = {
 };
 
 /** Returns the short summary shown in a cell of the delivery lab. */
-export function ledgerWord({ twice, lost, unknown }: LedgerCounts): string {
+export function ledgerSummary({ twice, lost, unknown }: LedgerCounts): string {
   const parts = [
     ...(lost > 0 ? [`${formatCount(lost)} lost`] : []),
     ...(twice > 0 ? [`${formatCount(twice)} twice`] : []),

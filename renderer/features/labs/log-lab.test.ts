@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { isRehearsalResource } from '../../../main/core/own-clients.ts';
-import { keyCount, logWays, tombstoneOf, updatesAtOnce, updatesFrom } from './log-lab.ts';
+import { keyCount, cleanupScenarios, tombstoneOf, updatesPerWrite, updatesFrom } from './log-lab.ts';
 
 test('a thousand updates of twenty keys fill a segment', () => {
   const records = updatesFrom(3000);
-  expect(records).toHaveLength(updatesAtOnce);
+  expect(records).toHaveLength(updatesPerWrite);
   expect(new Set(records.map(({ key }) => key)).size).toBe(keyCount);
   const values = records.map(({ value }) => atob(value ?? ''));
   expect(JSON.parse(values[7] ?? '')).toMatchObject({ update: 3007 });
   const bytes = values.reduce((sum, value) => sum + value.length, 0);
-  for (const { configs } of logWays) expect(bytes).toBeGreaterThan(Number(configs['segment.bytes']));
+  for (const { configs } of cleanupScenarios) expect(bytes).toBeGreaterThan(Number(configs['segment.bytes']));
 });
 
 test('a tombstone has a null value and the key of an earlier update', () => {
@@ -18,5 +18,5 @@ test('a tombstone has a null value and the key of an earlier update', () => {
 });
 
 test("the lab's topics count as lab topics, which sort after user topics", () => {
-  expect(logWays.filter(({ topic }) => !isRehearsalResource(topic))).toEqual([]);
+  expect(cleanupScenarios.filter(({ topic }) => !isRehearsalResource(topic))).toEqual([]);
 });

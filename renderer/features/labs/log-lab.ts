@@ -2,7 +2,7 @@
 
 import type { InputOf } from '../../../main/contract/contract.ts';
 
-export type LogWay = {
+export type CleanupScenario = {
   readonly name: 'compaction' | 'retention';
   readonly title: string;
   readonly story: string;
@@ -15,7 +15,7 @@ const segmentBytes = 1_048_576;
 /** How often the open lab triggers a retention check of its topic. */
 export const retentionCheckMs = 5000;
 
-export const logWays: readonly LogWay[] = [
+export const cleanupScenarios: readonly CleanupScenario[] = [
   {
     name: 'compaction',
     title: 'Compaction',
@@ -42,7 +42,7 @@ export const logWays: readonly LogWay[] = [
   },
 ];
 
-export const updatesAtOnce = 1000;
+export const updatesPerWrite = 1000;
 export const keyCount = 20;
 const valueBytes = 1100;
 
@@ -59,7 +59,7 @@ const record = (key: string, value: string | null): LabRecord => ({
 
 /** Returns a thousand update records, numbered from `written`. */
 export function updatesFrom(written: number): LabRecord[] {
-  return Array.from({ length: updatesAtOnce }, (_, index) => {
+  return Array.from({ length: updatesPerWrite }, (_, index) => {
     const text = JSON.stringify({ update: written + index, note: '' });
     return record(keyAt(index), btoa(text.replace('""', `"${'.'.repeat(valueBytes - text.length)}"`)));
   });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { layoutOfTopic, topicsToChoose } from './topic-layout.ts';
+import { layoutOfTopic, selectableTopics } from './topic-layout.ts';
 
 const owned = (topic: string, ...members: (string | null)[]) => ({
   partitions: members.map((memberId, partition) => ({ topic, partition, memberId })),
@@ -20,5 +20,5 @@ test("returns a topic's partition count and the consumer count of its largest gr
 });
 
 test('does not offer internal topics or topics with too many partitions for the lab', () => {
-  expect(topicsToChoose(model).map(({ topic }) => topic)).toEqual(['orders']);
+  expect(selectableTopics(model).map(({ topic }) => topic)).toEqual(['orders']);
 });

@@ -3,28 +3,34 @@
   import ArrowUpRight from '@lucide/svelte/icons/arrow-up-right';
   import { untrack } from 'svelte';
   import { getModel, getPage } from '../../state/context.ts';
-  import { conditionOf, matrixRows, type MatrixRow, matrixShape, preferredLeader } from '../../state/matrix-rows.ts';
+  import {
+    parseHealthFilter,
+    matrixRows,
+    type MatrixRow,
+    matrixShape,
+    preferredLeader,
+  } from '../../state/matrix-rows.ts';
   import { formatCount } from '../../text/format.ts';
-  import { quorumWords } from '../../text/quorum-words.ts';
+  import { describeQuorum } from '../../text/quorum-words.ts';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
-  import { rowsBeyond, scrollToRow, windowOfRows } from '../../ui/window-of-rows.ts';
+  import { overscanRows, scrollToRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import BrokerCard from '../brokers/BrokerCard.svelte';
   import { brokerMenu, brokerMenuNotes } from '../brokers/broker-menu.ts';
   import QuorumCell from '../quorum/QuorumCell.svelte';
   import MatrixEmpty from './MatrixEmpty.svelte';
   import PartitionRow from './PartitionRow.svelte';
   import TopicRow from './TopicRow.svelte';
-  import { later } from '../../ui/later.ts';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { deferRendering } from '../../ui/later.ts';
+  import { observeSize } from '../../ui/size-of.ts';
 
   const { screen, preferences, actions, router } = getPage();
   const model = getModel();
   const filter = $derived(router.query('filter').trim());
-  const condition = $derived(conditionOf(router.query('show')));
+  const condition = $derived(parseHealthFilter(router.query('show')));
 
   const brokers = $derived(model.current.brokers);
   const quorum = $derived(model.current.facts.quorum);
-  const inWords = $derived(quorumWords(model.current.facts));
+  const inWords = $derived(describeQuorum(model.current.facts));
   const columnCount = $derived(brokers.length + 5);
   const shape = $derived(matrixShape(model.current.topics, model.current.partitions));
   const filtered = $derived(condition !== 'all');
@@ -52,9 +58,9 @@
   // later.
   let viewHeight = $state(innerHeight * 0.5);
   let beyond = $state(0);
-  $effect(() => later(() => (beyond = rowsBeyond)));
+  $effect(() => deferRendering(() => (beyond = overscanRows)));
   let viewWidth = $state(innerWidth);
-  const visible = $derived(windowOfRows(scrollTop, viewHeight - headHeight, rowHeight, rows.length, beyond));
+  const visible = $derived(visibleRowWindow(scrollTop, viewHeight - headHeight, rowHeight, rows.length, beyond));
 
   const columns = $derived(
     `minmax(100px, 0.6fr) 48px repeat(${brokers.length}, minmax(${brokerWidth}px, 1fr)) 62px 74px 48px`,
@@ -149,7 +155,7 @@
   class="matrix"
   class:wide={leastWidth > viewWidth}
   bind:this={scroller}
-  {@attach sizeOf((view) => ([viewWidth, viewHeight] = [view.width, view.height]))}
+  {@attach observeSize((view) => ([viewWidth, viewHeight] = [view.width, view.height]))}
   onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
   style:--matrix-columns={columns}
   style:--matrix-view-width="{viewWidth}px"

@@ -1,7 +1,7 @@
 <!-- The matrix's empty state, which explains why there are no rows and what to do. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { conditionOf, nothingShown } from '../../state/matrix-rows.ts';
+  import { parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
   import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import StartWorkload from '../workload/StartWorkload.svelte';
@@ -9,7 +9,7 @@
   const { screen, preferences, router } = getPage();
   const model = getModel();
   const filter = $derived(router.query('filter').trim());
-  const condition = $derived(conditionOf(router.query('show')));
+  const condition = $derived(parseHealthFilter(router.query('show')));
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
   /** Whether internal topics were excluded. A health condition includes them even while they are hidden. */
@@ -24,7 +24,7 @@
 
 <div class="empty">
   {#if narrowed && model.current.topics.length > 0}
-    <h2>{nothingShown('partition', filter, condition)}</h2>
+    <h2>{emptyListTitle('partition', filter, condition)}</h2>
     <p>
       Looked at {plural(lookedAt, 'partition')}{leavesOut ? '; internal topics are hidden' : ''}.
     </p>

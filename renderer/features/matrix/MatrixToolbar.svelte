@@ -5,7 +5,7 @@
   import Network from '@lucide/svelte/icons/network';
   import Plus from '@lucide/svelte/icons/plus';
   import { getModel, getPage } from '../../state/context.ts';
-  import { type Condition, conditionOf, summarise } from '../../state/matrix-rows.ts';
+  import { type HealthFilter, parseHealthFilter, summarizePartitions } from '../../state/matrix-rows.ts';
   import { formatCount } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
@@ -16,14 +16,14 @@
   const { screen, preferences, router } = getPage();
   const model = getModel();
 
-  const choices = $derived.by((): readonly Choice<Condition>[] => {
+  const choices = $derived.by((): readonly Choice<HealthFilter>[] => {
     let shown = 0;
     let all = 0;
     let underReplicated = 0;
     let offline = 0;
     for (const { topic, internal } of model.current.topics) {
       const partitions = model.current.partitions.get(topic) ?? [];
-      const summary = summarise(partitions);
+      const summary = summarizePartitions(partitions);
       all += partitions.length;
       if (!internal || preferences.showInternal) shown += partitions.length;
       underReplicated += summary.underReplicated;
@@ -54,7 +54,7 @@
   />
   <Segmented
     {choices}
-    value={conditionOf(router.query('show'))}
+    value={parseHealthFilter(router.query('show'))}
     label="Partitions shown"
     onchange={(condition) => router.setQuery({ show: condition === 'all' ? null : condition })}
   />

@@ -4,15 +4,15 @@
 <script lang="ts">
   import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
   import { getModel } from '../../state/context.ts';
-  import { behindBy } from '../../state/matrix-rows.ts';
+  import { replicaLag } from '../../state/matrix-rows.ts';
   import { formatBytes, formatCount, formatShort, unknown } from '../../text/format.ts';
   import {
-    copyingReplicaLook,
-    deadLeaderLook,
-    frozenLeaderLook,
-    frozenReplicaLook,
-    type Look,
-    replicaLooks,
+    copyingReplicaStyle,
+    deadLeaderStyle,
+    frozenLeaderStyle,
+    frozenReplicaStyle,
+    type StatusStyle,
+    replicaStatusStyles,
   } from '../../state/standings.ts';
   import { createFlash } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -40,13 +40,13 @@
   });
   const look = $derived(lookOf(kind));
 
-  function lookOf(what: typeof kind): Look {
-    if (what === 'dead-leader') return deadLeaderLook;
-    if (what === 'copying') return copyingReplicaLook;
-    if (what === 'frozen-leader') return frozenLeaderLook;
-    return what === 'frozen' ? frozenReplicaLook : replicaLooks[what];
+  function lookOf(what: typeof kind): StatusStyle {
+    if (what === 'dead-leader') return deadLeaderStyle;
+    if (what === 'copying') return copyingReplicaStyle;
+    if (what === 'frozen-leader') return frozenLeaderStyle;
+    return what === 'frozen' ? frozenReplicaStyle : replicaStatusStyles[what];
   }
-  const behind = $derived(replica.state === 'leader' ? null : behindBy(partition, replica));
+  const behind = $derived(replica.state === 'leader' ? null : replicaLag(partition, replica));
   const trailing = $derived(
     behind !== null && behind > 0 ? `−${behind < 10_000 ? formatCount(behind) : formatShort(behind)}` : '',
   );

@@ -7,7 +7,7 @@
   import Trash from '@lucide/svelte/icons/trash';
   import type { PartitionView, TopicView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
-  import { summarise } from '../../state/matrix-rows.ts';
+  import { summarizePartitions } from '../../state/matrix-rows.ts';
   import { rateText } from '../../state/rate-sum.ts';
   import { plural } from '../../text/format.ts';
   import Menu from '../../ui/Menu.svelte';
@@ -24,7 +24,7 @@
   };
   const { topic, partitions, folded, rowIndex, top, active, cellId, columnCount }: Props = $props();
   const { screen } = getPage();
-  const summary = $derived(summarise(partitions));
+  const summary = $derived(summarizePartitions(partitions));
 </script>
 
 <div role="row" aria-rowindex={rowIndex} class="row" style:top="{top}px" data-topic={topic.topic}>

@@ -8,8 +8,8 @@
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
   import { getPage } from '../../state/context.ts';
-  import { fieldTime } from '../../text/date-time.ts';
-  import { typedTime, zoneText } from '../../text/time-zone.ts';
+  import { formatDateTimeInput } from '../../text/date-time.ts';
+  import { parseDateTimeInput, zoneText } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
   import Menu from '../../ui/Menu.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
@@ -81,9 +81,9 @@
       type="datetime-local"
       step="1"
       aria-label="Start time, in {zoneText()}"
-      value={fieldTime(timeMs)}
+      value={formatDateTimeInput(timeMs)}
       onchange={({ currentTarget: { value } }) =>
-        router.setQuery({ time: value === '' ? null : new Date(typedTime(value)).toISOString() })}
+        router.setQuery({ time: value === '' ? null : new Date(parseDateTimeInput(value)).toISOString() })}
     />
   {:else if begin === 'live'}
     <Button size="small" onclick={() => feed.togglePause()}

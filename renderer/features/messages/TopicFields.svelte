@@ -1,7 +1,7 @@
 <!-- Chooses the topic and the partition whose messages are shown. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { later } from '../../ui/later.ts';
+  import { deferRendering } from '../../ui/later.ts';
 
   const { topic, partition }: { topic: string; partition: number | null } = $props();
   const { router, preferences } = getPage();
@@ -12,7 +12,7 @@
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
   /** Defer rendering the topic options, of which there can be hundreds. */
   let listsAll = $state(false);
-  $effect(() => later(() => (listsAll = true)));
+  $effect(() => deferRendering(() => (listsAll = true)));
 </script>
 
 <label class="topic"

@@ -10,7 +10,7 @@ import {
 } from '../../../main/contract/endpoints/messages.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import { byTime, newestMessages, type NewestQuery, type NewestState } from './newest-messages.ts';
-import type { RecentAnswers } from '../../state/recent-answers.ts';
+import type { ResponseCache } from '../../state/recent-answers.ts';
 
 export type FeedStart =
   | { readonly kind: 'oldest' }
@@ -65,7 +65,7 @@ export class MessageFeed {
   /** The current query. */
   question = $state.raw<FeedQuery | null>(null);
   readonly #bridge: Bridge;
-  readonly #answers: RecentAnswers;
+  readonly #answers: ResponseCache;
   #number = 0;
   #until: readonly Position[] = [];
   /** The final state of the last backward read, from which a search can be extended. */
@@ -73,7 +73,7 @@ export class MessageFeed {
   /** Whether `messages` came from the cache. The first response replaces them. */
   #isFromCache = false;
 
-  constructor(bridge: Bridge, answers: RecentAnswers) {
+  constructor(bridge: Bridge, answers: ResponseCache) {
     this.#bridge = bridge;
     this.#answers = answers;
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { type FeedQuery, MessageFeed } from './message-feed.svelte.ts';
-import { RecentAnswers } from '../../state/recent-answers.ts';
+import { ResponseCache } from '../../state/recent-answers.ts';
 
 const newest: FeedQuery = {
   topic: 'orders',
@@ -42,7 +42,7 @@ const values = ({ messages }: MessageFeed): (MessageView['value'] | null)[] => m
 test('shows the cached messages until the new response arrives', async () => {
   const log = ['a', 'b'];
   const { bridge } = topicOf(log);
-  const answers = new RecentAnswers(bridge);
+  const answers = new ResponseCache(bridge);
   await new MessageFeed(bridge, answers).ask(newest);
 
   log.push('c');
@@ -55,7 +55,7 @@ test('shows the cached messages until the new response arrives', async () => {
 
 test('starts a search empty, and clears the messages when a request fails', async () => {
   const { bridge, refuse } = topicOf(['a']);
-  const feed = new MessageFeed(bridge, new RecentAnswers(bridge));
+  const feed = new MessageFeed(bridge, new ResponseCache(bridge));
   await feed.ask(newest);
   const searched = feed.ask({ ...newest, text: 'b' });
   expect(values(feed)).toEqual([]);
@@ -96,7 +96,7 @@ test('a live view adds a partition once its leader responds', async () => {
     });
   };
   const bridge = { request } as unknown as Bridge;
-  const feed = new MessageFeed(bridge, new RecentAnswers(bridge));
+  const feed = new MessageFeed(bridge, new ResponseCache(bridge));
   await feed.ask({ ...newest, from: { kind: 'newest' }, live: true });
   await expect.poll(() => read).toEqual([[0], [0, 1]]);
   expect(feed.unanswered).toEqual([]);

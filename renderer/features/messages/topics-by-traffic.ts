@@ -2,13 +2,16 @@
 
 import type { TopicView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { summarise } from '../../state/matrix-rows.ts';
+import { summarizePartitions } from '../../state/matrix-rows.ts';
 
 /** The topics that are not internal, the one with the most records per second first. */
 export function topicsByTraffic({ topics, partitions }: ClusterModel): readonly TopicView[] {
   return topics
     .filter(({ internal }) => !internal)
-    .map((view) => ({ view, perSecond: summarise(partitions.get(view.topic) ?? []).messagesIn.perSecond ?? 0 }))
+    .map((view) => ({
+      view,
+      perSecond: summarizePartitions(partitions.get(view.topic) ?? []).messagesIn.perSecond ?? 0,
+    }))
     .toSorted((a, b) => b.perSecond - a.perSecond)
     .map(({ view }) => view);
 }

@@ -5,7 +5,7 @@
   import { getPage } from '../../state/context.ts';
   import type { Command as PageCommand } from './command.ts';
   import { commandsOf, topicCommandsMax } from './commands.ts';
-  import { nearest } from './nearest.ts';
+  import { narrowModel } from './nearest.ts';
   import { rankCommands } from './rank-commands.ts';
   import { searchCommands } from './search-commands.ts';
 
@@ -13,7 +13,7 @@
   // Freeze the model when the palette opens. If the list changed under the pointer, the wrong command could run.
   const model = $derived(page.screen.paletteOpen ? untrack(() => page.cluster.model) : null);
   let typed = $state('');
-  const named = $derived(model === null ? null : nearest(model, typed, topicCommandsMax));
+  const named = $derived(model === null ? null : narrowModel(model, typed, topicCommandsMax));
   const commands = $derived.by(() => {
     const [all, some] = [model, named];
     return page.screen.paletteOpen ? untrack(() => commandsOf(page, all, some)) : [];

@@ -7,7 +7,7 @@ import Plus from '@lucide/svelte/icons/plus';
 import Square from '@lucide/svelte/icons/square';
 import Upload from '@lucide/svelte/icons/upload';
 import type { Page } from '../../state/context.ts';
-import { workspaceLook } from '../../state/workspace-words.ts';
+import { workspaceStatusStyle } from '../../state/workspace-words.ts';
 import type { Command } from './command.ts';
 
 export function workspaceCommands({ router, workspaces, workspaceActions }: Page): Command[] {
@@ -20,7 +20,7 @@ export function workspaceCommands({ router, workspaces, workspaceActions }: Page
       id: `workspace-${id}`,
       group,
       label: `Switch to ${name}`,
-      hint: workspaceLook(workspace).word.toLowerCase(),
+      hint: workspaceStatusStyle(workspace).word.toLowerCase(),
       icon: Boxes,
       run: () => router.enter(id),
     };

@@ -9,7 +9,7 @@
   import { formatBytes, formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import { bytesOfBase64 } from '../../../main/core/bytes.ts';
-  import { type ByteRange, holds } from '../../ui/hex-rows.ts';
+  import { type ByteRange, rangeContains } from '../../ui/hex-rows.ts';
   import HexView from '../../ui/HexView.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -55,10 +55,10 @@
   }
 
   function pointByte(at: number | null): void {
-    const field = at === null ? undefined : fields.find((one) => holds(one, at));
+    const field = at === null ? undefined : fields.find((one) => rangeContains(one, at));
     if (field) point(field);
     else {
-      const within = at === null || !inRecords ? undefined : value?.list.find((one) => holds(one, at));
+      const within = at === null || !inRecords ? undefined : value?.list.find((one) => rangeContains(one, at));
       hovered = within ?? null;
       hoveredField = null;
     }
@@ -66,7 +66,7 @@
 
   function chooseByte(at: number): void {
     if (!value) return;
-    const within = (value.records === null || inRecords) && value.list.find((one) => holds(one, at));
+    const within = (value.records === null || inRecords) && value.list.find((one) => rangeContains(one, at));
     if (within) open(within);
   }
 
@@ -75,7 +75,7 @@
   }
 
   function tintOf(at: number): number | null {
-    const index = ranges.findIndex((range) => holds(range, at));
+    const index = ranges.findIndex((range) => rangeContains(range, at));
     return index < 0 ? null : index % 6;
   }
 

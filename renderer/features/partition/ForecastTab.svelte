@@ -9,7 +9,7 @@
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { formatDateTime, formatMoment } from '../../text/date-time.ts';
+  import { formatDateTime, formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount, formatDuration, plural, unknown } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -20,12 +20,12 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import {
     dirtyRatio,
-    goingBy,
+    forecastDeletions,
     nextRoll,
-    offsetsOf,
+    offsetCount,
     readConfigs,
-    type SegmentFate,
-    segmentFates,
+    type SegmentRetention,
+    forecastRetention,
   } from './retention-forecast.ts';
 
   type Props = {
@@ -48,8 +48,8 @@
   const preview = new Loaded<SegmentOutputs['partition.compaction']>();
   const configured = new Loaded<TopicOutputs['topic.configs']>();
   const brokerId = $derived(view.leader >= 0 ? view.leader : (view.replicas[0]?.brokerId ?? 0));
-  let lookedAtMs = $state(Date.now());
-  type Standing = {
+  let loadedAtMs = $state(Date.now());
+  type LogState = {
     readonly atMs: number;
     readonly bytes: number;
     readonly segments: number;
@@ -58,15 +58,15 @@
     /** Base offset of the oldest segment. */
     readonly beginsAt: number;
   };
-  type Change = { readonly before: Standing; readonly after: Standing };
+  type Change = { readonly before: LogState; readonly after: LogState };
   /** The latest observed log state, and the states before and after the last observed cleaning and deletion. */
-  let seen: Standing | null = null;
+  let seen: LogState | null = null;
   let cleaned = $state.raw<Change | null>(null);
   let deleted = $state.raw<Change | null>(null);
 
   async function load(): Promise<void> {
     const place = { topic: view.topic, partition: view.partition, brokerId };
-    lookedAtMs = Date.now();
+    loadedAtMs = Date.now();
     await Promise.all([
       listed.load(cluster.bridge.request('partition.segments', place)),
       preview.load(cluster.bridge.request('partition.compaction', place)),
@@ -74,12 +74,12 @@
     if (listed.loading || preview.loading || !compaction || segments.length === 0) return;
     const { records, cleanedTo } = compaction;
     const beginsAt = segments[0]?.baseOffset ?? 0;
-    const after = { atMs: lookedAtMs, bytes, segments: segments.length, records, cleanedTo, beginsAt };
+    const after = { atMs: loadedAtMs, bytes, segments: segments.length, records, cleanedTo, beginsAt };
     if (seen !== null && seen.cleanedTo !== cleanedTo && cleanedTo !== null) cleaned = { before: seen, after };
     if (seen !== null && seen.beginsAt < beginsAt) deleted = { before: seen, after };
     seen = after;
   }
-  function look(): void {
+  function refresh(): void {
     void configured.load(cluster.bridge.request('topic.configs', { topic: view.topic }));
     void load();
   }
@@ -88,7 +88,7 @@
     void place;
     [seen, cleaned, deleted] = [null, null, null];
     // Do not track `view`, which is replaced on every delta, because these requests scan the log.
-    untrack(look);
+    untrack(refresh);
   });
 
   $effect(() => {
@@ -105,18 +105,18 @@
   );
   const segments = $derived(listed.value?.segments ?? []);
   const bytes = $derived(segments.reduce((sum, segment) => sum + segment.logBytes, 0));
-  const fates = $derived(segmentFates(segments, configs));
+  const fates = $derived(forecastRetention(segments, configs));
   const endOffset = $derived(view.logEndOffset ?? 0);
-  const going = $derived(goingBy(fates, lookedAtMs + Number(horizon) * hourMs, endOffset));
+  const deletions = $derived(forecastDeletions(fates, loadedAtMs + Number(horizon) * hourMs, endOffset));
   const active = $derived(segments.at(-1));
   const perRecord = $derived(
     endOffset > 0 && bytes > 0 ? bytes / Math.max(1, endOffset - (view.logStartOffset ?? 0)) : 0,
   );
-  const roll = $derived(nextRoll(active, configs, lookedAtMs, perRecord * (view.messagesInPerSecond ?? 0)));
+  const roll = $derived(nextRoll(active, configs, loadedAtMs, perRecord * (view.messagesInPerSecond ?? 0)));
   const ratio = $derived(dirtyRatio(segments, preview.value?.cleanedTo ?? null));
   const compaction = $derived(preview.value);
   const until = (atMs: number): string =>
-    atMs <= lookedAtMs ? 'at the next check' : `in ${formatDuration(atMs - lookedAtMs)}`;
+    atMs <= loadedAtMs ? 'at the next check' : `in ${formatDuration(atMs - loadedAtMs)}`;
   const refusal = $derived(listed.refusal ?? configured.refusal ?? preview.refusal);
   /** The forecast needs both the configs and the segment list. */
   const isKnown = $derived(configured.value !== null && listed.value !== null);
@@ -125,11 +125,11 @@
   const tiles = $derived<readonly Tile[]>([
     {
       label: `Gone ${horizons.find((one) => one.value === horizon)?.label ?? ''}`,
-      value: !isKnown ? unknown : configs.deletes ? plural(going.segments, 'segment') : 'nothing',
+      value: !isKnown ? unknown : configs.deletes ? plural(deletions.segments, 'segment') : 'nothing',
       note: !isKnown
         ? undefined
         : configs.deletes
-          ? `${formatBytes(going.bytes)}, ${plural(going.records, 'offset')}`
+          ? `${formatBytes(deletions.bytes)}, ${plural(deletions.records, 'offset')}`
           : 'cleanup.policy has no delete',
       tip: 'By retention.ms and retention.bytes, if nothing more is written (exact)',
     },
@@ -174,7 +174,7 @@
     'no key': 'removed: it has no key',
     aborted: 'removed: aborted',
   };
-  const segmentColumns: readonly Column<SegmentFate>[] = [
+  const segmentColumns: readonly Column<SegmentRetention>[] = [
     { id: 'base', label: 'Segment', width: 92, mono: true, text: ({ segment }) => `${segment.baseOffset}` },
     { id: 'bytes', label: 'Size', width: 78, align: 'end', text: ({ segment }) => formatBytes(segment.logBytes) },
     {
@@ -182,7 +182,7 @@
       label: 'Offsets',
       width: 78,
       align: 'end',
-      text: ({ segment }) => formatCount(offsetsOf(segment, endOffset)),
+      text: ({ segment }) => formatCount(offsetCount(segment, endOffset)),
     },
     {
       id: 'newest',
@@ -193,7 +193,7 @@
     },
     { id: 'fate', label: 'Retention', width: 160, grow: true, text: retentionOf },
   ];
-  function retentionOf({ segment, expiresAtMs, isOverSize }: SegmentFate): string {
+  function retentionOf({ segment, expiresAtMs, isOverSize }: SegmentRetention): string {
     if (isOverSize) return `at the next check, ${segment.isActive ? 'closed first' : 'by size'}`;
     if (configured.value === null) return unknown;
     if (expiresAtMs === null) return configs.deletes ? 'no limit' : 'only compaction';
@@ -221,7 +221,7 @@
       label: 'Tombstone until',
       width: 118,
       quiet: true,
-      text: (row) => (row.deleteHorizonMs === null ? '' : formatMoment(row.deleteHorizonMs)),
+      text: (row) => (row.deleteHorizonMs === null ? '' : formatTimestamp(row.deleteHorizonMs)),
     },
   ]);
 </script>
@@ -230,14 +230,14 @@
   <Segmented label="How far ahead" value={horizon} choices={[...horizons]} onchange={(value) => (horizon = value)} />
   <span class="words truncate">Based on broker {brokerId}’s files and the topic’s configs.</span>
   <span class="space"></span>
-  {#if !isFollowed}<Button size="small" onclick={look}>Refresh</Button>{/if}
+  {#if !isFollowed}<Button size="small" onclick={refresh}>Refresh</Button>{/if}
 </Toolbar>
 <Tiles {tiles} label="Retention and compaction" />
 {#if refusal}<RefusalBox {refusal} />{/if}
 {#if cleaned}
   {@const { before, after } = cleaned}
   <p class="since" role="status">
-    A cleaning ran since {formatMoment(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(after.bytes)},
+    A cleaning ran since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(after.bytes)},
     {formatCount(before.records)} → {plural(after.records, 'record')} in closed segments, cleaned up to
     {formatCount(after.cleanedTo)}.
   </p>
@@ -245,7 +245,7 @@
 {#if deleted}
   {@const { before, after } = deleted}
   <p class="since" role="status">
-    Old segments were deleted since {formatMoment(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(
+    Old segments were deleted since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(
       after.bytes,
     )}. The log begins at offset {formatCount(after.beginsAt)} now.
   </p>

@@ -3,9 +3,9 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { ReplicaLog, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
-  import { behindBy } from '../../state/matrix-rows.ts';
+  import { replicaLag } from '../../state/matrix-rows.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
-  import { replicaLooks } from '../../state/standings.ts';
+  import { replicaStatusStyles } from '../../state/standings.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -51,8 +51,8 @@
   <section class="lines" aria-label="Logs of the replicas">
     {#each view.replicas as replica (replica.brokerId)}
       {@const log = logOf(replica.brokerId)}
-      {@const look = replicaLooks[replica.state]}
-      {@const behind = behindBy(view, replica)}
+      {@const look = replicaStatusStyles[replica.state]}
+      {@const behind = replicaLag(view, replica)}
       <div class="who">
         <StateGlyph shape={look.shape} tone={look.tone} /><strong>Broker {replica.brokerId}</strong><span
           >{look.word}</span

@@ -4,10 +4,10 @@
 -->
 <script lang="ts">
   import type { BatchView, SegmentOutputs, SegmentView } from '../../../main/contract/endpoints/segments.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
-  import { offsetPointers, type Pointer, shareOfOffset, timePointers } from './segment-map.ts';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { offsetPointers, type IndexPointer, shareOfOffset, timePointers } from './segment-map.ts';
+  import { observeSize } from '../../ui/size-of.ts';
 
   type Props = {
     segment: SegmentView;
@@ -38,7 +38,7 @@
   const entries = $derived(indexes?.entries ?? []);
   const below = $derived(offsetPointers(entries, segment.logBytes));
   const above = $derived(timePointers(indexes?.timeEntries ?? [], entries, scale));
-  let hovered = $state.raw<Pointer | null>(null);
+  let hovered = $state.raw<IndexPointer | null>(null);
   /** The batches that are wide enough to draw as separate blocks. */
   const blocks = $derived(
     batches
@@ -81,12 +81,12 @@
       ? null
       : hovered.timestamp === null
         ? `offset ${formatCount(hovered.offset)} → position ${formatCount(hovered.position)}`
-        : `${formatMoment(hovered.timestamp)} → offset ${formatCount(hovered.offset)}`,
+        : `${formatTimestamp(hovered.timestamp)} → offset ${formatCount(hovered.offset)}`,
   );
 </script>
 
 <figure
-  {@attach sizeOf((view) => (width = view.width))}
+  {@attach observeSize((view) => (width = view.width))}
   aria-label="Segment {segment.baseOffset} with its index entries"
 >
   <!--

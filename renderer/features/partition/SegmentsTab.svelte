@@ -9,7 +9,7 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -144,7 +144,7 @@
     { id: 'bytes', label: 'Bytes', width: 64, align: 'end', text: (row) => formatCount(row.bytes) },
     { id: 'codec', label: 'Codec', width: 62, text: (row) => row.compression, quiet: true, spare: true },
     { id: 'epoch', label: 'Epoch', width: 58, align: 'end', text: (row) => `${row.leaderEpoch}` },
-    { id: 'time', label: 'Max timestamp', width: 118, text: (row) => formatMoment(row.maxTimestamp), quiet: true },
+    { id: 'time', label: 'Max timestamp', width: 118, text: (row) => formatTimestamp(row.maxTimestamp), quiet: true },
     {
       id: 'position',
       label: 'Position',

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
 import type { SegmentView } from '../../../main/contract/endpoints/segments.ts';
-import { dirtyRatio, goingBy, nextRoll, offsetsOf, readConfigs, segmentFates } from './retention-forecast.ts';
+import {
+  dirtyRatio,
+  forecastDeletions,
+  nextRoll,
+  offsetCount,
+  readConfigs,
+  forecastRetention,
+} from './retention-forecast.ts';
 
 const hour = 3_600_000;
 const segment = (baseOffset: number, next: number | null, newest: number, logBytes = 100): SegmentView => ({
@@ -31,17 +38,21 @@ const configs = (change: Record<string, string>) =>
 const segments = [segment(0, 10, 0), segment(10, 30, 2 * hour), segment(30, null, 9 * hour)];
 
 test('counts the segments, bytes and records that expire under retention.ms, oldest first', () => {
-  const fates = segmentFates(segments, configs({}));
-  expect(goingBy(fates, 10 * hour, 40)).toEqual({ segments: 0, bytes: 0, records: 0 });
-  expect(goingBy(fates, 11 * hour, 40)).toEqual({ segments: 1, bytes: 100, records: 10 });
-  expect(goingBy(fates, 30 * hour, 40)).toEqual({ segments: 3, bytes: 300, records: 40 });
-  expect(goingBy(segmentFates(segments, configs({ 'retention.ms': '-1' })), 99 * hour, 40).segments).toBe(0);
-  expect(goingBy(segmentFates(segments, configs({ 'cleanup.policy': 'compact' })), 99 * hour, 40).segments).toBe(0);
+  const fates = forecastRetention(segments, configs({}));
+  expect(forecastDeletions(fates, 10 * hour, 40)).toEqual({ segments: 0, bytes: 0, records: 0 });
+  expect(forecastDeletions(fates, 11 * hour, 40)).toEqual({ segments: 1, bytes: 100, records: 10 });
+  expect(forecastDeletions(fates, 30 * hour, 40)).toEqual({ segments: 3, bytes: 300, records: 40 });
+  expect(
+    forecastDeletions(forecastRetention(segments, configs({ 'retention.ms': '-1' })), 99 * hour, 40).segments,
+  ).toBe(0);
+  expect(
+    forecastDeletions(forecastRetention(segments, configs({ 'cleanup.policy': 'compact' })), 99 * hour, 40).segments,
+  ).toBe(0);
 });
 
 test('deletes whole segments as long as the remaining size is at least retention.bytes', () => {
   const over = (bytes: string) =>
-    segmentFates(segments, configs({ 'retention.bytes': bytes })).map((fate) => fate.isOverSize);
+    forecastRetention(segments, configs({ 'retention.bytes': bytes })).map((fate) => fate.isOverSize);
   expect(over('250')).toEqual([false, false, false]);
   expect(over('200')).toEqual([true, false, false]);
   expect(over('101')).toEqual([true, false, false]);
@@ -50,10 +61,10 @@ test('deletes whole segments as long as the remaining size is at least retention
 });
 
 test('offsetsOf returns null for a segment that is newer than the reported log end offset', () => {
-  expect(segments.map((one) => offsetsOf(one, 40))).toEqual([10, 20, 10]);
-  expect(segments.map((one) => offsetsOf(one, 30))).toEqual([10, 20, null]);
-  expect(segments.map((one) => offsetsOf(one, 20))).toEqual([10, 20, null]);
-  expect(offsetsOf(segment(30, null, 0, 0), 30)).toBe(0);
+  expect(segments.map((one) => offsetCount(one, 40))).toEqual([10, 20, 10]);
+  expect(segments.map((one) => offsetCount(one, 30))).toEqual([10, 20, null]);
+  expect(segments.map((one) => offsetCount(one, 20))).toEqual([10, 20, null]);
+  expect(offsetCount(segment(30, null, 0, 0), 30)).toBe(0);
 });
 
 test('the active segment rolls by time or by size, whichever comes first', () => {

@@ -13,7 +13,7 @@ export type RetentionConfigs = {
   readonly segmentBytes: number;
 };
 
-export type SegmentFate = {
+export type SegmentRetention = {
   readonly segment: SegmentView;
   /** When the segment's newest record becomes older than retention.ms, or null if it never expires. */
   readonly expiresAtMs: number | null;
@@ -38,46 +38,49 @@ export function readConfigs(
 }
 
 /** Returns a segment's largest timestamp, falling back to the file's modification time. */
-export function newestMs(segment: SegmentView): number {
+export function newestTimestampMs(segment: SegmentView): number {
   return segment.largestTimestamp ?? segment.modifiedMs;
 }
 
-export function segmentFates(segments: readonly SegmentView[], configs: RetentionConfigs): readonly SegmentFate[] {
+export function forecastRetention(
+  segments: readonly SegmentView[],
+  configs: RetentionConfigs,
+): readonly SegmentRetention[] {
   const total = segments.reduce((sum, segment) => sum + segment.logBytes, 0);
   // Whole segments are deleted while the rest is at least the limit. With a limit of 0 that includes the active
   // segment.
   let over = configs.deletes && configs.retentionBytes >= 0 ? total - configs.retentionBytes : 0;
-  return segments.map((segment): SegmentFate => {
+  return segments.map((segment): SegmentRetention => {
     const isOverSize = over > 0 && over >= segment.logBytes && segment.logBytes > 0;
     over = isOverSize ? over - segment.logBytes : 0;
     const expires = configs.deletes && configs.retentionMs >= 0 && segment.logBytes > 0;
-    return { segment, expiresAtMs: expires ? newestMs(segment) + configs.retentionMs : null, isOverSize };
+    return { segment, expiresAtMs: expires ? newestTimestampMs(segment) + configs.retentionMs : null, isOverSize };
   });
 }
 
 /** Returns the number of offsets in a segment, or null if the segment was written after `endOffset` was reported. */
-export function offsetsOf({ baseOffset, nextBaseOffset, logBytes }: SegmentView, endOffset: number): number | null {
+export function offsetCount({ baseOffset, nextBaseOffset, logBytes }: SegmentView, endOffset: number): number | null {
   const count = (nextBaseOffset ?? endOffset) - baseOffset;
   return count < 0 || (count === 0 && logBytes > 0) ? null : count;
 }
 
-export type Going = { readonly segments: number; readonly bytes: number; readonly records: number };
+export type DeletionTotals = { readonly segments: number; readonly bytes: number; readonly records: number };
 
 /**
  * Totals the segments that will be deleted by `atMs` if nothing more is written. Deletion stops at the first retained
  * one.
  */
-export function goingBy(fates: readonly SegmentFate[], atMs: number, endOffset: number): Going {
-  let going: Going = { segments: 0, bytes: 0, records: 0 };
+export function forecastDeletions(fates: readonly SegmentRetention[], atMs: number, endOffset: number): DeletionTotals {
+  let totals: DeletionTotals = { segments: 0, bytes: 0, records: 0 };
   for (const { segment, expiresAtMs, isOverSize } of fates) {
     if (!isOverSize && (expiresAtMs === null || expiresAtMs >= atMs)) break;
-    going = {
-      segments: going.segments + 1,
-      bytes: going.bytes + segment.logBytes,
-      records: going.records + Math.max(0, (segment.nextBaseOffset ?? endOffset) - segment.baseOffset),
+    totals = {
+      segments: totals.segments + 1,
+      bytes: totals.bytes + segment.logBytes,
+      records: totals.records + Math.max(0, (segment.nextBaseOffset ?? endOffset) - segment.baseOffset),
     };
   }
-  return going;
+  return totals;
 }
 
 export type NextRoll = { readonly atMs: number; readonly reason: 'time' | 'size' } | null;

@@ -3,7 +3,7 @@
 import type { IndexEntryView, TimeIndexEntryView } from '../../../main/contract/endpoints/segments.ts';
 
 /** A line from an index entry (`at`) to a position in the log (`to`). */
-export type Pointer = {
+export type IndexPointer = {
   readonly at: number;
   readonly to: number;
   readonly offset: number;
@@ -15,7 +15,7 @@ export type Pointer = {
 const pointersMax = 120;
 
 /** Returns the lines for offset index entries, which store their file position directly. */
-export function offsetPointers(entries: readonly IndexEntryView[], logBytes: number): readonly Pointer[] {
+export function offsetPointers(entries: readonly IndexEntryView[], logBytes: number): readonly IndexPointer[] {
   return thinned(entries).map(({ item, share }) => ({
     at: share,
     to: logBytes === 0 ? 0 : Math.min(1, item.position / logBytes),
@@ -32,7 +32,7 @@ export function timePointers(
   timeEntries: readonly TimeIndexEntryView[],
   entries: readonly IndexEntryView[],
   segment: { readonly baseOffset: number; readonly endOffset: number; readonly logBytes: number },
-): readonly Pointer[] {
+): readonly IndexPointer[] {
   return thinned(timeEntries).map(({ item, share }) => ({
     at: share,
     to: shareOfOffset(item.offset, entries, segment),

@@ -6,7 +6,7 @@
   import { splitCommand } from './command-line.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { promiseWords, readEnvironment } from './probe-words.ts';
+  import { guaranteeLabels, readEnvironment } from './probe-words.ts';
   import Button from '../../ui/Button.svelte';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Field from '../../ui/Field.svelte';
@@ -93,10 +93,10 @@
   <div class="wide">
     <ChoiceField
       label="It must handle each record"
-      choices={deliveryGuarantees.map((value) => ({ value, label: promiseWords[value].label }))}
+      choices={deliveryGuarantees.map((value) => ({ value, label: guaranteeLabels[value].label }))}
       value={promise}
       onchange={(next: DeliveryGuarantee) => (promise = next)}
-      meaning={promiseWords[promise].meaning}
+      meaning={guaranteeLabels[promise].meaning}
     />
   </div>
   <details class="wide">

@@ -5,7 +5,7 @@
   import { verdictLine } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { formatWhen } from '../../text/date-time.ts';
+  import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -46,7 +46,8 @@
   ]}
 >
   {#snippet facts()}
-    {#if report}<span>{formatWhen(report.startedWallMs)}</span><span>{(report.elapsedMs / 1000).toFixed(0)} s</span
+    {#if report}<span>{formatDateTimeSeconds(report.startedWallMs)}</span><span
+        >{(report.elapsedMs / 1000).toFixed(0)} s</span
       >{/if}
   {/snippet}
   {#snippet actions()}

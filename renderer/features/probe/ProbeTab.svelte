@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ProbeSummary } from '../../../main/contract/probe-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { formatWhen } from '../../text/date-time.ts';
+  import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import ProbeForm from './ProbeForm.svelte';
   import ProbeLive from './ProbeLive.svelte';
@@ -24,7 +24,7 @@
       <StateGlyph shape={probe.passed ? 'disc' : 'cross'} tone={probe.passed ? 'ok' : 'lost'} />
       <code class="truncate">{probe.command.join(' ')}</code>
       <span class="truncate">{probe.summary}</span>
-      <time>{formatWhen(probe.startedWallMs)}</time>
+      <time>{formatDateTimeSeconds(probe.startedWallMs)}</time>
     </a>
   </li>
 {/snippet}

@@ -2,7 +2,9 @@
 
 import type { DeliveryGuarantee } from '../../../main/contract/probe-views.ts';
 
-export const promiseWords: Readonly<Record<DeliveryGuarantee, { readonly label: string; readonly meaning: string }>> = {
+export const guaranteeLabels: Readonly<
+  Record<DeliveryGuarantee, { readonly label: string; readonly meaning: string }>
+> = {
   'at-least-once': { label: 'At least once', meaning: 'No record is lost. Some may be handled twice.' },
   'exactly-once': { label: 'Exactly once', meaning: 'No record is lost, and none is handled twice.' },
   'at-most-once': { label: 'At most once', meaning: 'No record is handled twice. Some may be lost.' },

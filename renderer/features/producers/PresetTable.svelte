@@ -8,7 +8,7 @@
   import { plural, unknown } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import {
-    bestOf,
+    bestPresets,
     bytesText,
     killRows,
     measuredRows,
@@ -53,7 +53,7 @@
 </script>
 
 {#snippet measured(row: MeasuredRow)}
-  {@const best = bestOf(row, results)}
+  {@const best = bestPresets(row, results)}
   {@const most = Math.max(0, ...results.map((result) => row.value(result) ?? 0))}
   <tr>
     <th scope="row" data-tip={row.tip}>{row.label}</th>

@@ -3,7 +3,7 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { MeasurementView } from '../../../main/contract/producer-views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
-  import { busyText } from './comparison.ts';
+  import { noisyMachineWarning } from './comparison.ts';
   import MeasureBar from './MeasureBar.svelte';
   import PresetTable from './PresetTable.svelte';
   import { getModel, getPage } from '../../state/context.ts';
@@ -37,7 +37,7 @@
   const chosenNames = $derived((presets.value ?? []).map((preset) => preset.name).filter((name) => !leftOut.has(name)));
   const chosen = $derived(new Set(chosenNames));
 
-  const busy = $derived(measurement?.isRunning === true ? null : busyText(measurement?.results ?? []));
+  const busy = $derived(measurement?.isRunning === true ? null : noisyMachineWarning(measurement?.results ?? []));
 
   async function ask(question: Promise<null>): Promise<void> {
     refusal = null;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TrialResult } from '../../../main/contract/producer-views.ts';
-import { bestOf, busyText, killRows, measuredRows, settingText, verdictOf } from './comparison.ts';
+import { bestPresets, noisyMachineWarning, killRows, measuredRows, settingText, verdictOf } from './comparison.ts';
 
 const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult => ({
   preset,
@@ -35,10 +35,10 @@ const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult
 it('marks a best value only if the presets differ, and never in a row that counts harm', () => {
   const [rate, p50] = measuredRows;
   const results = [result('a', 10), result('b', 20)];
-  expect(rate && bestOf(rate, results)).toEqual(new Set(['b']));
-  expect(p50 && bestOf(p50, results)).toEqual(new Set());
+  expect(rate && bestPresets(rate, results)).toEqual(new Set(['b']));
+  expect(p50 && bestPresets(p50, results)).toEqual(new Set());
   const lost = killRows.find((row) => row.id === 'lost');
-  expect(lost && bestOf(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
+  expect(lost && bestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
 it('marks a best preset only if no other round came close, and reports a noisy machine', () => {
@@ -50,11 +50,11 @@ it('marks a best preset only if no other round came close, and reports a noisy m
     }),
   });
   const quiet = [measured('all', 90_000, 95_000, 99_000), measured('one', 120_000, 125_000, 130_000)];
-  expect(rate && bestOf(rate, quiet)).toEqual(new Set(['one']));
-  expect(busyText(quiet)).toBeNull();
+  expect(rate && bestPresets(rate, quiet)).toEqual(new Set(['one']));
+  expect(noisyMachineWarning(quiet)).toBeNull();
   const busy = [measured('all', 56_000, 120_000, 190_000), measured('one', 90_000, 125_000, 130_000)];
-  expect(rate && bestOf(rate, busy)).toEqual(new Set());
-  expect(busyText(busy)).toMatch(/^The machine was too busy to compare speeds: .* differ by 112 %\./);
+  expect(rate && bestPresets(rate, busy)).toEqual(new Set());
+  expect(noisyMachineWarning(busy)).toMatch(/^The machine was too busy to compare speeds: .* differ by 112 %\./);
 });
 
 it('a single lost record gives the verdict "lost"', () => {

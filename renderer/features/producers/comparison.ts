@@ -149,7 +149,7 @@ const spreadMax = 0.35;
 const leadMin = 0.1;
 
 /** Returns a warning if the machine was too busy for a reliable comparison, otherwise null. */
-export function busyText(results: readonly TrialResult[]): string | null {
+export function noisyMachineWarning(results: readonly TrialResult[]): string | null {
   const [row] = measuredRows;
   const spreads = results.map((result) => {
     const range = row === undefined ? null : rangeOf(row, result);
@@ -161,7 +161,7 @@ export function busyText(results: readonly TrialResult[]): string | null {
 }
 
 /** Returns the presets that clearly win a row, meaning that no round of another preset came close. */
-export function bestOf(row: MeasuredRow, results: readonly TrialResult[]): ReadonlySet<string> {
+export function bestPresets(row: MeasuredRow, results: readonly TrialResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
   const sign = row.better === 'more' ? 1 : -1;
   const values = results.flatMap((result) => {

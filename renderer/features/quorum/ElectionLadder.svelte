@@ -5,7 +5,7 @@
 <script lang="ts">
   import { formatDuration } from '../../text/format.ts';
   import type { Election, LadderStep } from './election-ladder.ts';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/size-of.ts';
 
   type Props = {
     election: Election;
@@ -36,7 +36,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
   class="ladder"
-  {@attach sizeOf((view) => (width = view.width))}
+  {@attach observeSize((view) => (width = view.width))}
   tabindex="0"
   role="region"
   aria-label="Messages of the election in epoch {election.epoch}"

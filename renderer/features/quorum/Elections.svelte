@@ -4,7 +4,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { withOlderEvents } from '../../state/older-events.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import { formatDuration, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -51,7 +51,7 @@
               size={9}
             /></span
           >
-          <small>{formatMoment(each.beganMs)} · {tookText(each)} · {plural(each.steps.length, 'step')}</small>
+          <small>{formatTimestamp(each.beganMs)} · {tookText(each)} · {plural(each.steps.length, 'step')}</small>
         </button>
       {/each}
     </nav>

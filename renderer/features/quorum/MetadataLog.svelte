@@ -3,7 +3,7 @@
   import type { MetadataLogEntry } from '../../../main/contract/quorum-views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import { metadataSentence } from './metadata-sentences.ts';
   import type { Refusal } from '../../../main/contract/contract.ts';
@@ -131,7 +131,7 @@
           cell: epochCell,
           tip: 'Epoch of the quorum leader that wrote the record',
         },
-        { id: 'time', label: 'Time', width: 110, quiet: true, text: (row) => formatMoment(row.timestampMs) },
+        { id: 'time', label: 'Time', width: 110, quiet: true, text: (row) => formatTimestamp(row.timestampMs) },
         { id: 'sentence', label: 'Change', width: 320, grow: true, text: (row) => row.sentence },
         { id: 'type', label: 'Record', width: 210, quiet: true, text: (row) => row.type },
       ] satisfies Column<Row>[]}

@@ -3,11 +3,11 @@
   import { getPage, getModel } from '../../state/context.ts';
   import type { QuorumView } from '../../../main/contract/views.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { quorumLook } from '../../state/standings.ts';
+  import { quorumRoleStyle } from '../../state/standings.ts';
   import { createFlash } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/size-of.ts';
 
   const { node }: { node: QuorumView['nodes'][number] } = $props();
   const { cluster } = getPage();
@@ -18,9 +18,9 @@
     model.current.brokers.some((broker) => broker.id === node.id && broker.process !== 'running'),
   );
   const external = $derived(model.current.facts.external !== null);
-  const look = $derived(quorumLook(silent ? 'unreachable' : node.role));
+  const look = $derived(quorumRoleStyle(silent ? 'unreachable' : node.role));
   const deadlineMs = $derived(
-    silent || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.carriedOnMs),
+    silent || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.extrapolatedMs),
   );
   // A follower's timeout resets with every fetch, so show the countdown only when there is no running leader.
   const pressing = $derived.by(() => {
@@ -46,7 +46,7 @@
 
 <div
   class="node"
-  {@attach sizeOf((view) => (width = view.width))}
+  {@attach observeSize((view) => (width = view.width))}
   data-tip={tip}
   {@attach createFlash(() => `${node.role}${node.epoch}`, 'var(--accent)')}
 >

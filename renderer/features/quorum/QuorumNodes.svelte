@@ -5,7 +5,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration, unknown } from '../../text/format.ts';
-  import { quorumLook } from '../../state/standings.ts';
+  import { quorumRoleStyle } from '../../state/standings.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
 
@@ -43,10 +43,11 @@
         id,
         node,
         silent,
-        look: quorumLook(silent ? 'unreachable' : node.role),
+        look: quorumRoleStyle(silent ? 'unreachable' : node.role),
         committed: node && quorum.highWatermark !== null ? Math.min(node.logEndOffset, quorum.highWatermark) : null,
         lastFetchMs: replica?.lastFetchMs ?? null,
-        deadlineMs: silent || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.carriedOnMs),
+        deadlineMs:
+          silent || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.extrapolatedMs),
       };
     }),
   );

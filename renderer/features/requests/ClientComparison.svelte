@@ -10,7 +10,7 @@
   import { formatClock, formatCount, formatDuration, unknown } from '../../text/format.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { type Conduct, conductOf, stepsMax, troubleOf } from './client-conduct.ts';
+  import { type ClientBehavior, analyzeClient, stepsMax, findOutage } from './client-conduct.ts';
 
   type Props = {
     clients: readonly ClientView[];
@@ -29,9 +29,9 @@
   const afterwards = 0.15;
   const spanMsMin = 1000;
   const pushMs = 200;
-  const toldAfterMs = 800;
+  const reportDelayMs = 800;
   /** Durations shorter than this are not shown in the list of steps. */
-  const worthTellingMs = 100;
+  const durationShownFromMs = 100;
 
   const own = $derived(chosen.map((key) => requests.filter(({ client }) => client === key)));
   const firstMs = $derived(Math.min(...own.map(([first]) => first?.wallMs ?? Infinity)));
@@ -53,16 +53,16 @@
    * Stay slightly behind, because the latest requests may not be reported yet. Advance in steps, since every change
    * rescans all requests.
    */
-  const nowMs = $derived(Math.floor((cluster.engineNowMs - toldAfterMs) / pushMs) * pushMs);
+  const nowMs = $derived(Math.floor((cluster.engineNowMs - reportDelayMs) / pushMs) * pushMs);
   const fromMs = $derived(since !== null ? timeOf(since) : Math.min(firstMs, nowMs - spanMsMin));
-  const troubles = $derived(own.map((each) => troubleOf(each, fromMs, nowMs)));
+  const outages = $derived(own.map((each) => findOutage(each, fromMs, nowMs)));
   /** The time range runs until shortly after both clients have recovered. */
   const span = $derived.by(() => {
-    const ends = troubles.map((trouble) => (trouble === null ? fromMs : (trouble.toMs ?? nowMs)));
+    const ends = outages.map((outage) => (outage === null ? fromMs : (outage.toMs ?? nowMs)));
     const tookMs = since === null ? nowMs - fromMs : (Math.max(...ends) - fromMs) * (1 + afterwards);
     return { fromMs, toMs: Math.max(fromMs + spanMsMin, Math.min(nowMs, fromMs + tookMs)) };
   });
-  const conducts = $derived(own.map((each, index) => conductOf(each, span, troubles[index] ?? null)));
+  const behaviors = $derived(own.map((each, index) => analyzeClient(each, span, outages[index] ?? null)));
 
   const nameOf = (key: string): string => {
     const client = clients.find((each) => each.key === key);
@@ -70,7 +70,7 @@
       ? key
       : `${client.clientId ?? unknown}${client.software ? ` (${client.software})` : ''}`;
   };
-  type Figure = { readonly label: string; readonly tip: string; readonly text: (conduct: Conduct) => string };
+  type Figure = { readonly label: string; readonly tip: string; readonly text: (behavior: ClientBehavior) => string };
   const figures: readonly Figure[] = [
     {
       label: 'Longest without success',
@@ -151,7 +151,7 @@
         {#each figures as { label, tip, text } (label)}
           <tr>
             <th scope="row" data-tip={tip}>{label}</th>
-            {#each conducts as conduct, index (index)}<td>{text(conduct)}</td>{/each}
+            {#each behaviors as behavior, index (index)}<td>{text(behavior)}</td>{/each}
           </tr>
         {/each}
       </tbody>
@@ -161,10 +161,10 @@
         >{formatDuration((span.toMs - span.fromMs) / 2)}</span
       ><span>{formatDuration(span.toMs - span.fromMs)}</span>
     </div>
-    {#each conducts as conduct, index (index)}
+    {#each behaviors as behavior, index (index)}
       <div class="lanes" role="group" aria-label="Requests of {nameOf(chosen[index] ?? '')}">
         <h2 class="truncate">{nameOf(chosen[index] ?? '')}</h2>
-        {#each conduct.lanes as lane (lane.name)}
+        {#each behavior.lanes as lane (lane.name)}
           <span class="name">{lane.name}</span>
           <span class="lane" aria-hidden="true">
             {#each lane.marks as mark (mark.from)}
@@ -175,16 +175,16 @@
       </div>
     {/each}
     <div class="steps">
-      {#each conducts as conduct, index (index)}
+      {#each behaviors as behavior, index (index)}
         <div>
           <h2 class="truncate">What {nameOf(chosen[index] ?? '')} did</h2>
           <ol aria-label="Steps of {nameOf(chosen[index] ?? '')}">
-            {#each conduct.steps.slice(0, stepsMax) as step (step)}
+            {#each behavior.steps.slice(0, stepsMax) as step (step)}
               <li>
                 <span class="at">+{formatDuration(Math.max(0, step.atMs - span.fromMs))}</span>
                 <span>{step.api} to broker {step.brokerId}{step.count > 1 ? ` ×${formatCount(step.count)}` : ''}</span>
                 <span class="truncate"
-                  ><span class:lost={step.isFailed}>{step.outcome}</span>{step.tookMs >= worthTellingMs
+                  ><span class:lost={step.isFailed}>{step.outcome}</span>{step.tookMs >= durationShownFromMs
                     ? ` after ${formatDuration(step.tookMs)}`
                     : ''}</span
                 >
@@ -193,8 +193,8 @@
               <li class="caption calm">No errors.</li>
             {/each}
           </ol>
-          {#if conduct.steps.length > stepsMax}<p class="caption">
-              The first {stepsMax} of {formatCount(conduct.steps.length)} steps.
+          {#if behavior.steps.length > stepsMax}<p class="caption">
+              The first {stepsMax} of {formatCount(behavior.steps.length)} steps.
             </p>{/if}
         </div>
       {/each}

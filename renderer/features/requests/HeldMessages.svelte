@@ -10,11 +10,11 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { givenUpText, meanwhileOf } from './held-words.ts';
+  import { senderGaveUpText, describeHoldEffect } from './held-words.ts';
   import Button from '../../ui/Button.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { sumsOf } from './client-conduct.ts';
+  import { summarizeRequests } from './client-conduct.ts';
   import MessageTree from './MessageTree.svelte';
 
   type Props = { requests: readonly RequestView[] };
@@ -92,7 +92,7 @@
   const asked = $derived.by(() => {
     if (shown === null || shown.held.from !== 'clients') return [];
     const { clientId, sinceWallMs } = shown.held;
-    return sumsOf(
+    return summarizeRequests(
       requests.filter((each) => each.clientId === clientId && each.wallMs > sinceWallMs && each.wallMs <= untilMs),
     ).slice(-sentencesMax);
   });
@@ -176,7 +176,7 @@
 {/if}
 
 {#snippet meanwhile(hold: Caught)}
-  {@const { says, limit } = meanwhileOf(hold.fault, hold.held)}
+  {@const { says, limit } = describeHoldEffect(hold.fault, hold.held)}
   {@const limitMs = limit === null ? undefined : limits.value?.get(limit)}
   <h2>Meanwhile</h2>
   {#if hold.held.givenUpAfterMs === null}
@@ -190,7 +190,7 @@
     {/if}
   {:else}
     <p class="over">Its sender gave up after {formatDuration(hold.held.givenUpAfterMs)} and closed the connection.</p>
-    <p>{givenUpText(hold.fault)}</p>
+    <p>{senderGaveUpText(hold.fault)}</p>
   {/if}
 {/snippet}
 

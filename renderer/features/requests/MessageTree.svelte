@@ -2,9 +2,9 @@
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { MessageField } from '../../../main/contract/request-views.ts';
-  import { scrollToRow, windowOfRows } from '../../ui/window-of-rows.ts';
+  import { scrollToRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import { fieldRows, type FieldRow } from './message-rows.ts';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/size-of.ts';
 
   type Props = {
     fields: readonly MessageField[];
@@ -22,7 +22,7 @@
   let scrollTop = $state(0);
   let viewHeight = $state(300);
   const rows = $derived(fieldRows(fields, turned));
-  const visible = $derived(windowOfRows(scrollTop, viewHeight, rowHeight, rows.length));
+  const visible = $derived(visibleRowWindow(scrollTop, viewHeight, rowHeight, rows.length));
 
   function turn({ path, isOpen }: FieldRow): void {
     if (isOpen === null) return;
@@ -65,7 +65,7 @@
   tabindex="0"
   aria-activedescendant={focused && active >= visible.first && active < visible.end ? `${uid}-${active}` : undefined}
   bind:this={scroller}
-  {@attach sizeOf((view) => (viewHeight = view.height))}
+  {@attach observeSize((view) => (viewHeight = view.height))}
   onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
   {onkeydown}
   onfocus={(event) => (focused = event.currentTarget.matches(':focus-visible'))}

@@ -5,7 +5,7 @@
   import type { MessageField, RequestDetails, RequestView } from '../../../main/contract/request-views.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { adviceOn } from './error-advice.ts';
+  import { errorAdvice } from './error-advice.ts';
   import { formatBytes, formatClock, formatDuration } from '../../text/format.ts';
   import { outcomeText, phaseNames, phasesOf, tookMs } from './request-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -78,7 +78,7 @@
       {formatBytes(request.bytesIn)}{request.bytesOut > 0 ? `, answered with ${formatBytes(request.bytesOut)}` : ''}
     </p>
     {#each request.errors as error (error.name)}
-      {@const advice = adviceOn(error)}
+      {@const advice = errorAdvice(error)}
       <div class="error">
         <strong>{error.name}</strong>
         {#if advice.means}<p>{advice.means}</p>{/if}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RequestView } from '../../../main/contract/request-views.ts';
-import { conductOf, type Span, sumsOf, troubleOf } from './client-conduct.ts';
+import { analyzeClient, type Span, summarizeRequests, findOutage } from './client-conduct.ts';
 import { notLeader, request as answered } from './request.test-kit.ts';
 
 const request = (id: number, wallMs: number, change: Partial<RequestView> = {}): RequestView =>
@@ -19,7 +19,7 @@ const throughElection = [
 ];
 const span = { fromMs: 1000, toMs: 1500 };
 const conduct = (requests: readonly RequestView[], { fromMs, toMs }: Span) =>
-  conductOf(requests, { fromMs, toMs }, troubleOf(requests, fromMs, toMs));
+  analyzeClient(requests, { fromMs, toMs }, findOutage(requests, fromMs, toMs));
 
 test("measures a client's attempts, back-off, stale metadata time and outage during an election", () => {
   expect(conduct(throughElection, span)).toMatchObject({
@@ -47,8 +47,8 @@ test('lists the steps from the first failure to the first success, merging repea
     'Metadata 2 ok 2',
     'Produce 3 ok 1',
   ]);
-  expect(troubleOf(throughElection, 1000, 1500)).toEqual({ fromMs: 990, toMs: 1320 });
-  expect(troubleOf(throughElection.slice(0, 6), 1000, 1500)?.toMs).toBeNull();
+  expect(findOutage(throughElection, 1000, 1500)).toEqual({ fromMs: 990, toMs: 1320 });
+  expect(findOutage(throughElection.slice(0, 6), 1000, 1500)?.toMs).toBeNull();
 });
 
 test('lanes draw a failure over overlapping successes, and extend an in-flight request to the end', () => {
@@ -65,7 +65,7 @@ test('treats the silence of a busy client as an outage, since a dead broker repo
   const busy = Array.from({ length: 30 }, (_, index) => request(index, index * 20 + (index < 10 ? 0 : 900)));
   const asks = request(99, 700, { api: 'Metadata', brokerId: 2, subject: '' });
   const requests = [...busy.slice(0, 10), asks, ...busy.slice(10)];
-  expect(troubleOf(requests, 100, 1500)).toEqual({ fromMs: 190, toMs: 1110 });
+  expect(findOutage(requests, 100, 1500)).toEqual({ fromMs: 190, toMs: 1110 });
   expect(conduct(requests, { fromMs: 100, toMs: 1500 }).steps.map(({ api }) => api)).toEqual(['Metadata', 'Produce']);
 });
 
@@ -76,7 +76,7 @@ test('reports no retries or steps when nothing failed', () => {
 
 test('sumsOf merges interleaved requests into one line per API, broker and outcome', () => {
   const turns = [1, 2, 1, 2, 1].map((brokerId, index) => request(index, index * 10, { brokerId }));
-  const asked = sumsOf([...turns, request(9, 60, { errors: [notLeader] })]);
+  const asked = summarizeRequests([...turns, request(9, 60, { errors: [notLeader] })]);
   expect(asked.map(({ brokerId, outcome, count }) => `${brokerId} ${outcome} ${count}`)).toEqual([
     '1 ok 3',
     '2 ok 2',

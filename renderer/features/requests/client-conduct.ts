@@ -8,7 +8,7 @@ import { isFailed } from './request-filter.ts';
 export type Span = { readonly fromMs: number; readonly toMs: number };
 
 /** A client's outage, from the first symptom until recovery. `toMs` is null if it has not recovered. */
-export type Trouble = { readonly fromMs: number; readonly toMs: number | null };
+export type ClientOutage = { readonly fromMs: number; readonly toMs: number | null };
 
 /** A run of consecutive requests with the same API, broker and outcome. */
 export type Step = {
@@ -26,7 +26,7 @@ export type Step = {
 export type Mark = { readonly from: number; readonly to: number; readonly state: 'ok' | 'failed' | 'open' };
 export type Lane = { readonly name: string; readonly marks: readonly Mark[] };
 
-export type Conduct = {
+export type ClientBehavior = {
   readonly requests: number;
   readonly failed: number;
   /** Error counts by outcome, most frequent first. */
@@ -65,10 +65,14 @@ const endOf = (request: RequestView): number => request.wallMs + tookMs(request)
 const isDone = (request: RequestView): boolean => !isFailed(request) && request.state !== 'under way';
 
 /** Analyzes the requests of one client, which must be sorted by time. */
-export function conductOf(requests: readonly RequestView[], span: Span, trouble: Trouble | null): Conduct {
+export function analyzeClient(
+  requests: readonly RequestView[],
+  span: Span,
+  outage: ClientOutage | null,
+): ClientBehavior {
   const within = requests.filter((each) => endOf(each) >= span.fromMs && each.wallMs <= span.toMs);
   const failed = within.filter(isFailed);
-  const work = workOf(within);
+  const work = mainApiOf(within);
   const pauses = pausesOf(within);
   return {
     requests: within.length,
@@ -79,7 +83,7 @@ export function conductOf(requests: readonly RequestView[], span: Span, trouble:
     pauseMs: pauses.length === 0 ? null : { median: pauses[pauses.length >> 1] ?? 0, max: pauses.at(-1) ?? 0 },
     staleMs: staleMsOf(within, work, span.toMs),
     gap: work === null ? null : { api: work, ms: longestGapMs(within, work, span) },
-    steps: trouble === null ? [] : stepsOf(within.filter((each) => isDuring(each, trouble))),
+    steps: outage === null ? [] : stepsOf(within.filter((each) => isDuring(each, outage))),
     lanes: lanesOf(within, work, span),
   };
 }
@@ -88,9 +92,9 @@ export function conductOf(requests: readonly RequestView[], span: Span, trouble:
  * Finds a client's outage after `fromMs`, or returns null if it had none. An outage is marked by failed requests or by
  * unusual silence, because a dead broker records no errors and a busy client simply goes quiet.
  */
-export function troubleOf(requests: readonly RequestView[], fromMs: number, nowMs: number): Trouble | null {
+export function findOutage(requests: readonly RequestView[], fromMs: number, nowMs: number): ClientOutage | null {
   const later = requests.filter((each) => endOf(each) >= fromMs);
-  const work = workOf(later);
+  const work = mainApiOf(later);
   const successes = later.filter((each) => isDone(each) && (work === null || each.api === work));
   const times = [fromMs, ...successes.map(endOf).sort((a, b) => a - b), nowMs];
   const pauses = times.slice(1).map((toMs, index) => ({ fromMs: times[index] ?? toMs, toMs }));
@@ -107,11 +111,11 @@ export function troubleOf(requests: readonly RequestView[], fromMs: number, nowM
   return { fromMs: Math.min(...begins), toMs: wellMs >= nowMs ? null : wellMs };
 }
 
-function workOf(requests: readonly RequestView[]): string | null {
+function mainApiOf(requests: readonly RequestView[]): string | null {
   return workApis.find((api) => requests.some((each) => each.api === api)) ?? null;
 }
 
-function isDuring(request: RequestView, { fromMs, toMs }: Trouble): boolean {
+function isDuring(request: RequestView, { fromMs, toMs }: ClientOutage): boolean {
   return endOf(request) > fromMs && request.wallMs <= (toMs ?? Infinity);
 }
 
@@ -177,7 +181,7 @@ function stepsOf(requests: readonly RequestView[]): readonly Step[] {
  * Groups requests by API, broker and outcome, even if they are not consecutive, since a client alternates between
  * brokers.
  */
-export function sumsOf(requests: readonly RequestView[]): readonly Step[] {
+export function summarizeRequests(requests: readonly RequestView[]): readonly Step[] {
   const sums = new Map<string, Step>();
   for (const step of requests.flatMap((request) => stepsOf([request]))) {
     const key = `${step.api} ${step.brokerId} ${step.outcome}`;

@@ -127,7 +127,7 @@ const advice: Readonly<Record<string, readonly [means: string, clients: string]>
   ],
 };
 
-export function adviceOn({ name, isRetriable, refreshesMetadata }: RequestError): ErrorAdvice {
+export function errorAdvice({ name, isRetriable, refreshesMetadata }: RequestError): ErrorAdvice {
   const known = advice[name];
   if (known !== undefined) return { means: known[0], clients: known[1] };
   return { means: '', clients: refreshesMetadata ? newLeader : isRetriable ? sameAgain : toTheApplication };

@@ -2,16 +2,16 @@
 
 import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 
-export type Meanwhile = {
+export type HoldEffect = {
   readonly says: string;
   /** The broker config that limits the wait, or null if only the client's own timeout applies, or none. */
   readonly limit: string | null;
 };
 
-type Asks = Readonly<Record<string, readonly [says: string, limit?: string]>>;
+type EffectsByApi = Readonly<Record<string, readonly [says: string, limit?: string]>>;
 
 /** Effects of holding a request sent by a metadata quorum node. */
-const voters: Asks = {
+const voters: EffectsByApi = {
   Fetch: [
     'It gets neither metadata nor fetch responses from the quorum leader. After the timeout it starts an election.',
     'controller.quorum.fetch.timeout.ms',
@@ -23,7 +23,7 @@ const voters: Asks = {
   BeginQuorumEpoch: ['The new leader is not known there until the node finds it by itself.'],
 };
 
-const brokers: Asks = {
+const brokers: EffectsByApi = {
   Fetch: [
     'It stops replicating from this leader, and writes with acks=all wait. If it still lacks records after the timeout, it leaves the ISR.',
     'replica.lag.time.max.ms',
@@ -39,7 +39,7 @@ const brokers: Asks = {
   AddPartitionsToTxn: ['The leader does not know yet whether the transaction is open: the producer’s batch waits.'],
 };
 
-const clients: Asks = {
+const clients: EffectsByApi = {
   Produce: [
     'The producer waits for request.timeout.ms, then reconnects and resends the batch. With idempotence it is in the log once.',
   ],
@@ -70,16 +70,16 @@ const anything = ['It waits for its request timeout, then closes the connection 
 export const brokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
 export const clientApis = Object.keys(clients).sort();
 
-export function meanwhileOf({ api, message }: MessageHold, { from, clientId }: HeldMessage): Meanwhile {
-  const asks = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;
-  const [says, limit = null] = asks[api] ?? anything;
+export function describeHoldEffect({ api, message }: MessageHold, { from, clientId }: HeldMessage): HoldEffect {
+  const effects = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;
+  const [says, limit = null] = effects[api] ?? anything;
   return {
     says: message === 'answer' ? `The request succeeded, but the sender has not been told. ${says}` : says,
     limit,
   };
 }
 
-export function givenUpText({ message }: MessageHold): string {
+export function senderGaveUpText({ message }: MessageHold): string {
   return message === 'request'
     ? 'The sender has given up. If released, the request is still carried out: too late, or a second time.'
     : 'The sender has given up and will not receive the response.';

@@ -15,13 +15,13 @@ export type FieldRow = {
 /** Fields with more children than this start collapsed. */
 const openAtFirstMax = 12;
 
-/** Returns the visible rows. `turned` holds the paths that the user toggled from their default state. */
-export function fieldRows(fields: readonly MessageField[], turned: ReadonlySet<string>): readonly FieldRow[] {
+/** Returns the visible rows. `toggled` holds the paths that the user toggled from their default state. */
+export function fieldRows(fields: readonly MessageField[], toggled: ReadonlySet<string>): readonly FieldRow[] {
   const rows: FieldRow[] = [];
   const add = (list: readonly MessageField[], depth: number, before: string): void => {
     for (const field of list) {
       const path = `${before}${field.name}`;
-      const isOpen = field.fields.length === 0 ? null : field.fields.length <= openAtFirstMax !== turned.has(path);
+      const isOpen = field.fields.length === 0 ? null : field.fields.length <= openAtFirstMax !== toggled.has(path);
       rows.push({ path, depth, field, isOpen });
       if (isOpen === true) add(field.fields, depth + 1, `${path}/`);
     }

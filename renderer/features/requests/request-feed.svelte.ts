@@ -8,14 +8,14 @@ import type { ClientView, RequestsPush, RequestView } from '../../../main/contra
 export const requestsShownMax = 5_000;
 
 type Clients = Pick<RequestsPush, 'clientCount'> & { readonly clients: readonly ClientView[] };
-const nobody: Clients = { clients: [], clientCount: 0 };
+const noClients: Clients = { clients: [], clientCount: 0 };
 
 export class RequestFeed {
   /** The requests, oldest first. */
   requests = $state.raw<readonly RequestView[]>([]);
   dropped = $state(0);
-  #own = $state.raw(nobody);
-  #brokers = $state.raw(nobody);
+  #own = $state.raw(noClients);
+  #brokers = $state.raw(noClients);
   /** Highest request id at the last clear. Late updates to cleared requests are ignored. */
   #clearedTo = 0;
   readonly #bridge: Bridge;
@@ -54,7 +54,7 @@ export class RequestFeed {
     });
     return () => {
       end();
-      this.#brokers = nobody;
+      this.#brokers = noClients;
     };
   }
 

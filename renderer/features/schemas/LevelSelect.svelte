@@ -3,7 +3,7 @@
   import { compatibilityLevels, type SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { levelMeaning, levelTakenBack, levelText } from '../../text/schema-words.ts';
+  import { describeCompatibility, levelRemovedText, levelText } from '../../text/schema-words.ts';
 
   type Props = { subject: string | null; level: string | null; own?: SubjectView | undefined; onchanged: () => void };
   /**
@@ -24,7 +24,7 @@
 
   async function takenBack(named: string): Promise<string> {
     const rows = await cluster.bridge.request('schemas.rows', { subjects: [named] }).catch(() => []);
-    return levelTakenBack(named, rows[0] ?? null);
+    return levelRemovedText(named, rows[0] ?? null);
   }
 
   /** A single arrow key can change the level, so the notice offers an undo. */
@@ -49,7 +49,9 @@
   }
 </script>
 
-<label data-tip={level === null ? 'The registry does not show its settings to this login' : levelMeaning(level)}>
+<label
+  data-tip={level === null ? 'The registry does not show its settings to this login' : describeCompatibility(level)}
+>
   {subject === null ? 'Default compatibility' : 'Compatibility'}
   <select value={shown} onchange={(event) => choose(event.currentTarget)}>
     {#if level === null}<option value="" disabled>unknown</option>{/if}

@@ -8,7 +8,7 @@
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { kindWords, readReferences } from '../../text/schema-words.ts';
+  import { schemaKindLabels, readReferences } from '../../text/schema-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import CodeEditor from '../../ui/CodeEditor.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -110,7 +110,7 @@
       </Field>
       <ChoiceField
         label="Type"
-        choices={(['AVRO', 'PROTOBUF', 'JSON'] as const).map((value) => ({ value, label: kindWords[value] }))}
+        choices={(['AVRO', 'PROTOBUF', 'JSON'] as const).map((value) => ({ value, label: schemaKindLabels[value] }))}
         value={kind}
         onchange={(value) => (kind = value)}
       />

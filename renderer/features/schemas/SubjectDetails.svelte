@@ -4,8 +4,8 @@
   import type { SchemaVersionView, SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { formatWhen } from '../../text/date-time.ts';
-  import { kindWords } from '../../text/schema-words.ts';
+  import { formatDateTimeSeconds } from '../../text/date-time.ts';
+  import { schemaKindLabels } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -43,7 +43,7 @@
 </script>
 
 <PageHead title={subject} crumbs={[{ label: 'Schemas', href: router.href('schemas') }]}>
-  {#snippet facts()}{#if chosen}<span>{kindWords[chosen.kind]}</span>{/if}{/snippet}
+  {#snippet facts()}{#if chosen}<span>{schemaKindLabels[chosen.kind]}</span>{/if}{/snippet}
   {#snippet actions()}
     <Button size="small" look="quiet" onclick={() => (isDeleting = true)}>Delete…</Button>
     <Button size="small" disabled={chosen === undefined} onclick={() => (isRegistering = true)}>New version…</Button>
@@ -65,7 +65,9 @@
         >
           <b>Version {version.version}</b>
           <span class="caption"
-            >id {version.id}{version.registeredMs === null ? '' : ` · ${formatWhen(version.registeredMs)}`}</span
+            >id {version.id}{version.registeredMs === null
+              ? ''
+              : ` · ${formatDateTimeSeconds(version.registeredMs)}`}</span
           >
         </a>
       {/each}

@@ -3,9 +3,9 @@
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { formatWhen } from '../../text/date-time.ts';
+  import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
-  import { kindWords, levelText } from '../../text/schema-words.ts';
+  import { schemaKindLabels, levelText } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
@@ -69,7 +69,7 @@
       id: 'kind',
       label: 'Type',
       width: 110,
-      text: ({ latest }) => (latest === null ? unknown : kindWords[latest.kind]),
+      text: ({ latest }) => (latest === null ? unknown : schemaKindLabels[latest.kind]),
       sortBy: ({ latest }) => latest?.kind ?? null,
     },
     {
@@ -105,7 +105,7 @@
       label: 'Registered',
       width: 160,
       spare: true,
-      text: ({ latest }) => (latest?.registeredMs ? formatWhen(latest.registeredMs) : unknown),
+      text: ({ latest }) => (latest?.registeredMs ? formatDateTimeSeconds(latest.registeredMs) : unknown),
       sortBy: ({ latest }) => latest?.registeredMs ?? null,
     },
   ] satisfies Column<SubjectView>[]}

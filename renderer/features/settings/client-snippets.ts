@@ -16,7 +16,7 @@ import {
   nodeRegistry,
   pythonRegistry,
   registrySettings,
-  type RegistrySubject,
+  type RegistrySnippetOptions,
 } from './registry-snippets.ts';
 
 export type SnippetLanguage = 'java' | 'node' | 'python' | 'go' | 'kcat' | 'properties';
@@ -34,21 +34,21 @@ export const snippetLanguages: readonly {
   { id: 'properties', label: 'Properties', library: 'producer.properties' },
 ];
 
-export type SnippetSubject = {
+export type SnippetOptions = {
   readonly bootstrap: string;
   readonly topic: string;
   readonly preset: PresetView;
   /** Null for the plaintext listener. */
   readonly security: ClientSecurity | null;
   /** Null if the cluster has no schema registry. */
-  readonly registry: RegistrySubject | null;
+  readonly registry: RegistrySnippetOptions | null;
 };
 
-export function snippet(language: SnippetLanguage, subject: SnippetSubject): string {
+export function snippet(language: SnippetLanguage, subject: SnippetOptions): string {
   return writers[language](subject);
 }
 
-const writers: Readonly<Record<SnippetLanguage, (subject: SnippetSubject) => string>> = {
+const writers: Readonly<Record<SnippetLanguage, (subject: SnippetOptions) => string>> = {
   java,
   node,
   python,
@@ -71,7 +71,7 @@ function topicNote(preset: PresetView, comment: '#' | '//'): readonly string[] {
 
 /** Returns a comment about what the authentication mechanism needs besides its settings. */
 function loginNotes(
-  { security }: SnippetSubject,
+  { security }: SnippetOptions,
   library: 'java' | 'librdkafka',
   comment: '#' | '//',
 ): readonly string[] {
@@ -79,7 +79,7 @@ function loginNotes(
   return note === null ? [] : [`${comment} ${note}`];
 }
 
-function properties(subject: SnippetSubject): string {
+function properties(subject: SnippetOptions): string {
   const { bootstrap, preset, security, registry } = subject;
   return [
     `# ${preset.title}: ${preset.summary}`,
@@ -92,7 +92,7 @@ function properties(subject: SnippetSubject): string {
   ].join('\n');
 }
 
-function java(subject: SnippetSubject): string {
+function java(subject: SnippetOptions): string {
   const { bootstrap, topic, preset, security, registry } = subject;
   return [
     'import java.util.Properties;',
@@ -125,7 +125,7 @@ function java(subject: SnippetSubject): string {
   ].join('\n');
 }
 
-function node({ bootstrap, topic, preset, security, registry }: SnippetSubject): string {
+function node({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
   const acks = valueOf(preset, 'acks');
   const compression = valueOf(preset, 'compression.type');
   const idempotent = valueOf(preset, 'enable.idempotence') === 'true';
@@ -177,7 +177,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetSubject):
 /** Java setting names that librdkafka does not accept. */
 const unknownToLibrdkafka: ReadonlySet<string> = new Set(['buffer.memory']);
 
-function librdkafka({ preset, security }: SnippetSubject): readonly (readonly [string, string])[] {
+function librdkafka({ preset, security }: SnippetOptions): readonly (readonly [string, string])[] {
   const settings = preset.settings
     .filter((setting) => !unknownToLibrdkafka.has(setting.name))
     .map((setting) => [setting.name, setting.value] as const);
@@ -187,7 +187,7 @@ function librdkafka({ preset, security }: SnippetSubject): readonly (readonly [s
 const partitionerNote =
   "# partitioner: keys get the same partitions as in Java. librdkafka's own default hashes them differently (CRC32).";
 
-function python(subject: SnippetSubject): string {
+function python(subject: SnippetOptions): string {
   const { bootstrap, topic, preset, registry } = subject;
   const literal = (value: string): string =>
     value === 'true' ? 'True' : value === 'false' ? 'False' : /^\d+$/.test(value) ? value : JSON.stringify(value);
@@ -211,7 +211,7 @@ function python(subject: SnippetSubject): string {
   ].join('\n');
 }
 
-function go({ bootstrap, topic, preset, security, registry }: SnippetSubject): string {
+function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): string {
   const acks = valueOf(preset, 'acks');
   const idempotent = valueOf(preset, 'enable.idempotence') === 'true';
   const retries = Number(valueOf(preset, 'retries'));
@@ -257,13 +257,13 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetSubject): s
 
 /** Returns the schema registry code that follows the producer code, if there is a registry. */
 function after(
-  registry: RegistrySubject | null,
-  linesOf: (registry: RegistrySubject) => readonly string[],
+  registry: RegistrySnippetOptions | null,
+  linesOf: (registry: RegistrySnippetOptions) => readonly string[],
 ): readonly string[] {
   return registry === null ? [] : ['', ...linesOf(registry)];
 }
 
-function kcat(subject: SnippetSubject): string {
+function kcat(subject: SnippetOptions): string {
   const { bootstrap, topic, preset, security, registry } = subject;
   const options = (settings: readonly (readonly [string, string])[]): string[] =>
     settings.map(([name, value], index) => `  -X ${name}=${value}${index < settings.length - 1 ? ' \\' : ''}`);

@@ -4,7 +4,7 @@ import { securityOf } from '../../../main/contract/client-security.ts';
 import type { RegistrySettings } from '../../../main/contract/registry-settings.ts';
 import type { ClusterView, SecuredView } from '../../../main/contract/views.ts';
 
-export type RegistrySubject = Pick<RegistrySettings, 'login' | 'user' | 'token' | 'cloud'> & {
+export type RegistrySnippetOptions = Pick<RegistrySettings, 'login' | 'user' | 'token' | 'cloud'> & {
   readonly urls: readonly string[];
   /**
    * Paths of the PEM files with the trusted CA and with the client's key and certificate. Null means the platform's
@@ -20,7 +20,7 @@ type Facts = Pick<ClusterView, 'external' | 'schemaRegistryUrl' | 'securedSchema
  * Returns the registry's URLs and credentials for a client of the given listener, or null if there is no registry. A
  * local registry uses the listener's credentials.
  */
-export function registryOf(facts: Facts, secured: SecuredView | null): RegistrySubject | null {
+export function registryOf(facts: Facts, secured: SecuredView | null): RegistrySnippetOptions | null {
   const isLocal = facts.external === null;
   const url = (isLocal && secured !== null ? facts.securedSchemaRegistryUrl : null) ?? facts.schemaRegistryUrl ?? '';
   if (url === '') return null;
@@ -38,7 +38,7 @@ export function registryOf(facts: Facts, secured: SecuredView | null): RegistryS
 type Setting = readonly [name: string, value: string];
 
 /** Returns the bearer token settings, which Confluent's clients share across languages. */
-function bearerSettings({ login, user, token, cloud }: RegistrySubject): readonly Setting[] {
+function bearerSettings({ login, user, token, cloud }: RegistrySnippetOptions): readonly Setting[] {
   if (login !== 'bearer' && login !== 'oauth') return [];
   const { logicalCluster = '', identityPool = '' } = cloud ?? {};
   const settings: readonly Setting[] =
@@ -62,7 +62,7 @@ function bearerSettings({ login, user, token, cloud }: RegistrySubject): readonl
 }
 
 /** Returns the settings for Confluent's Java serializers. */
-export function registrySettings(registry: RegistrySubject): readonly Setting[] {
+export function registrySettings(registry: RegistrySnippetOptions): readonly Setting[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const stores = [
     ['schema.registry.ssl.truststore', authorityFile],
@@ -84,7 +84,7 @@ export function registrySettings(registry: RegistrySubject): readonly Setting[] 
 }
 
 /** Returns the code for `confluent_kafka.schema_registry`. */
-export function pythonRegistry(registry: RegistrySubject): readonly string[] {
+export function pythonRegistry(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, cloud, authorityFile, clientFile } = registry;
   const bearer = bearerSettings(registry);
   const settings: readonly Setting[] = [
@@ -106,7 +106,7 @@ export function pythonRegistry(registry: RegistrySubject): readonly string[] {
 }
 
 /** Returns the HTTP headers for clients without built-in support for OAuth and Confluent Cloud ids. */
-function headersOf({ login, cloud }: RegistrySubject): readonly Setting[] {
+function headersOf({ login, cloud }: RegistrySnippetOptions): readonly Setting[] {
   if (login !== 'bearer' && login !== 'oauth') return [];
   const headers: readonly Setting[] = [
     ['Authorization', 'Bearer TOKEN'],
@@ -116,14 +116,14 @@ function headersOf({ login, cloud }: RegistrySubject): readonly Setting[] {
   return headers.filter(([, value]) => value !== '');
 }
 
-const tokenNote = ({ login, user, token }: RegistrySubject): readonly string[] =>
+const tokenNote = ({ login, user, token }: RegistrySnippetOptions): readonly string[] =>
   login === 'oauth' ? [`// TOKEN: from ${token?.url ?? ''}, for client ${user}`] : [];
 
 /**
  * Returns the code for `@kafkajs/confluent-schema-registry`, which accepts only one URL. It relies on the
  * `readFileSync` import of the producer code.
  */
-export function nodeRegistry(registry: RegistrySubject): readonly string[] {
+export function nodeRegistry(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const read = (name: string, file: string | null): string[] =>
     file === null ? [] : [`${name}: readFileSync(${JSON.stringify(file)})`];
@@ -148,14 +148,14 @@ export function nodeRegistry(registry: RegistrySubject): readonly string[] {
 }
 
 /** Returns a comment with kcat's Avro options, unless the registry needs a token or a custom CA, which kcat lacks. */
-export function kcatRegistry({ urls, login, user, authorityFile }: RegistrySubject): readonly string[] {
+export function kcatRegistry({ urls, login, user, authorityFile }: RegistrySnippetOptions): readonly string[] {
   if (login === 'bearer' || login === 'oauth' || authorityFile !== null) return [];
   const from = login === 'basic' ? `://${encodeURIComponent(user)}:PASSWORD@` : '://';
   return [`# Values in Avro are read with: -s value=avro -r ${(urls[0] ?? '').replace('://', from)}`];
 }
 
 /** Returns the code for `github.com/twmb/franz-go/pkg/sr`. It reuses the `tlsConfig` of the producer code. */
-export function goRegistry(registry: RegistrySubject): readonly string[] {
+export function goRegistry(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const [token, ...ids] = headersOf(registry);
   return [

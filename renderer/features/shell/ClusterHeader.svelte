@@ -1,9 +1,9 @@
 <!-- The page header, with the cluster's name, status and bootstrap address. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { clusterStanding } from '../../state/cluster-standing.ts';
+  import { clusterStatus } from '../../state/cluster-standing.ts';
   import { formatDuration } from '../../text/format.ts';
-  import { clusterLooks, profileMeanings } from '../../state/standings.ts';
+  import { clusterStatusStyles, profileDescriptions } from '../../state/standings.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import WorkspaceSwitch from './WorkspaceSwitch.svelte';
@@ -11,7 +11,7 @@
   const { screen, cluster } = getPage();
   const model = getModel();
   const facts = $derived(model.current.facts);
-  const look = $derived(clusterLooks[clusterStanding(model.current)]);
+  const look = $derived(clusterStatusStyles[clusterStatus(model.current)]);
   const name = $derived(
     facts.ephemeral ? 'Ephemeral cluster' : ((facts.dataDir ?? '').split(/[\\/]/).filter(Boolean).at(-1) ?? 'Cluster'),
   );
@@ -33,7 +33,7 @@
       data-tip="From the command to every broker unfenced and visible to clients (exact)"
       >ready in {formatDuration(facts.readyMs)}</span
     >{/if}
-  {#if facts.profile !== null}<span class="profile" data-tip={profileMeanings[facts.profile]}
+  {#if facts.profile !== null}<span class="profile" data-tip={profileDescriptions[facts.profile]}
       >{facts.profile} timing</span
     >{/if}
   {#if facts.external?.isReadOnly}<span class="profile" data-tip="Highwater refuses all changes here">read-only</span

@@ -6,13 +6,13 @@
   import Monitor from '@lucide/svelte/icons/monitor';
   import Sun from '@lucide/svelte/icons/sun';
   import { getPage } from '../../state/context.ts';
-  import { tasks } from '../../state/screen-list.ts';
+  import { sidebarSections } from '../../state/screen-list.ts';
   import { screens } from './screens.ts';
 
   const { drills, preferences, screen, router } = getPage();
   const themeNames = { system: 'system', dark: 'dark', light: 'light' } as const;
 
-  /** One entry per screen, plus the screen sections that are marked `inSideBar`. */
+  /** One entry per screen, plus the screen sections that are marked `inSidebar`. */
   const entries = screens.flatMap(({ name, label, hint, key, icon, task, parts = [] }) => [
     {
       id: name,
@@ -24,7 +24,7 @@
       task,
     },
     ...parts
-      .filter(({ inSideBar }) => inSideBar)
+      .filter(({ inSidebar: inSideBar }) => inSideBar)
       .map((part) => ({
         id: part.label,
         screen: name,
@@ -57,7 +57,7 @@
     </svg>
     <span class="name" aria-hidden="true">Highwater</span>
   </div>
-  {#each tasks as task (task.id)}
+  {#each sidebarSections as task (task.id)}
     {#if task.id === 'app'}<span class="space"></span>{/if}
     <div class="task" role="group" aria-label={task.label ?? 'Highwater'}>
       {#if task.label}<span class="heading" aria-hidden="true">{task.label}</span>{/if}

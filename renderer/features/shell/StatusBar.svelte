@@ -5,12 +5,12 @@
   import Play from '@lucide/svelte/icons/play';
   import { isUp } from '../../../main/contract/broker-status.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { standingOf, summarise } from '../../state/matrix-rows.ts';
+  import { brokerStatus, summarizePartitions } from '../../state/matrix-rows.ts';
   import { addRates, rateSum, rateText } from '../../state/rate-sum.ts';
   import { formatTime } from '../../text/date-time.ts';
   import { formatAge, formatBytes, formatCount, formatDuration } from '../../text/format.ts';
-  import { quorumWords } from '../../text/quorum-words.ts';
-  import { brokerLooks } from '../../state/standings.ts';
+  import { describeQuorum } from '../../text/quorum-words.ts';
+  import { brokerStatusStyles } from '../../state/standings.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   const { cluster, preferences } = getPage();
@@ -24,10 +24,10 @@
     addRates(
       model.current.topics
         .filter(({ internal }) => !internal)
-        .map(({ topic }) => summarise(model.current.partitions.get(topic) ?? []).messagesIn),
+        .map(({ topic }) => summarizePartitions(model.current.partitions.get(topic) ?? []).messagesIn),
     ),
   );
-  const inWords = $derived(quorumWords(model.current.facts));
+  const inWords = $derived(describeQuorum(model.current.facts));
   const external = $derived(model.current.facts.external);
   const residentBytes = $derived(brokers.reduce((sum, broker) => sum + (broker.residentBytes ?? 0), 0));
   const freshness = $derived(cluster.freshness);
@@ -38,7 +38,7 @@
 <footer class="bar" class:old={freshness === 'disconnected' || freshness === 'unreachable'}>
   <span class="item" class:alarm={up < brokers.length}>
     {#each brokers as broker (broker.id)}
-      {@const look = brokerLooks[standingOf(broker)]}
+      {@const look = brokerStatusStyles[brokerStatus(broker)]}
       <span data-tip="Broker {broker.id}: {look.word}"
         ><StateGlyph shape={look.shape} tone={look.tone} size={10} /></span
       >

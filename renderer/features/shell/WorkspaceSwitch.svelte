@@ -3,19 +3,19 @@
   import ChevronsUpDown from '@lucide/svelte/icons/chevrons-up-down';
   import Boxes from '@lucide/svelte/icons/boxes';
   import { getPage } from '../../state/context.ts';
-  import { environmentOf, workspaceLook } from '../../state/workspace-words.ts';
+  import { environmentBadge, workspaceStatusStyle } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
 
   const { name, tip }: { name: string; tip: string } = $props();
   const { router, workspaces } = getPage();
   const own = $derived(workspaces.find(router.route.workspace));
-  const environment = $derived(own === null ? null : environmentOf(own));
+  const environment = $derived(own === null ? null : environmentBadge(own));
   const items = $derived<MenuItem[]>([
     ...(workspaces.list?.workspaces ?? []).map((each): MenuItem => ({
       kind: 'action',
       label: each.name,
-      hint: each === own ? 'shown' : workspaceLook(each).word.toLowerCase(),
+      hint: each === own ? 'shown' : workspaceStatusStyle(each).word.toLowerCase(),
       run: () => router.enter(each.id, router.route.screen),
     })),
     { kind: 'separator' },

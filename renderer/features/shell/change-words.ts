@@ -12,7 +12,7 @@ type Change = {
 };
 
 /** Returns a verb phrase that completes the sentence “This …”. */
-export function changeWords(endpoint: string, input: unknown): string {
+export function describeChange(endpoint: string, input: unknown): string {
   const {
     topics = [],
     topic = '',

@@ -1,11 +1,11 @@
 // Builds the document title for a route, with the most specific part first.
 
 import type { Route } from '../../state/route.ts';
-import { screenFacts } from '../../state/screen-list.ts';
+import { screenDefinitions } from '../../state/screen-list.ts';
 
 /** `cluster` is the workspace's name, or null for the cluster that the app was started with. */
 export function pageTitle(route: Route, cluster: string | null): string {
-  const label = route.screen === 'cluster' ? null : screenFacts.find(({ name }) => name === route.screen)?.label;
+  const label = route.screen === 'cluster' ? null : screenDefinitions.find(({ name }) => name === route.screen)?.label;
   return [thingOf(route), label, cluster, 'Highwater'].filter(Boolean).join(' · ');
 }
 

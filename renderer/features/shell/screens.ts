@@ -16,7 +16,7 @@ import Send from '@lucide/svelte/icons/send';
 import Server from '@lucide/svelte/icons/server';
 import Settings from '@lucide/svelte/icons/settings';
 import Users from '@lucide/svelte/icons/users';
-import { screenFacts, type ScreenFacts, type ScreenName } from '../../state/screen-list.ts';
+import { screenDefinitions, type ScreenDefinition, type ScreenName } from '../../state/screen-list.ts';
 
 type Icon = Component<{ size?: number }>;
 
@@ -38,6 +38,5 @@ export const screenIcons: Readonly<Record<ScreenName, Icon>> = {
   settings: Settings,
 };
 
-export const screens: readonly (ScreenFacts & { readonly name: ScreenName; readonly icon: Icon })[] = screenFacts.map(
-  (facts) => ({ ...facts, icon: screenIcons[facts.name] }),
-);
+export const screens: readonly (ScreenDefinition & { readonly name: ScreenName; readonly icon: Icon })[] =
+  screenDefinitions.map((facts) => ({ ...facts, icon: screenIcons[facts.name] }));

@@ -13,7 +13,7 @@
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
-  import { inheritedOf, sourceWords } from '../../text/config-source.ts';
+  import { inheritedConfig, configSourceLabels } from '../../text/config-source.ts';
 
   type Props = { topic: string; config: ConfigView; onsaved: () => Promise<void>; onclose: () => void };
   const { topic, config, onsaved, onclose }: Props = $props();
@@ -30,7 +30,7 @@
 
   const note = $derived(topicConfigNotes[config.name]);
   const options = $derived(note?.options ?? (config.kind === 'boolean' ? ['true', 'false'] : null));
-  const inherited = $derived(inheritedOf(config));
+  const inherited = $derived(inheritedConfig(config));
   const changed = $derived(text !== (config.value ?? ''));
   const readable = $derived(readableValue(config.name, text));
   const request = (validateOnly: boolean, set: Record<string, string>, unset: string[]): Promise<null> =>
@@ -145,7 +145,7 @@
   <ol>
     {#each config.synonyms.length > 0 ? config.synonyms : [{ name: config.name, value: config.value, source: config.source }] as synonym, index (index)}
       <li class:wins={index === 0}>
-        <span class="from">{sourceWords[synonym.source].word}</span>
+        <span class="from">{configSourceLabels[synonym.source].word}</span>
         <span class="mono truncate">{synonym.value ?? '—'}</span>
         <span class="mono name truncate">{synonym.name}</span>
       </li>

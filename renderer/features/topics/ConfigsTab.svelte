@@ -14,7 +14,7 @@
   import SplitPane from '../../ui/SplitPane.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import ConfigEditor from './ConfigEditor.svelte';
-  import { inheritedOf, sourceWords } from '../../text/config-source.ts';
+  import { inheritedConfig, configSourceLabels } from '../../text/config-source.ts';
 
   const { topic }: { topic: string } = $props();
   const { cluster, router } = getPage();
@@ -44,7 +44,13 @@
       sortBy: (row) => row.name,
     },
     { id: 'value', label: 'Value', width: 250, grow: true, cell: valueCell, sortBy: (row) => row.value },
-    { id: 'source', label: 'Comes from', width: 110, cell: sourceCell, sortBy: (row) => sourceWords[row.source].order },
+    {
+      id: 'source',
+      label: 'Comes from',
+      width: 110,
+      cell: sourceCell,
+      sortBy: (row) => configSourceLabels[row.source].order,
+    },
     {
       id: 'default',
       label: 'Without override',
@@ -53,7 +59,7 @@
       spare: true,
       quiet: true,
       mono: true,
-      text: (row) => inheritedOf(row)?.value ?? '—',
+      text: (row) => inheritedConfig(row)?.value ?? '—',
       tip: 'The value without the topic’s override',
     },
   ];
@@ -67,7 +73,7 @@
   {#if readable}<span class="readable">{readable}</span>{/if}
 {/snippet}
 {#snippet sourceCell(row: ConfigView)}
-  {@const source = sourceWords[row.source]}
+  {@const source = configSourceLabels[row.source]}
   {#if row.source === 'default'}<span class="readable" data-tip={source.meaning}>{source.word}</span>
   {:else}<Badge tone={row.source === 'topic' ? 'accent' : 'plain'} tip={source.meaning}>{source.word}</Badge>{/if}
 {/snippet}

@@ -8,59 +8,59 @@
   import { RequestRefused } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { fieldTime } from '../../text/date-time.ts';
-  import { typedTime, zoneText } from '../../text/time-zone.ts';
+  import { formatDateTimeInput } from '../../text/date-time.ts';
+  import { parseDateTimeInput, zoneText } from '../../text/time-zone.ts';
   import { listed, plural, pluralEstimate } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import { type Cut, cutsAt, cutsAtTime, recordsBefore } from './delete-cuts.ts';
+  import { type DeletionOffset, deletionOffsets, deletionOffsetsAtTime, recordsBefore } from './delete-cuts.ts';
 
   type Props = { open: boolean; topic: string; partitions: readonly PartitionView[]; only?: number | null };
   let { open = $bindable(), topic, partitions, only = null }: Props = $props();
   const { cluster, notices } = getPage();
 
-  type Way = 'all' | 'time' | 'offset';
-  let way = $state<Way>('time');
+  type DeleteMode = 'all' | 'time' | 'offset';
+  let mode = $state<DeleteMode>('time');
   let partition = $state<number | null>(null);
   let time = $state('');
   let offset = $state(0);
   /** The offsets for the selected time. They are requested once per time value, not on every partition update. */
-  const found = new Loaded<readonly Cut[]>();
+  const found = new Loaded<readonly DeletionOffset[]>();
   $effect(() => {
     if (!open) return;
     partition = only;
-    time = fieldTime(Date.now() - 3_600_000).slice(0, 'YYYY-MM-DDThh:mm'.length);
+    time = formatDateTimeInput(Date.now() - 3_600_000).slice(0, 'YYYY-MM-DDThh:mm'.length);
     found.refusal = null;
   });
   const chosen = $derived(partitions.filter((one) => partition === null || one.partition === partition));
-  const wallMs = $derived(way === 'time' ? typedTime(time) : NaN);
+  const wallMs = $derived(mode === 'time' ? parseDateTimeInput(time) : NaN);
   $effect(() => {
     if (!open || Number.isNaN(wallMs)) return;
     const asked = untrack(() => partitions);
     const offsets = cluster.bridge.request('topic.offsetsAt', { topic, wallMs });
     void found.load(
-      offsets.then((answer) => cutsAtTime(asked, answer.offsets)),
+      offsets.then((answer) => deletionOffsetsAtTime(asked, answer.offsets)),
       { forget: true },
     );
   });
   /** The offset to delete up to in each partition, or null while it is unknown. */
-  const before = $derived.by((): readonly Cut[] | null => {
-    if (way !== 'time') return cutsAt(chosen, way === 'all' ? null : offset);
+  const before = $derived.by((): readonly DeletionOffset[] | null => {
+    if (mode !== 'time') return deletionOffsets(chosen, mode === 'all' ? null : offset);
     if (Number.isNaN(wallMs)) return null;
     return found.value?.filter((cut) => partition === null || cut.partition === partition) ?? null;
   });
-  const going = $derived(recordsBefore(before ?? [], partitions));
+  const recordCount = $derived(recordsBefore(before ?? [], partitions));
 
   async function remove(): Promise<void> {
     if (before === null) return;
     // Capture the count now, because it drops to zero once the records are deleted.
-    const count = going;
+    const count = recordCount;
     const { results } = await cluster.bridge.request('topic.deleteRecords', {
       topic,
-      before: before.map((one) => ({ partition: one.partition, offset: way === 'all' ? -1 : one.offset })),
+      before: before.map((one) => ({ partition: one.partition, offset: mode === 'all' ? -1 : one.offset })),
     });
     const refusals = results.filter((result) => result.code !== 'NONE');
     const [refused] = refusals;
@@ -87,7 +87,7 @@
     submit="Delete records"
     close="Keep them"
     danger
-    disabled={before === null || going === 0}
+    disabled={before === null || recordCount === 0}
     bind:refusal={found.refusal}
   >
     <Field label="Partition">
@@ -101,20 +101,20 @@
     <div class="way">
       <Segmented
         label="Up to where"
-        value={way}
+        value={mode}
         choices={[
           { value: 'time', label: 'Older than a time' },
           { value: 'offset', label: 'Before an offset' },
           { value: 'all', label: 'Everything' },
         ]}
-        onchange={(value) => (way = value)}
+        onchange={(value) => (mode = value)}
       />
     </div>
-    {#if way === 'time'}
+    {#if mode === 'time'}
       <Field label="Time" hint="of the records' timestamps, in {zoneText()}">
         {#snippet control(props)}<input {...props} type="datetime-local" bind:value={time} />{/snippet}
       </Field>
-    {:else if way === 'offset'}
+    {:else if mode === 'offset'}
       <NumberField label="Offset" hint="the first to keep" min={0} required bind:value={offset} />
     {/if}
     <ul class="consequences">
@@ -125,7 +125,7 @@
             : found.loading
               ? 'Looking for the records of that time…'
               : 'Not known how many records are older.'
-          : `${pluralEstimate(going, 'record')} will be deleted from ${plural(chosen.length, 'partition')}.`}
+          : `${pluralEstimate(recordCount, 'record')} will be deleted from ${plural(chosen.length, 'partition')}.`}
       </li>
       <li>Groups with offsets before the new log start continue by their auto.offset.reset. This can't be undone.</li>
     </ul>

@@ -1,7 +1,7 @@
 <!-- Confirms the deletion of topics, which cannot be undone, and lists its consequences. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { bytesGone, recordsGone } from './deletion-sums.ts';
+  import { totalBytesText, totalRecordsText } from './deletion-sums.ts';
   import { listed, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -51,7 +51,7 @@
         {plural(partitions.length, 'partition')} on {plural(
           new Set(replicas.map(({ brokerId }) => brokerId)).size,
           'broker',
-        )}, {recordsGone(partitions)}, {bytesGone(replicas)} with all replicas.
+        )}, {totalRecordsText(partitions)}, {totalBytesText(replicas)} with all replicas.
       </li>
       <li>
         {groups.length === 0

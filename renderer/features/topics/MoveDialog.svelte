@@ -18,14 +18,14 @@
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import {
     nameOf,
-    type Plan,
-    planFor,
+    type MovePlan,
+    planMoves,
     preferLeader,
     replicasOf,
     toggleReplica,
-    wantedOf,
-    weightOf,
-    type Wish,
+    targetReplicas,
+    moveCost,
+    type MoveGoal,
   } from './move-plan.ts';
 
   const { cluster, screen } = getPage();
@@ -47,16 +47,16 @@
   const isOneTopic = $derived(asked !== null && 'topics' in asked && asked.topics.length === 1);
   const brokers = $derived(model.current.brokers.map((broker) => broker.id));
 
-  let plan = $state.raw<Plan>(new Map());
+  let plan = $state.raw<MovePlan>(new Map());
   let stuck = $state.raw<readonly string[]>([]);
   /** The last plan that was submitted. Its moves may still be in progress. */
-  let sent = $state.raw<Plan>(new Map());
+  let sent = $state.raw<MovePlan>(new Map());
   let factor = $state<number | null>(null);
   let throttle = $state(0);
   let refusal = $state.raw<Refusal | null>(null);
   let note = $state('');
 
-  const weight = $derived(weightOf(plan, rows));
+  const cost = $derived(moveCost(plan, rows));
   const moving = $derived(rows.filter(({ move }) => move !== undefined));
   const hasArrived = $derived(
     sent.size > 0 &&
@@ -73,14 +73,14 @@
     untrack(() => {
       [plan, stuck, sent, refusal, note] = [new Map(), [], new Map(), null, ''];
       factor = null;
-      if (request !== null && 'offBroker' in request) wish({ kind: 'empty', brokerId: request.offBroker });
+      if (request !== null && 'offBroker' in request) generatePlan({ kind: 'empty', brokerId: request.offBroker });
     });
   });
 
   /** Generates a plan, leaving out partitions that are already being reassigned. */
-  function wish(what: Wish): void {
+  function generatePlan(what: MoveGoal): void {
     const still = rows.filter(({ move }) => move === undefined);
-    ({ plan, stuck } = planFor(what, still, model.current.brokers));
+    ({ plan, stuck } = planMoves(what, still, model.current.brokers));
     note = plan.size === 0 && stuck.length === 0 ? 'Nothing has to change for that.' : '';
   }
 
@@ -136,7 +136,7 @@
 </script>
 
 {#snippet wantedCell(row: PartitionView)}
-  {@const wanted = wantedOf(plan, row)}
+  {@const wanted = targetReplicas(plan, row)}
   <span class="choices" class:changed={plan.has(nameOf(row))}>
     {#each brokers as id (id)}
       <label
@@ -159,10 +159,10 @@
   {:else}
     <select
       aria-label="Preferred leader of {isOneTopic ? 'partition' : row.topic} {row.partition}"
-      value={wantedOf(plan, row)[0]}
+      value={targetReplicas(plan, row)[0]}
       onchange={(event) => (plan = preferLeader(plan, row, Number(event.currentTarget.value)))}
     >
-      {#each wantedOf(plan, row) as id (id)}<option value={id}>broker {id}</option>{/each}
+      {#each targetReplicas(plan, row) as id (id)}<option value={id}>broker {id}</option>{/each}
     </select>
   {/if}
 {/snippet}
@@ -192,7 +192,7 @@
         <Button
           size="small"
           tip="Evens out the replica counts with as few moves as possible"
-          onclick={() => wish({ kind: 'even' })}>Spread evenly</Button
+          onclick={() => generatePlan({ kind: 'even' })}>Spread evenly</Button
         >
         <label
           >Take off broker
@@ -200,7 +200,7 @@
             aria-label="Take off broker"
             value=""
             onchange={(event) => {
-              wish({ kind: 'empty', brokerId: Number(event.currentTarget.value) });
+              generatePlan({ kind: 'empty', brokerId: Number(event.currentTarget.value) });
               event.currentTarget.value = '';
             }}
           >
@@ -216,7 +216,7 @@
           width={52}
           bind:value={factor}
           onchange={(value) => {
-            if (value !== null) wish({ kind: 'factor', factor: value });
+            if (value !== null) generatePlan({ kind: 'factor', factor: value });
           }}
         />
       </div>
@@ -226,11 +226,11 @@
     </div>
     <p class="note" role="status">
       {#if plan.size === 0}{note || (moving.length > 0 ? '' : 'Select the brokers for each partition.')}
-      {:else if weight.byBroker.size === 0}{plural(plan.size, 'partition')}
+      {:else if cost.byBroker.size === 0}{plural(plan.size, 'partition')}
         {plan.size === 1 ? 'changes' : 'change'}, nothing is copied.
       {:else}{plural(plan.size, 'partition')}
-        {plan.size === 1 ? 'changes' : 'change'}: {weight.isPartial ? 'at least ' : ''}{formatBytes(weight.bytes)} are copied,
-        {[...weight.byBroker].map(([id, bytes]) => `${formatBytes(bytes)} to broker ${id}`).join(', ')}.{/if}
+        {plan.size === 1 ? 'changes' : 'change'}: {cost.isPartial ? 'at least ' : ''}{formatBytes(cost.bytes)} are copied,
+        {[...cost.byBroker].map(([id, bytes]) => `${formatBytes(bytes)} to broker ${id}`).join(', ')}.{/if}
       {#if tooFew}<span class="degraded">A single replica is lost with its broker.</span>{/if}
       {#if stuck.length > 0}<span class="degraded"
           >{plural(stuck.length, 'partition')} can’t leave, such as {stuck[0]}: every other broker has it already.</span

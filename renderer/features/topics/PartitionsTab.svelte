@@ -5,7 +5,7 @@
   import { isLeaderless, isOffline, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
   import { moveProgress } from './partition-moves.ts';
   import { formatBytes, formatCount, formatPercent, formatRate, listed, unknown } from '../../text/format.ts';
-  import { copyingReplicaLook, deadLeaderLook, replicaLooks } from '../../state/standings.ts';
+  import { copyingReplicaStyle, deadLeaderStyle, replicaStatusStyles } from '../../state/standings.ts';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from '../quorum/EpochMark.svelte';
@@ -115,7 +115,7 @@
 {#snippet leaderCell(row: PartitionView)}
   {#if isOffline(row)}<StateGlyph shape="ring" tone="lost" /><span class="lost">no leader</span>
   {:else if isLeaderless(row)}
-    <StateGlyph shape={deadLeaderLook.shape} tone="lost" /><span class="lost" data-tip={deadLeaderLook.meaning}
+    <StateGlyph shape={deadLeaderStyle.shape} tone="lost" /><span class="lost" data-tip={deadLeaderStyle.meaning}
       >broker {row.leader}, down</span
     >
   {:else}<StateGlyph shape="diamond" tone="accent" />broker {row.leader}{#if row.leader !== preferredLeader(row)}<span
@@ -127,7 +127,7 @@
 {#snippet replicasCell(row: PartitionView)}
   {#each row.replicas as replica (replica.brokerId)}
     {@const isCopied = replica.state === 'lagging' && row.move?.adding.includes(replica.brokerId)}
-    {@const look = isCopied ? copyingReplicaLook : replicaLooks[replica.state]}
+    {@const look = isCopied ? copyingReplicaStyle : replicaStatusStyles[replica.state]}
     <span class="replica" data-tip="Broker {replica.brokerId}: {look.word}. {look.meaning}"
       ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{replica.brokerId}</span
     >

@@ -5,7 +5,7 @@
   import { formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import { groupLook } from '../groups/group-rows.ts';
+  import { groupStatusStyle } from '../groups/group-rows.ts';
 
   const { topic, groups }: { topic: string; groups: readonly GroupView[] } = $props();
   const { router } = getPage();
@@ -27,7 +27,7 @@
       id: 'state',
       label: 'State',
       width: 150,
-      text: (group) => groupLook(group.state).word,
+      text: (group) => groupStatusStyle(group.state).word,
       sortBy: (group) => group.state,
     },
     {

@@ -3,8 +3,8 @@
   import Plus from '@lucide/svelte/icons/plus';
   import { topicsDeletedMax } from '../../../main/contract/endpoints/cluster.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { orderOf } from '../../state/cluster-model.ts';
-  import { type Condition, conditionOf, nothingShown } from '../../state/matrix-rows.ts';
+  import { nameSortKey } from '../../state/cluster-model.ts';
+  import { type HealthFilter, parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
   import { moveText } from './partition-moves.ts';
   import { rateText } from '../../state/rate-sum.ts';
   import { type TopicRow, TopicRows } from './topic-rows.ts';
@@ -28,7 +28,7 @@
   const sums = new TopicRows();
   const rows = $derived(sums.of(model.current.topics, model.current.partitions));
   const filter = $derived(router.query('filter'));
-  const condition = $derived(conditionOf(router.query('show')));
+  const condition = $derived(parseHealthFilter(router.query('show')));
   const words = $derived(filter.toLowerCase().split(/\s+/).filter(Boolean));
   const matching = $derived(rows.filter((row) => words.every((word) => row.topic.toLowerCase().includes(word))));
   const named = $derived(
@@ -45,7 +45,7 @@
 
   let sort = $state<Sort | null>({ column: 'topic', descending: false });
 
-  const choices = $derived<readonly Choice<Condition>[]>([
+  const choices = $derived<readonly Choice<HealthFilter>[]>([
     { value: 'all', label: 'All', count: formatCount(named.length) },
     {
       value: 'under-replicated',
@@ -80,7 +80,7 @@
       cell: markCell,
       tip: 'x selects the topic, so that several can be moved or deleted together',
     },
-    { id: 'topic', label: 'Topic', width: 220, grow: true, cell: nameCell, sortBy: (row) => orderOf(row.topic) },
+    { id: 'topic', label: 'Topic', width: 220, grow: true, cell: nameCell, sortBy: (row) => nameSortKey(row.topic) },
     {
       id: 'health',
       label: 'Replicas',
@@ -236,7 +236,7 @@
 >
   {#snippet empty()}
     {#if total > 0}
-      <EmptyState title={nothingShown('topic', filter, condition)}>
+      <EmptyState title={emptyListTitle('topic', filter, condition)}>
         Looked at {plural(condition === 'all' ? total : rows.length, 'topic')}{condition === 'all' && hiddenInternal > 0
           ? `; ${plural(hiddenInternal, 'internal one')} hidden`
           : ''}.

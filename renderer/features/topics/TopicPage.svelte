@@ -5,7 +5,7 @@
   import { isOffline } from '../../state/matrix-rows.ts';
   import { rateText } from '../../state/rate-sum.ts';
   import { topicRow } from './topic-rows.ts';
-  import { absenceText } from '../../text/external-words.ts';
+  import { missingTopicText } from '../../text/external-words.ts';
   import { formatCount, formatPercent, plural } from '../../text/format.ts';
   import { topicSum } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -167,7 +167,7 @@
   <UncleanElectionDialog bind:open={uncleanOpen} {topic} />
 {:else}
   <EmptyState title="There is no topic {topic}">
-    {absenceText(model.current.facts)}
+    {missingTopicText(model.current.facts)}
     {#snippet actions()}<Button look="primary" onclick={() => router.go('topics')}>Show all topics</Button>{/snippet}
   </EmptyState>
 {/if}

@@ -3,7 +3,7 @@
   import type { ElectionLoss } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { lossOf, lossWords, totalLoss } from './election-losses.ts';
+  import { lossOf, lossText, totalLossText } from './election-losses.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -79,7 +79,7 @@
   >
 {/snippet}
 {#snippet lossCell(row: ElectionLoss)}
-  <span class={lossOf(row) === 0 ? 'quiet' : 'lost'}>{lossWords(row)}</span>
+  <span class={lossOf(row) === 0 ? 'quiet' : 'lost'}>{lossText(row)}</span>
 {/snippet}
 
 <Dialog
@@ -108,7 +108,7 @@
     </div>
     <ul class="consequences">
       <li role="status">
-        {#if chosen.length > 0}{totalLoss(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
+        {#if chosen.length > 0}{totalLossText(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
             (each) => lossOf(each) !== 0,
           )
             ? ', also records that were acknowledged with acks=all'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { aPartition } from '../../state/fixtures.test-data.ts';
-import { cutsAt, cutsAtTime, recordsBefore } from './delete-cuts.ts';
+import { deletionOffsets, deletionOffsetsAtTime, recordsBefore } from './delete-cuts.ts';
 
 const partitions = [
   aPartition('orders', 0, { logStartOffset: 10, highWatermark: 100 }),
@@ -8,15 +8,15 @@ const partitions = [
 ];
 
 test("clamps the offset to each partition's log start offset and high watermark", () => {
-  const cuts = cutsAt(partitions, 70);
+  const cuts = deletionOffsets(partitions, 70);
   expect(cuts.map(({ offset }) => offset)).toEqual([70, 50]);
   expect(recordsBefore(cuts, partitions)).toBe(110);
-  expect(recordsBefore(cutsAt(partitions, 5), partitions)).toBe(5);
-  expect(recordsBefore(cutsAt(partitions, null), partitions)).toBe(140);
+  expect(recordsBefore(deletionOffsets(partitions, 5), partitions)).toBe(5);
+  expect(recordsBefore(deletionOffsets(partitions, null), partitions)).toBe(140);
 });
 
 test('does not count records that were written after the time lookup', () => {
-  const cuts = cutsAtTime(partitions, [
+  const cuts = deletionOffsetsAtTime(partitions, [
     { partition: 0, offset: 40 },
     { partition: 1, offset: -1 },
   ]);
@@ -26,5 +26,5 @@ test('does not count records that were written after the time lookup', () => {
 });
 
 test('skips a partition that is missing from the time lookup', () => {
-  expect(cutsAtTime(partitions, [{ partition: 0, offset: 40 }])).toEqual([{ partition: 0, offset: 40 }]);
+  expect(deletionOffsetsAtTime(partitions, [{ partition: 0, offset: 40 }])).toEqual([{ partition: 0, offset: 40 }]);
 });

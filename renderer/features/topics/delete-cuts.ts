@@ -3,10 +3,13 @@
 import type { PartitionView } from '../../../main/contract/views.ts';
 
 /** All records of the partition before `offset` are deleted. */
-export type Cut = { readonly partition: number; readonly offset: number };
+export type DeletionOffset = { readonly partition: number; readonly offset: number };
 
 /** Clamps `offset` to each partition's range. A null offset means the high watermark. */
-export function cutsAt(partitions: readonly PartitionView[], offset: number | null): readonly Cut[] {
+export function deletionOffsets(
+  partitions: readonly PartitionView[],
+  offset: number | null,
+): readonly DeletionOffset[] {
   return partitions.map((one) => {
     const end = one.highWatermark ?? 0;
     return { partition: one.partition, offset: Math.max(one.logStartOffset ?? 0, Math.min(end, offset ?? end)) };
@@ -18,7 +21,10 @@ export function cutsAt(partitions: readonly PartitionView[], offset: number | nu
  * if all its records are older. `partitions` must be the state at the time of the lookup, so that later records are
  * kept. Partitions missing from `found` are left alone.
  */
-export function cutsAtTime(partitions: readonly PartitionView[], found: readonly Cut[]): readonly Cut[] {
+export function deletionOffsetsAtTime(
+  partitions: readonly PartitionView[],
+  found: readonly DeletionOffset[],
+): readonly DeletionOffset[] {
   const offsets = new Map(found.map(({ partition, offset }) => [partition, offset]));
   return partitions.flatMap(({ partition, highWatermark }) => {
     const offset = offsets.get(partition);
@@ -27,7 +33,7 @@ export function cutsAtTime(partitions: readonly PartitionView[], found: readonly
   });
 }
 
-export function recordsBefore(cuts: readonly Cut[], partitions: readonly PartitionView[]): number {
+export function recordsBefore(cuts: readonly DeletionOffset[], partitions: readonly PartitionView[]): number {
   const starts = new Map(partitions.map(({ partition, logStartOffset }) => [partition, logStartOffset ?? 0]));
   return cuts.reduce((sum, { partition, offset }) => sum + Math.max(0, offset - (starts.get(partition) ?? offset)), 0);
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
-import { bytesGone, recordsGone } from './deletion-sums.ts';
+import { totalBytesText, totalRecordsText } from './deletion-sums.ts';
 
 const replica = (sizeBytes: number | null): ReplicaView => ({
   brokerId: 1,
@@ -24,11 +24,11 @@ const partition = (logEndOffset: number | null): PartitionView => ({
 });
 
 test('marks record and byte totals as partial or unknown when values are missing', () => {
-  expect(recordsGone([partition(1010), partition(10)])).toBe('≈ 1,000 records');
-  expect(recordsGone([partition(1010), partition(null)])).toBe('at least 1,000 records');
-  expect(recordsGone([partition(null)])).toBe('an unknown number of records');
-  expect(recordsGone([])).toBe('0 records');
-  expect(bytesGone([replica(2000), replica(1000)])).toBe('3 KB');
-  expect(bytesGone([replica(2000), replica(null)])).toBe('at least 2 KB');
-  expect(bytesGone([replica(null)])).toBe('an unknown size');
+  expect(totalRecordsText([partition(1010), partition(10)])).toBe('≈ 1,000 records');
+  expect(totalRecordsText([partition(1010), partition(null)])).toBe('at least 1,000 records');
+  expect(totalRecordsText([partition(null)])).toBe('an unknown number of records');
+  expect(totalRecordsText([])).toBe('0 records');
+  expect(totalBytesText([replica(2000), replica(1000)])).toBe('3 KB');
+  expect(totalBytesText([replica(2000), replica(null)])).toBe('at least 2 KB');
+  expect(totalBytesText([replica(null)])).toBe('an unknown size');
 });

@@ -4,13 +4,13 @@ import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts
 import { recordsOf } from './topic-rows.ts';
 import { formatBytes, plural, pluralEstimate } from '../../text/format.ts';
 
-export function recordsGone(partitions: readonly PartitionView[]): string {
+export function totalRecordsText(partitions: readonly PartitionView[]): string {
   const { sum, isWhole, isKnown } = sumOf(partitions.map(recordsOf));
   if (!isKnown) return 'an unknown number of records';
   return isWhole ? pluralEstimate(sum, 'record') : `at least ${plural(sum, 'record')}`;
 }
 
-export function bytesGone(replicas: readonly ReplicaView[]): string {
+export function totalBytesText(replicas: readonly ReplicaView[]): string {
   const { sum, isWhole, isKnown } = sumOf(replicas.map(({ sizeBytes }) => sizeBytes));
   if (!isKnown) return 'an unknown size';
   return isWhole ? formatBytes(sum) : `at least ${formatBytes(sum)}`;

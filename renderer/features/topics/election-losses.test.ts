@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lossWords, totalLoss } from './election-losses.ts';
+import { lossText, totalLossText } from './election-losses.ts';
 
 const loss = (logEndOffset: number | null, lastEndOffset: number | null) => ({
   partition: 0,
@@ -9,13 +9,13 @@ const loss = (logEndOffset: number | null, lastEndOffset: number | null) => ({
 });
 
 test('never reports an unknown loss as no loss', () => {
-  expect(lossWords(loss(1000, 27_000))).toBe('26,000 records');
-  expect(lossWords(loss(1000, 1000))).toBe('nothing');
-  expect(lossWords(loss(null, 1000))).toBe('not known');
-  expect(lossWords(loss(1000, null))).toBe('not known');
-  expect(totalLoss([loss(1000, 27_000), loss(5, 5)])).toBe('Up to 26,000 records may be lost');
-  expect(totalLoss([loss(1000, 27_000), loss(5, null)])).toBe('At least 26,000 records may be lost');
-  expect(lossWords(loss(7, 8))).toBe('1 record');
-  expect(totalLoss([loss(5, null)])).toBe('An unknown number of records may be lost');
-  expect(totalLoss([loss(5, 5)])).toBe('No loss is expected');
+  expect(lossText(loss(1000, 27_000))).toBe('26,000 records');
+  expect(lossText(loss(1000, 1000))).toBe('nothing');
+  expect(lossText(loss(null, 1000))).toBe('not known');
+  expect(lossText(loss(1000, null))).toBe('not known');
+  expect(totalLossText([loss(1000, 27_000), loss(5, 5)])).toBe('Up to 26,000 records may be lost');
+  expect(totalLossText([loss(1000, 27_000), loss(5, null)])).toBe('At least 26,000 records may be lost');
+  expect(lossText(loss(7, 8))).toBe('1 record');
+  expect(totalLossText([loss(5, null)])).toBe('An unknown number of records may be lost');
+  expect(totalLossText([loss(5, 5)])).toBe('No loss is expected');
 });

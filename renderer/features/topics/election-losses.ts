@@ -8,14 +8,14 @@ export function lossOf({ logEndOffset, lastEndOffset }: ElectionLoss): number | 
   return logEndOffset === null || lastEndOffset === null ? null : Math.max(0, lastEndOffset - logEndOffset);
 }
 
-export function lossWords(loss: ElectionLoss): string {
+export function lossText(loss: ElectionLoss): string {
   if (loss.brokerId === null) return '';
   const lost = lossOf(loss);
   return lost === null ? 'not known' : lost === 0 ? 'nothing' : plural(lost, 'record');
 }
 
 /** Summarizes the losses, for example “Up to 26,000 records may be lost”. */
-export function totalLoss(losses: readonly ElectionLoss[]): string {
+export function totalLossText(losses: readonly ElectionLoss[]): string {
   const known = losses.reduce((sum, loss) => sum + (lossOf(loss) ?? 0), 0);
   const isWhole = losses.every((loss) => lossOf(loss) !== null);
   if (isWhole) return known === 0 ? 'No loss is expected' : `Up to ${plural(known, 'record')} may be lost`;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import { aPartition } from '../../state/fixtures.test-data.ts';
-import { type Plan, planFor, preferLeader, toggleReplica, wantedOf, weightOf } from './move-plan.ts';
+import { type MovePlan, planMoves, preferLeader, toggleReplica, targetReplicas, moveCost } from './move-plan.ts';
 
 const sized = (brokerId: number, sizeBytes: number) => ({
   brokerId,
@@ -11,31 +11,31 @@ const sized = (brokerId: number, sizeBytes: number) => ({
   sizeBytes,
 });
 const partition = aPartition('orders', 0, { replicas: [sized(1, 100), sized(2, 100)], inSyncReplicas: [1, 2] });
-const none: Plan = new Map();
+const none: MovePlan = new Map();
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, rack: null, process, registration: 'active' }) as BrokerView;
 
 test('toggles replicas, never removes the last one, and drops unchanged partitions from the plan', () => {
   const added = toggleReplica(none, partition, 3);
-  expect(wantedOf(added, partition)).toEqual([1, 2, 3]);
+  expect(targetReplicas(added, partition)).toEqual([1, 2, 3]);
   expect(toggleReplica(added, partition, 3).size).toBe(0);
   const one = toggleReplica(none, partition, 1);
-  expect(wantedOf(one, partition)).toEqual([2]);
+  expect(targetReplicas(one, partition)).toEqual([2]);
   expect(toggleReplica(one, partition, 2)).toBe(one);
-  expect(wantedOf(preferLeader(none, partition, 2), partition)).toEqual([2, 1]);
+  expect(targetReplicas(preferLeader(none, partition, 2), partition)).toEqual([2, 1]);
 });
 
 test('counts only added replicas as bytes to copy', () => {
   const moved = toggleReplica(toggleReplica(none, partition, 3), partition, 2);
-  expect(weightOf(moved, [partition])).toEqual({ bytes: 100, byBroker: new Map([[3, 100]]), isPartial: false });
-  expect(weightOf(preferLeader(none, partition, 2), [partition]).bytes).toBe(0);
+  expect(moveCost(moved, [partition])).toEqual({ bytes: 100, byBroker: new Map([[3, 100]]), isPartial: false });
+  expect(moveCost(preferLeader(none, partition, 2), [partition]).bytes).toBe(0);
 });
 
 test('a plan to empty a broker covers all topics and lists the partitions that cannot move', () => {
   const other = aPartition('payments', 3, { replicas: [sized(2, 7)], leader: 2, inSyncReplicas: [2] });
   const whole = aPartition('audit', 0, { replicas: [sized(1, 1), sized(2, 1), sized(3, 1)] });
   const brokers = [broker(1), broker(2), broker(3), broker(4, 'unreachable')];
-  const { plan, stuck } = planFor({ kind: 'empty', brokerId: 2 }, [partition, other, whole], brokers);
+  const { plan, stuck } = planMoves({ kind: 'empty', brokerId: 2 }, [partition, other, whole], brokers);
   expect(plan.get('orders-0')).toEqual([1, 3]);
   expect(plan.get('payments-3')).not.toContain(4);
   expect(stuck).toEqual(['audit-0']);

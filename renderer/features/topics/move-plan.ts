@@ -7,10 +7,10 @@ import { planEven, planReplicationFactor } from '../../../main/core/replica-bala
 import { type PlacedPartition, planLeaving, type SpreadBroker } from '../../../main/core/replica-spread.ts';
 
 /** Target replicas by `topic-partition`, with the preferred leader first. Contains only partitions that change. */
-export type Plan = ReadonlyMap<string, readonly number[]>;
+export type MovePlan = ReadonlyMap<string, readonly number[]>;
 
 /** The goal of a generated plan: spread replicas evenly, change the replication factor, or empty a broker. */
-export type Wish =
+export type MoveGoal =
   | { readonly kind: 'even' }
   | { readonly kind: 'factor'; readonly factor: number }
   | { readonly kind: 'empty'; readonly brokerId: number };
@@ -21,23 +21,23 @@ export function replicasOf(partition: PartitionView): readonly number[] {
   return partition.replicas.map((replica) => replica.brokerId);
 }
 
-export function wantedOf(plan: Plan, partition: PartitionView): readonly number[] {
+export function targetReplicas(plan: MovePlan, partition: PartitionView): readonly number[] {
   return plan.get(nameOf(partition)) ?? replicasOf(partition);
 }
 
 /** Adds a broker to the end of the replica list, or removes it. The only remaining replica cannot be removed. */
-export function toggleReplica(plan: Plan, partition: PartitionView, brokerId: number): Plan {
-  const wanted = wantedOf(plan, partition);
+export function toggleReplica(plan: MovePlan, partition: PartitionView, brokerId: number): MovePlan {
+  const wanted = targetReplicas(plan, partition);
   const next = wanted.includes(brokerId) ? wanted.filter((id) => id !== brokerId) : [...wanted, brokerId];
   return next.length === 0 ? plan : withWanted(plan, partition, next);
 }
 
-export function preferLeader(plan: Plan, partition: PartitionView, brokerId: number): Plan {
-  const rest = wantedOf(plan, partition).filter((id) => id !== brokerId);
+export function preferLeader(plan: MovePlan, partition: PartitionView, brokerId: number): MovePlan {
+  const rest = targetReplicas(plan, partition).filter((id) => id !== brokerId);
   return withWanted(plan, partition, [brokerId, ...rest]);
 }
 
-function withWanted(plan: Plan, partition: PartitionView, wanted: readonly number[]): Plan {
+function withWanted(plan: MovePlan, partition: PartitionView, wanted: readonly number[]): MovePlan {
   const next = new Map(plan);
   if (wanted.join() === replicasOf(partition).join()) next.delete(nameOf(partition));
   else next.set(nameOf(partition), wanted);
@@ -48,33 +48,33 @@ function withWanted(plan: Plan, partition: PartitionView, wanted: readonly numbe
  * Generates a plan for the partitions, using only brokers that are up. `stuck` lists the partitions that cannot leave a
  * broker because all other brokers already hold them.
  */
-export function planFor(
-  wish: Wish,
+export function planMoves(
+  goal: MoveGoal,
   partitions: readonly PartitionView[],
   brokers: readonly BrokerView[],
-): { readonly plan: Plan; readonly stuck: readonly string[] } {
+): { readonly plan: MovePlan; readonly stuck: readonly string[] } {
   const placed = partitions.map((each): PlacedPartition => ({
     topic: each.topic,
     partition: each.partition,
     replicas: replicasOf(each),
   }));
   const up = brokers.filter(isUp).map(({ id, rack }): SpreadBroker => ({ id, rack }));
-  const asPlan = (moves: readonly PlacedPartition[]): Plan =>
+  const asPlan = (moves: readonly PlacedPartition[]): MovePlan =>
     new Map(moves.map(({ topic, partition, replicas }) => [partitionName(topic, partition), replicas]));
-  switch (wish.kind) {
+  switch (goal.kind) {
     case 'even':
       return { plan: asPlan(planEven(placed, up)), stuck: [] };
     case 'factor':
-      return { plan: asPlan(planReplicationFactor(placed, wish.factor, up)), stuck: [] };
+      return { plan: asPlan(planReplicationFactor(placed, goal.factor, up)), stuck: [] };
     case 'empty': {
-      const others = up.filter(({ id }) => id !== wish.brokerId);
-      const { moves, stuck } = planLeaving(placed, wish.brokerId, others);
+      const others = up.filter(({ id }) => id !== goal.brokerId);
+      const { moves, stuck } = planLeaving(placed, goal.brokerId, others);
       return { plan: asPlan(moves), stuck: stuck.map(({ topic, partition }) => partitionName(topic, partition)) };
     }
   }
 }
 
-export type Weight = {
+export type MoveCost = {
   readonly bytes: number;
   /** Bytes to copy, by destination broker. */
   readonly byBroker: ReadonlyMap<number, number>;
@@ -82,7 +82,7 @@ export type Weight = {
   readonly isPartial: boolean;
 };
 
-export function weightOf(plan: Plan, partitions: readonly PartitionView[]): Weight {
+export function moveCost(plan: MovePlan, partitions: readonly PartitionView[]): MoveCost {
   const byBroker = new Map<number, number>();
   let bytes = 0;
   let isPartial = false;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { modelOf } from '../../state/cluster-model.ts';
-import { clusterStanding } from '../../state/cluster-standing.ts';
+import { clusterStatus } from '../../state/cluster-standing.ts';
 import { aPartition, aView } from '../../state/fixtures.test-data.ts';
 import { isUnderReplicated } from '../../state/matrix-rows.ts';
 import { moveProgress, moveText } from './partition-moves.ts';
@@ -27,5 +27,5 @@ test('reports the fraction of bytes that has been copied', () => {
 test('a partition being reassigned is not under-replicated while its original replicas are in sync', () => {
   expect(isUnderReplicated(moving)).toBe(false);
   expect(isUnderReplicated({ ...moving, inSyncReplicas: [1] })).toBe(true);
-  expect(clusterStanding(modelOf(aView({ partitions: [moving] })))).toBe('ready');
+  expect(clusterStatus(modelOf(aView({ partitions: [moving] })))).toBe('ready');
 });

@@ -11,7 +11,7 @@
   import { isTransactionEntry, transactionSentence } from '../../../main/rehearsal/timeline/transaction-sentences.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { formatMoment } from '../../text/date-time.ts';
+  import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, formatPeriod, plural, unknown } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -21,7 +21,7 @@
   import KeyValueList from '../../ui/KeyValueList.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
-  import { transactionLook } from './transaction-looks.ts';
+  import { transactionStatusStyle } from './transaction-looks.ts';
 
   type Props = { transaction: TransactionView; onclose: () => void; onchanged: () => Promise<void> };
   const { transaction, onclose, onchanged }: Props = $props();
@@ -30,7 +30,7 @@
   const eventsShown = 12;
 
   const transactionalId = $derived(transaction.transactionalId);
-  const look = $derived(transactionLook(transaction.state));
+  const look = $derived(transactionStatusStyle(transaction.state));
   const partitions = new Loaded<readonly TransactionPartition[]>();
   $effect(() => {
     // `transaction` is replaced on every refresh of the list, so the partitions are reloaded at the same rate.
@@ -82,7 +82,7 @@
         },
         {
           key: 'Begun',
-          value: transaction.startedWallMs === null ? unknown : formatMoment(transaction.startedWallMs),
+          value: transaction.startedWallMs === null ? unknown : formatTimestamp(transaction.startedWallMs),
         },
         { key: 'Timeout', value: formatPeriod(transaction.timeoutMs) },
         { key: 'Coordinator', value: `broker ${transaction.coordinator}` },
@@ -142,7 +142,7 @@
   <ol tabindex="0" aria-label="Last events of the transaction">
     {#each events as event (event.id)}
       <li>
-        <time>{formatMoment(event.wallMs)}</time>
+        <time>{formatTimestamp(event.wallMs)}</time>
         <a href={router.href('events', [], { event: event.id })}
           >{isTransactionEntry(event.entry) ? transactionSentence(event.entry) : ''}</a
         >

@@ -18,7 +18,7 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import Lanes from '../drills/Lanes.svelte';
   import HangingDialog from './HangingDialog.svelte';
-  import { transactionLook } from './transaction-looks.ts';
+  import { transactionStatusStyle } from './transaction-looks.ts';
   import TransactionDetails from './TransactionDetails.svelte';
 
   const { cluster, router } = getPage();
@@ -74,7 +74,7 @@
 </script>
 
 {#snippet stateCell(row: TransactionView)}
-  {@const look = transactionLook(row.state)}
+  {@const look = transactionStatusStyle(row.state)}
   <StateGlyph shape={look.shape} tone={look.tone} size={10} /><span data-tip="{row.state}. {look.meaning}"
     >{look.word}</span
   >

@@ -1,8 +1,8 @@
 // Labels, glyphs and descriptions for a coordinator's transaction states.
 
-import type { Look } from '../../state/standings.ts';
+import type { StatusStyle } from '../../state/standings.ts';
 
-const looks: Readonly<Record<string, Look>> = {
+const looks: Readonly<Record<string, StatusStyle>> = {
   Ongoing: {
     word: 'Open',
     shape: 'half',
@@ -48,6 +48,6 @@ const looks: Readonly<Record<string, Look>> = {
   Dead: { word: 'Forgotten', shape: 'ring', tone: 'muted', meaning: 'The id has expired.' },
 };
 
-export function transactionLook(state: string): Look {
+export function transactionStatusStyle(state: string): StatusStyle {
   return looks[state] ?? { word: state, shape: 'ring', tone: 'muted', meaning: '' };
 }

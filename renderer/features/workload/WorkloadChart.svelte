@@ -4,8 +4,8 @@
   import { gapsSince, marksSince } from './workload-gaps.ts';
   import { historySpanMs } from '../../state/workload-history.ts';
   import { formatDuration, formatRate } from '../../text/format.ts';
-  import { type ChartLook, drawChart } from './draw-chart.ts';
-  import { sizeOf } from '../../ui/size-of.ts';
+  import { type ChartTheme, drawChart } from './draw-chart.ts';
+  import { observeSize } from '../../ui/size-of.ts';
 
   const { cluster, preferences } = getPage();
   const model = getModel();
@@ -20,7 +20,7 @@
     gapsSince(model.current.events, model.current.facts.workload, model.current.facts.wallMs, sinceMs),
   );
 
-  const look = $derived.by((): ChartLook => {
+  const look = $derived.by((): ChartTheme => {
     void preferences.resolvedTheme;
     // Read the colors from the root element. Reading them from the new canvas would force a restyle of the whole page.
     const style = getComputedStyle(document.documentElement);
@@ -60,7 +60,7 @@
   const longestGapMs = $derived(Math.max(0, ...gaps.map((gap) => (gap.untilMs ?? cluster.engineNowMs) - gap.fromMs)));
 </script>
 
-<div class="chart" {@attach sizeOf((view) => (width = view.width))}>
+<div class="chart" {@attach observeSize((view) => (width = view.width))}>
   <canvas bind:this={canvas} style:height="{height}px" data-testid="workload-chart" aria-hidden="true"></canvas>
   <table class="visually-hidden">
     <caption>Workload over the last {historySpanMs / 1000} seconds</caption>

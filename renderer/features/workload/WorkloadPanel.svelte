@@ -20,7 +20,7 @@
   const offered = $derived(rates.includes(chosenRate) ? rates : [...rates, chosenRate].sort((a, b) => a - b));
 
   const unavailableForMs = $derived(
-    workload.unavailableForMs === null ? null : workload.unavailableForMs + cluster.carriedOnMs,
+    workload.unavailableForMs === null ? null : workload.unavailableForMs + cluster.extrapolatedMs,
   );
   const lastGap = $derived(model.current.events.findLast((event) => event.entry.kind === 'client.recovered')?.entry);
   /**

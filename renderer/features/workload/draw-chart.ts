@@ -6,7 +6,7 @@ import type { WorkloadHistory } from '../../state/workload-history.ts';
 import { formatShort } from '../../text/format.ts';
 
 /** The chart's colors and font, read from the theme. */
-export type ChartLook = Readonly<
+export type ChartTheme = Readonly<
   Record<'acknowledged' | 'fill' | 'consumed' | 'line' | 'text' | 'lost' | 'lostSoft' | 'ok' | 'font', string>
 >;
 
@@ -16,7 +16,7 @@ export type Chart = {
   readonly marks: readonly Mark[];
   readonly nowMs: number;
   readonly spanMs: number;
-  readonly look: ChartLook;
+  readonly look: ChartTheme;
 };
 
 const axisHeight = 14;
@@ -89,7 +89,7 @@ function drawGap(
   from: number,
   until: number,
   plotHeight: number,
-  look: ChartLook,
+  look: ChartTheme,
 ): void {
   if (until <= 0) return;
   const width = Math.max(2, until - from);
@@ -162,7 +162,13 @@ function drawLine(
   context.setLineDash([]);
 }
 
-function drawMark(context: CanvasRenderingContext2D, x: number, plotHeight: number, mark: Mark, look: ChartLook): void {
+function drawMark(
+  context: CanvasRenderingContext2D,
+  x: number,
+  plotHeight: number,
+  mark: Mark,
+  look: ChartTheme,
+): void {
   if (x < 0) return;
   context.strokeStyle = context.fillStyle = mark.tone === 'bad' ? look.lost : look.ok;
   context.lineWidth = 1;

@@ -3,9 +3,9 @@
   import { usesTls, environments, usesSasl, securityProtocols } from '../../../main/contract/connection-views.ts';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
-  import { ConnectionTesting } from './connection-test.svelte.ts';
+  import { ConnectionTestRunner } from './connection-test.svelte.ts';
   import { getPage } from '../../state/context.ts';
-  import { environmentLooks, protocolMeanings } from '../../text/external-words.ts';
+  import { environmentStyles, protocolDescriptions } from '../../text/external-words.ts';
   import Button from '../../ui/Button.svelte';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -30,7 +30,7 @@
   let connectAtOnce = $state(true);
   let refusal = $state.raw<Refusal | null>(null);
   let picker = $state<HTMLInputElement | null>(null);
-  const testing = new ConnectionTesting((endpoint, input) => workspaceActions.request(endpoint, input));
+  const testing = new ConnectionTestRunner((endpoint, input) => workspaceActions.request(endpoint, input));
   $effect(() => () => testing.end());
 
   /** Scrolls to keep the test's latest step and the form's buttons visible. */
@@ -66,11 +66,11 @@
     const { name } = draft;
     if (workspace !== null) {
       await workspaceActions.request('workspaces.update', { id: workspace.id, name, settings, secrets, withoutTls });
-      workspaceActions.said(`${name} was changed.`);
+      workspaceActions.notify(`${name} was changed.`);
     } else {
       const { id } = await workspaceActions.request('workspaces.create', { name, settings, secrets });
       router.setQuery({ selected: id });
-      workspaceActions.said(`${name} was added.`);
+      workspaceActions.notify(`${name} was added.`);
       if (connectAtOnce) void workspaceActions.startById(id, name);
     }
     workspaceActions.close();
@@ -102,7 +102,7 @@
     </Field>
     <ChoiceField
       label="Environment"
-      choices={environments.map((value) => ({ value, label: environmentLooks[value].word }))}
+      choices={environments.map((value) => ({ value, label: environmentStyles[value].word }))}
       value={draft.environment}
       onchange={(value) => draft.chooseEnvironment(value)}
     />
@@ -137,7 +137,7 @@
         choices={securityProtocols.map((value) => ({ value, label: value }))}
         value={draft.protocol}
         onchange={(value) => (draft.protocol = value)}
-        meaning={protocolMeanings[draft.protocol]}
+        meaning={protocolDescriptions[draft.protocol]}
       />
     </div>
     {#if draft.asksForPlainText}

@@ -27,7 +27,7 @@
   async function duplicate(): Promise<void> {
     const { id } = await workspaceActions.request('workspaces.duplicate', { id: workspace.id, name, withData });
     router.setQuery({ selected: id });
-    workspaceActions.said(`${name} is a copy of ${workspace.name}.`);
+    workspaceActions.notify(`${name} is a copy of ${workspace.name}.`);
     workspaceActions.close();
   }
 </script>

@@ -1,13 +1,13 @@
 <!-- The SASL fields of the connection form: the mechanism, its credentials and the source of the secret. -->
 <script lang="ts">
   import { saslMechanisms, sendsSecretInPlaintext } from '../../../main/contract/connection-views.ts';
-  import { loginSources, mechanismWords } from '../../text/external-words.ts';
+  import { loginSources, mechanismLabels } from '../../text/external-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Field from '../../ui/Field.svelte';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
 
   const { draft }: { draft: ConnectionDraft } = $props();
-  const words = $derived(mechanismWords[draft.mechanism]);
+  const words = $derived(mechanismLabels[draft.mechanism]);
   const isAws = $derived(draft.mechanism === 'AWS_MSK_IAM');
   const isToken = $derived(draft.mechanism === 'OAUTHBEARER');
   const secretHint = $derived(
@@ -22,7 +22,7 @@
 <div class="wide">
   <ChoiceField
     label="Mechanism"
-    choices={saslMechanisms.map((value) => ({ value, label: mechanismWords[value].label }))}
+    choices={saslMechanisms.map((value) => ({ value, label: mechanismLabels[value].label }))}
     value={draft.mechanism}
     onchange={(value) => (draft.mechanism = value)}
     meaning={words.meaning}

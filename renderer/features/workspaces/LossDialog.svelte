@@ -19,7 +19,7 @@
 
   const words = { stop: 'Stop', reset: 'Reset', delete: 'Delete' } as const;
   const acts = {
-    stop: (each: WorkspaceView) => workspaceActions.stopForGood(each),
+    stop: (each: WorkspaceView) => workspaceActions.stopAndDeleteData(each),
     reset: (each: WorkspaceView) => workspaceActions.reset(each),
     delete: (each: WorkspaceView) => workspaceActions.delete(each),
   };

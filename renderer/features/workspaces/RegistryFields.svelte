@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { registryLogins } from '../../../main/contract/registry-settings.ts';
-  import { registryLoginWords } from '../../text/external-words.ts';
+  import { registryLoginLabels } from '../../text/external-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import { listed } from '../../text/format.ts';
   import Field from '../../ui/Field.svelte';
@@ -110,7 +110,7 @@
   <div class="wide">
     <ChoiceField
       label="Registry login"
-      choices={registryLogins.map((value) => ({ value, label: registryLoginWords[value] }))}
+      choices={registryLogins.map((value) => ({ value, label: registryLoginLabels[value] }))}
       value={registry.login}
       onchange={(value) => (registry.login = value)}
     />

@@ -9,9 +9,9 @@
   import { getPage } from '../../state/context.ts';
   import { formatByteRate, formatBytes, plural } from '../../text/format.ts';
   import { rateText } from '../../state/rate-sum.ts';
-  import { profileMeanings } from '../../state/standings.ts';
-  import { protocolMeanings } from '../../text/external-words.ts';
-  import { environmentOf, workspaceBlocked, workspaceLook } from '../../state/workspace-words.ts';
+  import { profileDescriptions } from '../../state/standings.ts';
+  import { protocolDescriptions } from '../../text/external-words.ts';
+  import { environmentBadge, workspaceActionBlocker, workspaceStatusStyle } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -24,8 +24,8 @@
 
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { router, workspaceActions } = getPage();
-  const look = $derived(workspaceLook(workspace));
-  const environment = $derived(environmentOf(workspace));
+  const look = $derived(workspaceStatusStyle(workspace));
+  const environment = $derived(environmentBadge(workspace));
   const figures = $derived(workspace.figures);
   const bootstrap = $derived(figures?.bootstrap ?? '');
 
@@ -35,7 +35,7 @@
     const { bootstrap: asked, protocol, mechanism, user, readOnly, registry } = settings;
     return [
       { key: 'Bootstrap', value: asked, mono: true },
-      { key: 'Security', value: protocol, tip: protocolMeanings[protocol] },
+      { key: 'Security', value: protocol, tip: protocolDescriptions[protocol] },
       ...(usesSasl(protocol) ? [{ key: 'Login', value: `${user}, ${mechanism}` }] : []),
       ...(registry === undefined
         ? []
@@ -85,7 +85,7 @@
       : [];
     return [
       { key: 'Brokers', value: plural(settings.brokers, 'broker') },
-      { key: 'Timing', value: settings.profile, tip: profileMeanings[settings.profile] },
+      { key: 'Timing', value: settings.profile, tip: profileDescriptions[settings.profile] },
       {
         key: 'First port',
         value: settings.port === null ? 'chosen at the first start' : `${settings.port}`,
@@ -120,16 +120,16 @@
       {#if figures !== null}
         <Button look="primary" onclick={() => router.enter(workspace.id)}>Open <ArrowRight size={14} /></Button>
         <Button
-          disabled={workspaceBlocked('stop', workspace) !== null}
-          tip={workspaceBlocked('stop', workspace) ?? undefined}
+          disabled={workspaceActionBlocker('stop', workspace) !== null}
+          tip={workspaceActionBlocker('stop', workspace) ?? undefined}
           onclick={() => void workspaceActions.stop(workspace)}
           ><Square size={14} /> {isElsewhere ? 'Disconnect' : 'Stop'}</Button
         >
       {:else}
         <Button
           look="primary"
-          disabled={workspaceBlocked('start', workspace) !== null}
-          tip={workspaceBlocked('start', workspace) ?? undefined}
+          disabled={workspaceActionBlocker('start', workspace) !== null}
+          tip={workspaceActionBlocker('start', workspace) ?? undefined}
           onclick={() => void workspaceActions.start(workspace)}
           ><Play size={14} /> {isElsewhere ? 'Connect' : 'Start'}</Button
         >

@@ -7,7 +7,7 @@
   import { isHostName } from '../../../main/core/host-name.ts';
   import { getPage } from '../../state/context.ts';
   import { readConfigLines } from '../../text/config-lines.ts';
-  import { profileMeanings } from '../../state/standings.ts';
+  import { profileDescriptions } from '../../state/standings.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -95,14 +95,14 @@
     };
     if (workspace !== null) {
       await workspaceActions.request('workspaces.update', { id: workspace.id, name, settings });
-      workspaceActions.said(`${name} was changed.`);
+      workspaceActions.notify(`${name} was changed.`);
     } else {
       if (createdId === null) createdId = (await workspaceActions.request('workspaces.create', { name, settings })).id;
       else await workspaceActions.request('workspaces.update', { id: createdId, name, settings });
       const id = createdId;
       router.setQuery({ selected: id });
       if (startAtOnce) await workspaceActions.request('workspaces.start', { id });
-      workspaceActions.said(`${name} was created.`);
+      workspaceActions.notify(`${name} was created.`);
     }
     workspaceActions.close();
   }
@@ -157,7 +157,7 @@
         ]}
         value={profile}
         onchange={(value) => (profile = value)}
-        meaning={profileMeanings[profile].replace(/^[^:]*: ./, (begin) => begin.slice(-1).toUpperCase())}
+        meaning={profileDescriptions[profile].replace(/^[^:]*: ./, (begin) => begin.slice(-1).toUpperCase())}
       />
     </div>
     <Field label="Racks" hint="one per broker, separated by commas, optional" wide error={rackProblem}>

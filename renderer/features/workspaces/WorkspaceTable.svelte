@@ -4,7 +4,7 @@
   import { getPage } from '../../state/context.ts';
   import { formatBytes, plural, unknown } from '../../text/format.ts';
   import { rateText } from '../../state/rate-sum.ts';
-  import { environmentOf, workspaceLook } from '../../state/workspace-words.ts';
+  import { environmentBadge, workspaceStatusStyle } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
@@ -23,9 +23,9 @@
       label: 'Where',
       width: 120,
       cell: environmentCell,
-      sortBy: (row) => environmentOf(row).word,
+      sortBy: (row) => environmentBadge(row).word,
     },
-    { id: 'state', label: 'State', width: 126, cell: stateCell, sortBy: (row) => workspaceLook(row).word },
+    { id: 'state', label: 'State', width: 126, cell: stateCell, sortBy: (row) => workspaceStatusStyle(row).word },
     {
       id: 'brokers',
       label: 'Brokers up',
@@ -94,12 +94,12 @@
 {/snippet}
 
 {#snippet environmentCell(row: WorkspaceView)}
-  {@const environment = environmentOf(row)}
+  {@const environment = environmentBadge(row)}
   <Badge tone={environment.tone} tip={environment.meaning}>{environment.word}</Badge>
 {/snippet}
 
 {#snippet stateCell(row: WorkspaceView)}
-  {@const look = workspaceLook(row)}
+  {@const look = workspaceStatusStyle(row)}
   <StateGlyph shape={look.shape} tone={look.tone} /><span data-tip={look.meaning}>{look.word}</span>
 {/snippet}
 

@@ -18,21 +18,21 @@ import { textOfFile } from '../../../main/serde/file-text.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
 import { listed } from '../../text/format.ts';
-import { extensionsOf, extensionText } from './extension-text.ts';
+import { parseExtensions, formatExtensions } from './extension-text.ts';
 import { RegistryDraft } from './registry-draft.svelte.ts';
 
 /** Read limit, well above the size of any configuration, certificate chain or key store. */
 const fileBytesMax = 1024 * 1024;
 
 /** The result of importing a client configuration: a summary of what was filled in, and the steps left to the user. */
-export type TakenConfig = { readonly filled: string; readonly left: readonly string[] };
+export type ConfigImportResult = { readonly filled: string; readonly left: readonly string[] };
 
 export class ConnectionDraft {
   readonly before: ExternalSettings | null;
   readonly saved: WorkspaceView['secrets'];
   readonly registry: RegistryDraft;
   readonly #isNew: boolean;
-  readonly #ask: WorkspaceActions['request'];
+  readonly #request: WorkspaceActions['request'];
 
   name = $state('');
   bootstrap = $state('');
@@ -55,12 +55,12 @@ export class ConnectionDraft {
   environment = $state<Environment>('test');
   readOnly = $state(false);
   withoutTls = $state(false);
-  taken = $state.raw<TakenConfig | null>(null);
+  taken = $state.raw<ConfigImportResult | null>(null);
   /** Passwords of the key stores that an imported configuration refers to, by file name. */
   storePasswords = $state.raw<ReadonlyMap<string, StoreFile>>(new Map());
 
   readonly settings = $derived.by((): ExternalSettings & { readonly kind: 'external' } => {
-    const token = { url: this.tokenUrl.trim(), scope: this.scope.trim(), extensions: extensionsOf(this.extensions) };
+    const token = { url: this.tokenUrl.trim(), scope: this.scope.trim(), extensions: parseExtensions(this.extensions) };
     return {
       kind: 'external',
       bootstrap: this.bootstrap.trim(),
@@ -117,7 +117,7 @@ export class ConnectionDraft {
 
   /** Pass a null `workspace` to create a new connection. */
   constructor(workspace: WorkspaceView | null, ask: WorkspaceActions['request']) {
-    this.#ask = ask;
+    this.#request = ask;
     this.#isNew = workspace === null;
     this.before = workspace?.settings.kind === 'external' ? workspace.settings : null;
     this.saved = workspace?.secrets ?? [];
@@ -139,7 +139,7 @@ export class ConnectionDraft {
     if (loginFrom?.from === 'file') [this.path, this.profile] = [loginFrom.path, loginFrom.profile];
     this.tokenUrl = token?.url ?? '';
     this.scope = token?.scope ?? '';
-    this.extensions = extensionText(token?.extensions ?? {});
+    this.extensions = formatExtensions(token?.extensions ?? {});
   }
 
   /** Sets the environment. Choosing production turns on read-only mode, so that changes need an explicit opt-in. */
@@ -205,7 +205,7 @@ export class ConnectionDraft {
     this.sessionToken = config.sessionToken ?? '';
     this.tokenUrl = config.tokenUrl ?? '';
     this.scope = config.scope ?? '';
-    this.extensions = extensionText(config.extensions);
+    this.extensions = formatExtensions(config.extensions);
     this.awsRegion = config.region ?? '';
     if (config.mechanism === 'AWS_MSK_IAM' && config.user === null) {
       this.source = 'file';
@@ -255,7 +255,7 @@ export class ConnectionDraft {
     key?: Uint8Array,
   ): Promise<{ readonly trusted: string; readonly chain: string; readonly privateKey: string }> {
     const input = { store: base64Of(bytes), key: key === undefined ? null : base64Of(key), password, keyPassword };
-    const { trusted, chain, privateKey } = await this.#ask('workspaces.openKeyStore', input);
+    const { trusted, chain, privateKey } = await this.#request('workspaces.openKeyStore', input);
     return { trusted: trusted ?? '', chain: chain ?? '', privateKey: privateKey ?? '' };
   }
 

@@ -4,17 +4,17 @@ import type { ConnectionReport, ConnectionStep } from '../../../main/contract/co
 import type { Bridge, InputOf, Refusal } from '../../../main/contract/contract.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 
-export class ConnectionTesting {
+export class ConnectionTestRunner {
   steps = $state.raw<readonly ConnectionStep[]>([]);
   report = $state.raw<ConnectionReport | null>(null);
   refusal = $state.raw<Refusal | null>(null);
   running = $state(false);
-  readonly #ask: Bridge['request'];
+  readonly #request: Bridge['request'];
   /** Number of the current test. Polling stops when it changes, because a newer test started or the dialog closed. */
   #current = 0;
 
   constructor(ask: Bridge['request']) {
-    this.#ask = ask;
+    this.#request = ask;
   }
 
   get hasBegun(): boolean {
@@ -25,9 +25,9 @@ export class ConnectionTesting {
     const own = ++this.#current;
     Object.assign(this, { steps: [], report: null, refusal: null, running: true });
     try {
-      const { testId } = await this.#ask('workspaces.testConnection', connection);
+      const { testId } = await this.#request('workspaces.testConnection', connection);
       while (own === this.#current && this.report === null) {
-        const { steps, report } = await this.#ask('workspaces.testProgress', { testId, seen: this.steps.length });
+        const { steps, report } = await this.#request('workspaces.testProgress', { testId, seen: this.steps.length });
         if (own !== this.#current) return;
         this.steps = [...this.steps, ...steps];
         this.report = report;

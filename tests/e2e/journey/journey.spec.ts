@@ -2,7 +2,7 @@
 // It finds the faults that appear only where features meet. Add each new screen or feature here.
 
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
-import { screenFacts } from '../../../renderer/state/screen-list.ts';
+import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
 import { customers, JourneyCluster } from './journey-cluster.ts';
 import { PageWatch } from './page-watch.ts';
 
@@ -32,7 +32,7 @@ const test = base.extend<{ watch: PageWatch }, { journey: JourneyCluster }>({
   ],
 });
 
-const screenAddresses = screenFacts.flatMap(({ name, parts = [] }) => [
+const screenAddresses = screenDefinitions.flatMap(({ name, parts = [] }) => [
   name,
   ...parts.map(({ path = [], query }) => `${[name, ...path].join('/')}?${new URLSearchParams(query)}`),
 ]);

@@ -3,7 +3,7 @@
   import type { EncoderName } from '../../../../main/serde/decoders/decoders.ts';
   import { type SavedSchema, savedKindLabels } from '../../../../main/serde/decoders/schema-decoders.ts';
   import type { PartDraft } from '../record-draft.ts';
-  import { kindWords } from '../../../text/schema-words.ts';
+  import { schemaKindLabels } from '../../../text/schema-words.ts';
   import type { ControlProps } from '../../../ui/Field.svelte';
   import type { SubjectChoices } from './subjects-for.ts';
 
@@ -65,7 +65,8 @@
     <optgroup label="Schemas">
       {#if !isOffered}<option value={chosen}>{current?.subject}</option>{/if}
       {#each offered as { subject, latest } (subject)}
-        <option value="{schemaPrefix}{subject}">{subject}{latest === null ? '' : ` (${kindWords[latest.kind]})`}</option
+        <option value="{schemaPrefix}{subject}"
+          >{subject}{latest === null ? '' : ` (${schemaKindLabels[latest.kind]})`}</option
         >
       {/each}
     </optgroup>
