@@ -36,10 +36,10 @@
   import DeleteTopicsDialog from './features/topics/DeleteTopicsDialog.svelte';
   import MoveDialog from './features/topics/MoveDialog.svelte';
   import WorkspaceDialogs from './features/workspaces/WorkspaceDialogs.svelte';
-  import { focusNextList } from './ui/enter-list.ts';
+  import { focusNextList } from './ui/focus-next-list.ts';
   import { isTyping } from './ui/is-typing.ts';
   import { setLateRefusalHandler } from './ui/late-refusal.ts';
-  import { setExtraRowHeight } from './ui/row-room.ts';
+  import { setExtraRowHeight } from './ui/extra-row-height.ts';
   import TooltipLayer from './ui/TooltipLayer.svelte';
   import { openMenuAt } from './ui/context-menu.ts';
   import { screens } from './features/shell/screens.ts';

@@ -6,7 +6,7 @@ import './theme/base.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
 import { chooseLink } from './engine/choose-link.ts';
-import { UnsavedInput } from './state/kept-input.svelte.ts';
+import { UnsavedInput } from './state/unsaved-input.svelte.ts';
 import { Notices } from './state/notices.svelte.ts';
 import { Preferences } from './state/preferences.svelte.ts';
 import { Router } from './state/router.svelte.ts';

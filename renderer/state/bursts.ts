@@ -53,7 +53,10 @@ export function toBursts(events: readonly JournalEvent[], shown: ReadonlySet<Fam
   return bursts;
 }
 
-/** Returns the time from `fault` to `event`, or null unless the event falls within `faultTimingWindowMs` after the fault. */
+/**
+ * Returns the time from `fault` to `event`, or null unless the event falls within `faultTimingWindowMs` after the
+ * fault.
+ */
 export function msSinceFault(fault: JournalEvent | null, event: JournalEvent): number | null {
   if (fault === null) return null;
   const since = timeOf(event) - timeOf(fault);

@@ -1,5 +1,6 @@
-// The renderer's copy of the cluster as one immutable value: reduce(model, delta) → model. Objects that a delta does
-// not change keep their identity, so only the changed parts are redrawn and a paused view is simply an older value.
+// The renderer's copy of the cluster as one immutable value: applyDelta(model, delta) → model. Objects that a delta
+// does not change keep their identity, so only the changed parts are redrawn and a paused view is simply an older
+// value.
 
 import {
   type BrokerView,

@@ -6,8 +6,8 @@ import type { Bridge } from '../../main/contract/contract.ts';
 import type { EngineLink, Connection } from '../engine/engine-link.ts';
 import { SnapshotSync, type SyncStep } from '../engine/snapshot-sync.ts';
 import { type ClusterModel, modelOf, applyDelta } from './cluster-model.ts';
-import { isUnreachable } from './cluster-standing.ts';
-import { ResponseCache } from './recent-answers.ts';
+import { isUnreachable } from './cluster-status.ts';
+import { ResponseCache } from './response-cache.ts';
 import { WorkloadHistory } from './workload-history.ts';
 
 /** The data is marked stale after this long without a delta. */
@@ -29,7 +29,7 @@ export class ClusterState {
 
   readonly history = new WorkloadHistory();
   readonly bridge: Bridge;
-  readonly answers: ResponseCache;
+  readonly responses: ResponseCache;
   readonly #link: EngineLink;
   readonly #sync = new SnapshotSync();
   #latest: ClusterModel | null = null;
@@ -41,7 +41,7 @@ export class ClusterState {
   constructor(link: EngineLink) {
     this.#link = link;
     this.bridge = link.bridge;
-    this.answers = new ResponseCache(link.bridge);
+    this.responses = new ResponseCache(link.bridge);
   }
 
   /** Subscribes to the engine's updates. Returns an unsubscribe function. */

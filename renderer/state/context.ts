@@ -5,7 +5,7 @@ import type { EngineLink } from '../engine/engine-link.ts';
 import type { Actions } from './actions.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { ClusterState } from './cluster-state.svelte.ts';
-import type { UnsavedInput } from './kept-input.svelte.ts';
+import type { UnsavedInput } from './unsaved-input.svelte.ts';
 import type { Notices, Notifier } from './notices.svelte.ts';
 import type { DrillFeed } from './drill-feed.svelte.ts';
 import type { Generations } from './generation.svelte.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
-import { UnsavedInput } from './kept-input.svelte.ts';
+import { UnsavedInput } from './unsaved-input.svelte.ts';
 
 test('keeps an edited drill file across a cluster switch', async () => {
   const kept = new UnsavedInput();

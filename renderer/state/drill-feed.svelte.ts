@@ -4,7 +4,7 @@ import { joinMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
-import type { UnsavedInput } from './kept-input.svelte.ts';
+import type { UnsavedInput } from './unsaved-input.svelte.ts';
 
 /** An incident can run for a long time, so only its latest samples and marks are kept. */
 const onCallSamplesMax = 3000;

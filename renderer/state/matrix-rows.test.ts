@@ -77,7 +77,7 @@ test('matrixShape changes with the replication factor', () => {
   expect(matrixShape(grown, partitions)).not.toBe(matrixShape(topics, partitions));
 });
 
-test("behindBy returns a replica's lag in records, or null if its log end offset is unknown", () => {
+test("replicaLag returns a replica's lag in records, or null if its log end offset is unknown", () => {
   const replica = { brokerId: 2, state: 'lagging', logEndOffset: 60, highWatermark: 60, sizeBytes: 0 } as const;
   expect(replicaLag(aPartition('orders', 0), replica)).toBe(40);
   expect(replicaLag(aPartition('orders', 0), { ...replica, logEndOffset: null })).toBeNull();

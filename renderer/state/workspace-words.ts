@@ -2,8 +2,8 @@
 
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { environmentStyles } from '../text/external-words.ts';
-import type { StatusStyle } from './standings.ts';
-import { clusterStatusStyles } from './standings.ts';
+import type { StatusStyle } from './status-styles.ts';
+import { clusterStatusStyles } from './status-styles.ts';
 
 /**
  * Whether stopping the workspace deletes its data. This applies to the initial cluster if it was started without a data

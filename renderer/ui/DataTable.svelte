@@ -39,11 +39,11 @@
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import { tick, untrack } from 'svelte';
   import CutText from './CutText.svelte';
-  import { deferRendering } from './later.ts';
-  import { getExtraRowHeight } from './row-room.ts';
+  import { deferRendering } from './defer-rendering.ts';
+  import { getExtraRowHeight } from './extra-row-height.ts';
   import { sortRows } from './sort-rows.ts';
   import { overscanRows, scrollToRow, visibleRowWindow } from './window-of-rows.ts';
-  import { observeSize } from './size-of.ts';
+  import { observeSize } from './observe-size.ts';
 
   type Props = {
     rows: readonly Row[];

@@ -5,7 +5,7 @@
 <script lang="ts">
   import { bytesPerRow, type ByteRange, hexRow, hexRowCount, rangeContains } from './hex-rows.ts';
   import { scrollToRow, visibleRowWindow } from './window-of-rows.ts';
-  import { observeSize } from './size-of.ts';
+  import { observeSize } from './observe-size.ts';
 
   type Props = {
     bytes: Uint8Array;

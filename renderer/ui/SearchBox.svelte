@@ -5,7 +5,7 @@
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search';
   import X from '@lucide/svelte/icons/x';
-  import { focusNextList } from './enter-list.ts';
+  import { focusNextList } from './focus-next-list.ts';
 
   type Props = {
     value: string;

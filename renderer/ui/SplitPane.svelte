@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { observeSize } from './size-of.ts';
+  import { observeSize } from './observe-size.ts';
 
   type Props = {
     /** Whether the second pane is to the right of the first (`side`) or under it (`below`). */

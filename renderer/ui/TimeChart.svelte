@@ -18,8 +18,8 @@
   import { untrack } from 'svelte';
   import uPlot from 'uplot';
   import { formatClock } from '../text/format.ts';
-  import { isolatedPoints } from './lone-points.ts';
-  import { observeSize } from './size-of.ts';
+  import { isolatedPoints } from './isolated-points.ts';
+  import { observeSize } from './observe-size.ts';
   import { type Gap, mergeGaps, timeGaps } from './time-gaps.ts';
 
   /**

@@ -18,8 +18,8 @@
   import Tabs from '../ui/Tabs.svelte';
 
   const { cluster, drills: feed, router } = getPage();
-  const library = new Loaded(cluster.answers.last('drill.list', {}));
-  const runs = new Loaded(cluster.answers.last('drill.runs', {})?.runs);
+  const library = new Loaded(cluster.responses.last('drill.list', {}));
+  const runs = new Loaded(cluster.responses.last('drill.runs', {})?.runs);
 
   const first = $derived(router.route.path[0] ?? '');
   const second = $derived(router.route.path[1] ?? '');
@@ -27,7 +27,7 @@
   const running = $derived(feed.isRunning);
 
   onMount(() => {
-    void library.load(cluster.answers.ask('drill.list', {}));
+    void library.load(cluster.responses.request('drill.list', {}));
   });
   // The page cannot read files, so the desktop shell passes an opened file's content in the URL.
   $effect(() => {
@@ -49,7 +49,7 @@
   $effect(() => {
     // Reload the list when a run starts or ends.
     void running;
-    void runs.load(cluster.answers.ask('drill.runs', {}).then((answer) => answer.runs));
+    void runs.load(cluster.responses.request('drill.runs', {}).then((answer) => answer.runs));
   });
 </script>
 

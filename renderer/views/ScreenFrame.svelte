@@ -41,7 +41,7 @@
           (view) => keep(name, view),
           () => undefined,
         );
-        for (const endpoint of constants) void cluster.answers.ask(endpoint, {}).catch(() => undefined);
+        for (const endpoint of constants) void cluster.responses.request(endpoint, {}).catch(() => undefined);
       }
     };
     // A loaded machine may never be idle, hence the timeout.

@@ -7,7 +7,7 @@
   import { formatDateTime } from '../text/date-time.ts';
   import { formatDuration, unknown } from '../text/format.ts';
   import type { TimeZone } from '../text/time-zone.ts';
-  import { profileDescriptions } from '../state/standings.ts';
+  import { profileDescriptions } from '../state/status-styles.ts';
   import Button from '../ui/Button.svelte';
   import CopyButton from '../ui/CopyButton.svelte';
   import PageHead from '../ui/PageHead.svelte';

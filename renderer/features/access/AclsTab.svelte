@@ -23,8 +23,8 @@
   const external = $derived((cluster.model?.facts.external ?? null) !== null);
   const turnOn =
     'highwater up --sasl --user alice:secret --config authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
-  const list = new Loaded(cluster.answers.last('access.acls', {}));
-  const ask = (): Promise<void> => list.load(cluster.answers.ask('access.acls', {}));
+  const list = new Loaded(cluster.responses.last('access.acls', {}));
+  const ask = (): Promise<void> => list.load(cluster.responses.request('access.acls', {}));
   $effect(() => void ask());
   const text = $derived(router.query('q').toLowerCase());
   const keyOf = (acl: AclView): string => Object.values(acl).join(' ');

@@ -14,8 +14,8 @@
   import { entityText, quotaText, quotaLabels } from './quota-text.ts';
 
   const { cluster } = getPage();
-  const quotas = new Loaded(cluster.answers.last('access.quotas', {}));
-  const ask = (): Promise<void> => quotas.load(cluster.answers.ask('access.quotas', {}));
+  const quotas = new Loaded(cluster.responses.last('access.quotas', {}));
+  const ask = (): Promise<void> => quotas.load(cluster.responses.request('access.quotas', {}));
   $effect(() => void ask());
   let sort = $state<Sort | null>({ column: 'who', descending: false });
   let open = $state(false);

@@ -20,8 +20,8 @@
   const model = getModel();
   const secured = $derived(model.current.facts.secured);
   const canLogIn = $derived(secured?.protocol.startsWith('SASL') === true);
-  const users = new Loaded(cluster.answers.last('access.users', {}));
-  const ask = (): Promise<void> => users.load(cluster.answers.ask('access.users', {}));
+  const users = new Loaded(cluster.responses.last('access.users', {}));
+  const ask = (): Promise<void> => users.load(cluster.responses.request('access.users', {}));
   $effect(() => void ask());
   let sort = $state<Sort | null>({ column: 'user', descending: false });
   let open = $state(false);

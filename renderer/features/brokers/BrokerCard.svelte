@@ -14,7 +14,7 @@
     formatPercent,
     formatRate,
   } from '../../text/format.ts';
-  import { brokerStatusStyles } from '../../state/standings.ts';
+  import { brokerStatusStyles } from '../../state/status-styles.ts';
   import Button from '../../ui/Button.svelte';
   import Menu from '../../ui/Menu.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';

@@ -26,8 +26,8 @@
 
   const { brokerId }: { brokerId: number } = $props();
   const { cluster, router, notices } = getPage();
-  const loaded = new Loaded(untrack(() => cluster.answers.last('broker.configs', { brokerId })));
-  const reload = (): Promise<void> => loaded.load(cluster.answers.ask('broker.configs', { brokerId }));
+  const loaded = new Loaded(untrack(() => cluster.responses.last('broker.configs', { brokerId })));
+  const reload = (): Promise<void> => loaded.load(cluster.responses.request('broker.configs', { brokerId }));
   $effect(() => {
     void reload();
   });

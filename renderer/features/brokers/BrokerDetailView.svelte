@@ -5,7 +5,7 @@
   import { isExternalBroker } from '../../state/actions.ts';
   import { brokerStatus } from '../../state/matrix-rows.ts';
   import { formatBytes, plural } from '../../text/format.ts';
-  import { brokerStatusStyles } from '../../state/standings.ts';
+  import { brokerStatusStyles } from '../../state/status-styles.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Menu from '../../ui/Menu.svelte';

@@ -13,7 +13,7 @@
     plural,
     unknown,
   } from '../../text/format.ts';
-  import { brokerStatusStyles } from '../../state/standings.ts';
+  import { brokerStatusStyles } from '../../state/status-styles.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';

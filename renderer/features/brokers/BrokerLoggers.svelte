@@ -15,8 +15,8 @@
 
   const { brokerId }: { brokerId: number } = $props();
   const { cluster, router, notices } = getPage();
-  const loaded = new Loaded(untrack(() => cluster.answers.last('broker.loggers', { brokerId })));
-  const reload = (): Promise<void> => loaded.load(cluster.answers.ask('broker.loggers', { brokerId }));
+  const loaded = new Loaded(untrack(() => cluster.responses.last('broker.loggers', { brokerId })));
+  const reload = (): Promise<void> => loaded.load(cluster.responses.request('broker.loggers', { brokerId }));
   $effect(() => void reload());
   const text = $derived(router.query('q').toLowerCase());
   const rows = $derived((loaded.value ?? []).filter(({ name }) => name.toLowerCase().includes(text)));

@@ -1,7 +1,7 @@
 <!-- A timeline with a lane for each broker and client, and a cursor. Its events are also listed for screen readers. -->
 <script lang="ts">
   import type { Lane, LaneTone } from '../../../main/rehearsal/timeline/lane-types.ts';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = {
     lanes: readonly Lane[];

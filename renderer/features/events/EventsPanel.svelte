@@ -21,8 +21,8 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import { overscanRows, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import EventDetails from './EventDetails.svelte';
-  import { deferRendering } from '../../ui/later.ts';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { deferRendering } from '../../ui/defer-rendering.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
 
   const { screen } = getPage();
   const model = getModel();

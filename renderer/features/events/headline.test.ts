@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { modelOf } from '../../state/cluster-model.ts';
-import { clusterStatus } from '../../state/cluster-standing.ts';
+import { clusterStatus } from '../../state/cluster-status.ts';
 import { aPartition, aView } from '../../state/fixtures.test-data.ts';
 import { headlineOf } from './headline.ts';
 

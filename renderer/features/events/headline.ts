@@ -4,7 +4,7 @@ import { isUp } from '../../../main/contract/broker-status.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import type { Tone } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 import { formatDuration, listed, plural } from '../../text/format.ts';
-import { isUnreachable, lacksController } from '../../state/cluster-standing.ts';
+import { isUnreachable, lacksController } from '../../state/cluster-status.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { moveProgress, moveText } from '../topics/partition-moves.ts';
 import { type BrokerStatus, brokerStatus, summarizePartitions, type TopicSummary } from '../../state/matrix-rows.ts';

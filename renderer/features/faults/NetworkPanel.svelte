@@ -4,7 +4,7 @@
 <script lang="ts">
   import { clearLink, isNetworkFault, type LinkCondition } from '../../../main/core/link-conditions.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { predictNetworkEffects } from './network-outlook.ts';
+  import { predictNetworkEffects } from './network-prediction.ts';
   import {
     changedLinks,
     conditionOf,

@@ -2,7 +2,7 @@
 
 import { cellText } from '../../../main/core/fault-text.ts';
 import { linkFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';
-import type { NetworkPrediction } from './network-outlook.ts';
+import type { NetworkPrediction } from './network-prediction.ts';
 import type { Link } from './network-plan.ts';
 import { formatDuration, listed, plural } from '../../text/format.ts';
 

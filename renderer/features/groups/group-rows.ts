@@ -4,7 +4,7 @@ import type { GroupSample } from '../../../main/contract/sample-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 import { memberNames } from '../../../main/rehearsal/timeline/member-name.ts';
 import { formatCount, formatDuration, unknown } from '../../text/format.ts';
-import type { StatusStyle } from '../../state/standings.ts';
+import type { StatusStyle } from '../../state/status-styles.ts';
 
 export function groupStatusStyle(state: string): StatusStyle {
   const known: Readonly<Record<string, StatusStyle>> = {

@@ -11,7 +11,7 @@
   import LoadPane from './LoadPane.svelte';
   import NumberField from './NumberField.svelte';
   import StreamBar from './StreamBar.svelte';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
   import TopicChoice from './TopicChoice.svelte';
 
   const { kept, router } = getPage();

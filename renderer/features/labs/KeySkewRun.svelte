@@ -15,7 +15,7 @@
   import KeyFlow from './KeyFlow.svelte';
   import { readFixLayout } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = { run: KeyLabRunView; onchange: (layout: KeyLabRunView['layout']) => Promise<void> };
   const { run, onchange }: Props = $props();

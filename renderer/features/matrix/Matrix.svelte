@@ -20,8 +20,8 @@
   import MatrixEmpty from './MatrixEmpty.svelte';
   import PartitionRow from './PartitionRow.svelte';
   import TopicRow from './TopicRow.svelte';
-  import { deferRendering } from '../../ui/later.ts';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { deferRendering } from '../../ui/defer-rendering.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
 
   const { screen, preferences, actions, router } = getPage();
   const model = getModel();

@@ -13,7 +13,7 @@
     frozenReplicaStyle,
     type StatusStyle,
     replicaStatusStyles,
-  } from '../../state/standings.ts';
+  } from '../../state/status-styles.ts';
   import { createFlash } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 

@@ -49,7 +49,7 @@
   const askAfterMs = 250;
   const openedMs = Date.now();
 
-  const feed = new MessageFeed(cluster.bridge, cluster.answers);
+  const feed = new MessageFeed(cluster.bridge, cluster.responses);
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
 
   const begin = $derived<Begin>(

@@ -1,7 +1,7 @@
 <!-- Chooses the topic and the partition whose messages are shown. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { deferRendering } from '../../ui/later.ts';
+  import { deferRendering } from '../../ui/defer-rendering.ts';
 
   const { topic, partition }: { topic: string; partition: number | null } = $props();
   const { router, preferences } = getPage();

@@ -10,7 +10,7 @@ import {
 } from '../../../main/contract/endpoints/messages.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import { byTime, newestMessages, type NewestQuery, type NewestState } from './newest-messages.ts';
-import type { ResponseCache } from '../../state/recent-answers.ts';
+import type { ResponseCache } from '../../state/response-cache.ts';
 
 export type FeedStart =
   | { readonly kind: 'oldest' }
@@ -113,7 +113,7 @@ export class MessageFeed {
     this.loading = true;
     if (question.from.kind === 'last') return this.#newest(number, question, question.from);
     try {
-      const begin = await this.#answers.ask('messages.positions', beginningOf(question));
+      const begin = await this.#answers.request('messages.positions', beginningOf(question));
       if (number !== this.#number) return;
       this.positions = begin.positions;
       this.started = begin.positions;
@@ -143,13 +143,13 @@ export class MessageFeed {
       positions: (count) => {
         const input = { ...beginningOf(question), from: { kind: 'last', count } } as const;
         return isPage(question)
-          ? this.#answers.ask('messages.positions', input)
+          ? this.#answers.request('messages.positions', input)
           : this.#bridge.request('messages.positions', input);
       },
       read: (positions, until) => {
         const input = { ...readingOf(question, positions, until), limit: limitOf(question), waitMs: 0 };
         return isPage(question)
-          ? this.#answers.ask('messages.read', input)
+          ? this.#answers.request('messages.read', input)
           : this.#bridge.request('messages.read', input);
       },
     } satisfies NewestQuery;
@@ -245,7 +245,7 @@ export class MessageFeed {
       // Cache only the first page of an unfiltered view, since users return to that page.
       const isFirst = this.positions === this.started && isPage(question);
       const answer = await (isFirst
-        ? this.#answers.ask('messages.read', input)
+        ? this.#answers.request('messages.read', input)
         : this.#bridge.request('messages.read', input));
       // Discard a stale response, or one that arrives while paused. Resuming requests those records again.
       if (number !== this.#number || this.paused) return true;

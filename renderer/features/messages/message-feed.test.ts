@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { type FeedQuery, MessageFeed } from './message-feed.svelte.ts';
-import { ResponseCache } from '../../state/recent-answers.ts';
+import { ResponseCache } from '../../state/response-cache.ts';
 
 const newest: FeedQuery = {
   topic: 'orders',

@@ -5,7 +5,7 @@
   import { getPage } from '../../state/context.ts';
   import type { Command as PageCommand } from './command.ts';
   import { commandsOf, topicCommandsMax } from './commands.ts';
-  import { narrowModel } from './nearest.ts';
+  import { narrowModel } from './narrow-model.ts';
   import { rankCommands } from './rank-commands.ts';
   import { searchCommands } from './search-commands.ts';
 

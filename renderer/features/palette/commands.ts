@@ -83,7 +83,7 @@ function partCommands({ router }: Page): Command[] {
 }
 
 function drillCommands({ cluster, router }: Page): Command[] {
-  return (cluster.answers.last('drill.list', {}) ?? []).map(({ name, title, teaches }) => ({
+  return (cluster.responses.last('drill.list', {}) ?? []).map(({ name, title, teaches }) => ({
     id: `drill-${name}`,
     group: 'Drills',
     label: `Drill: ${title}`,

@@ -5,7 +5,7 @@
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { replicaLag } from '../../state/matrix-rows.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
-  import { replicaStatusStyles } from '../../state/standings.ts';
+  import { replicaStatusStyles } from '../../state/status-styles.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';

@@ -7,7 +7,7 @@
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
   import { offsetPointers, type IndexPointer, shareOfOffset, timePointers } from './segment-map.ts';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = {
     segment: SegmentView;

@@ -34,7 +34,7 @@
     Number(router.query('replica')) || (view.leader >= 0 ? view.leader : (view.replicas[0]?.brokerId ?? 0)),
   );
   const place = $derived({ topic, partition, brokerId });
-  const listed = new Loaded(untrack(() => cluster.answers.last('partition.segments', place)));
+  const listed = new Loaded(untrack(() => cluster.responses.last('partition.segments', place)));
   const indexes = new Loaded<SegmentOutputs['segment.indexes']>();
   const segments = $derived(listed.value?.segments ?? []);
   const segment = $derived(
@@ -48,7 +48,7 @@
   const pageAt = (base: number, from: number) => ({ ...place, baseOffset: base, position: from, limit: batchesPage });
   // Show the cached batches from the last visit until they are reloaded.
   const known = untrack(() =>
-    baseOffset === null ? null : cluster.answers.last('segment.batches', pageAt(baseOffset, 0)),
+    baseOffset === null ? null : cluster.responses.last('segment.batches', pageAt(baseOffset, 0)),
   );
   let batches = $state.raw<readonly BatchView[]>(known?.batches ?? []);
   let nextPosition = $state<number | null>(known?.nextPosition ?? null);
@@ -62,7 +62,7 @@
   const position = $derived(router.query('batch') === '' ? null : Number(router.query('batch')));
   const selected = $derived(batches.find((batch) => batch.position === position) ?? null);
 
-  const reload = (): Promise<void> => listed.load(cluster.answers.ask('partition.segments', place));
+  const reload = (): Promise<void> => listed.load(cluster.responses.request('partition.segments', place));
   $effect(() => {
     void place;
     void reload();
@@ -80,7 +80,7 @@
     loadingMore = true;
     const base = baseOffset;
     try {
-      const page = await cluster.answers.ask('segment.batches', pageAt(base, from));
+      const page = await cluster.responses.request('segment.batches', pageAt(base, from));
       if (base !== baseOffset) return;
       batches = afresh ? page.batches : [...batches, ...page.batches];
       nextPosition = page.nextPosition;

@@ -60,7 +60,7 @@ test('deletes whole segments as long as the remaining size is at least retention
   expect(over('0')).toEqual([true, true, true]);
 });
 
-test('offsetsOf returns null for a segment that is newer than the reported log end offset', () => {
+test('offsetCount returns null for a segment that is newer than the reported log end offset', () => {
   expect(segments.map((one) => offsetCount(one, 40))).toEqual([10, 20, 10]);
   expect(segments.map((one) => offsetCount(one, 30))).toEqual([10, 20, null]);
   expect(segments.map((one) => offsetCount(one, 20))).toEqual([10, 20, null]);

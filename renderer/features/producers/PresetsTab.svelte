@@ -12,14 +12,14 @@
 
   const { cluster } = getPage();
   const model = getModel();
-  const presets = new Loaded(cluster.answers.last('producers.presets', {}));
+  const presets = new Loaded(cluster.responses.last('producers.presets', {}));
   let measurement = $state.raw<MeasurementView | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   /** Presets that the user excluded from the measurement. */
   let leftOut = $state.raw<ReadonlySet<string>>(new Set());
 
   $effect(() => {
-    void presets.load(cluster.answers.ask('producers.presets', {}));
+    void presets.load(cluster.responses.request('producers.presets', {}));
     void cluster.bridge.request('producers.measurements', {}).then(
       (view) => (measurement ??= view),
       (error: unknown) => (refusal = toRefusal(error)),

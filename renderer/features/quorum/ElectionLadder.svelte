@@ -5,7 +5,7 @@
 <script lang="ts">
   import { formatDuration } from '../../text/format.ts';
   import type { Election, LadderStep } from './election-ladder.ts';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = {
     election: Election;

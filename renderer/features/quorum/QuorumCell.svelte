@@ -3,11 +3,11 @@
   import { getPage, getModel } from '../../state/context.ts';
   import type { QuorumView } from '../../../main/contract/views.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { quorumRoleStyle } from '../../state/standings.ts';
+  import { quorumRoleStyle } from '../../state/status-styles.ts';
   import { createFlash } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
 
   const { node }: { node: QuorumView['nodes'][number] } = $props();
   const { cluster } = getPage();

@@ -5,7 +5,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration, unknown } from '../../text/format.ts';
-  import { quorumRoleStyle } from '../../state/standings.ts';
+  import { quorumRoleStyle } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
 
@@ -19,7 +19,7 @@
   $effect(() => {
     const ask = (): void => {
       // Do not refresh while the view is paused or the page is hidden.
-      if (!cluster.paused && !document.hidden) void described.load(cluster.answers.ask('quorum.describe', {}));
+      if (!cluster.paused && !document.hidden) void described.load(cluster.responses.request('quorum.describe', {}));
     };
     ask();
     const timer = setInterval(ask, refreshMs);

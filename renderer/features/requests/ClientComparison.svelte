@@ -10,7 +10,7 @@
   import { formatClock, formatCount, formatDuration, unknown } from '../../text/format.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { type ClientBehavior, analyzeClient, stepsMax, findOutage } from './client-conduct.ts';
+  import { type ClientBehavior, analyzeClient, stepsMax, findOutage } from './client-behavior.ts';
 
   type Props = {
     clients: readonly ClientView[];

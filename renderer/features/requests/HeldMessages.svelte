@@ -14,7 +14,7 @@
   import Button from '../../ui/Button.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { summarizeRequests } from './client-conduct.ts';
+  import { summarizeRequests } from './client-behavior.ts';
   import MessageTree from './MessageTree.svelte';
 
   type Props = { requests: readonly RequestView[] };

@@ -4,7 +4,7 @@
   import type { MessageField } from '../../../main/contract/request-views.ts';
   import { scrollToRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import { fieldRows, type FieldRow } from './message-rows.ts';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = {
     fields: readonly MessageField[];

@@ -21,11 +21,11 @@
   const { cluster, router, notices } = getPage();
   // The component is recreated when the subject changes.
   // svelte-ignore state_referenced_locally
-  const loaded = new Loaded(cluster.answers.last('schemas.subject', { subject }));
+  const loaded = new Loaded(cluster.responses.last('schemas.subject', { subject }));
   const row = new Loaded<readonly SubjectView[]>();
   const ask = async (): Promise<void> => {
     void row.load(cluster.bridge.request('schemas.rows', { subjects: [subject] }));
-    await loaded.load(cluster.answers.ask('schemas.subject', { subject }));
+    await loaded.load(cluster.responses.request('schemas.subject', { subject }));
   };
   $effect(() => void ask());
 

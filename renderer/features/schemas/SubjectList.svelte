@@ -21,10 +21,10 @@
   const { cluster, router } = getPage();
   const model = getModel();
   const url = $derived(model.current.facts.schemaRegistryUrl ?? '');
-  const list = new Loaded(cluster.answers.last('schemas.list', {}));
+  const list = new Loaded(cluster.responses.last('schemas.list', {}));
   const ask = (): Promise<void> => {
     details.forget();
-    return list.load(cluster.answers.ask('schemas.list', {}));
+    return list.load(cluster.responses.request('schemas.list', {}));
   };
   $effect(() => void ask());
 

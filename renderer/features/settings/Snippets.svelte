@@ -12,8 +12,8 @@
 
   const { cluster, router } = getPage();
   const model = getModel();
-  const presets = new Loaded(cluster.answers.last('producers.presets', {}));
-  $effect(() => void presets.load(cluster.answers.ask('producers.presets', {})));
+  const presets = new Loaded(cluster.responses.last('producers.presets', {}));
+  $effect(() => void presets.load(cluster.responses.request('producers.presets', {})));
 
   const language = $derived(snippetLanguages.find(({ id }) => id === router.query('language')) ?? snippetLanguages[0]);
   const preset = $derived(presets.value?.find(({ name }) => name === router.query('preset')) ?? presets.value?.[0]);

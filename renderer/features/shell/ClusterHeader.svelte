@@ -1,9 +1,9 @@
 <!-- The page header, with the cluster's name, status and bootstrap address. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { clusterStatus } from '../../state/cluster-standing.ts';
+  import { clusterStatus } from '../../state/cluster-status.ts';
   import { formatDuration } from '../../text/format.ts';
-  import { clusterStatusStyles, profileDescriptions } from '../../state/standings.ts';
+  import { clusterStatusStyles, profileDescriptions } from '../../state/status-styles.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import WorkspaceSwitch from './WorkspaceSwitch.svelte';

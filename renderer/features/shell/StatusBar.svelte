@@ -10,7 +10,7 @@
   import { formatTime } from '../../text/date-time.ts';
   import { formatAge, formatBytes, formatCount, formatDuration } from '../../text/format.ts';
   import { describeQuorum } from '../../text/quorum-words.ts';
-  import { brokerStatusStyles } from '../../state/standings.ts';
+  import { brokerStatusStyles } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   const { cluster, preferences } = getPage();

@@ -18,8 +18,8 @@
 
   const { topic }: { topic: string } = $props();
   const { cluster, router } = getPage();
-  const answer = new Loaded(untrack(() => cluster.answers.last('topic.configs', { topic })));
-  const load = (): Promise<void> => answer.load(cluster.answers.ask('topic.configs', { topic }));
+  const answer = new Loaded(untrack(() => cluster.responses.last('topic.configs', { topic })));
+  const load = (): Promise<void> => answer.load(cluster.responses.request('topic.configs', { topic }));
   $effect(() => void load());
 
   let filter = $state('');

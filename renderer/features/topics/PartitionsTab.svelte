@@ -5,7 +5,7 @@
   import { isLeaderless, isOffline, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
   import { moveProgress } from './partition-moves.ts';
   import { formatBytes, formatCount, formatPercent, formatRate, listed, unknown } from '../../text/format.ts';
-  import { copyingReplicaStyle, deadLeaderStyle, replicaStatusStyles } from '../../state/standings.ts';
+  import { copyingReplicaStyle, deadLeaderStyle, replicaStatusStyles } from '../../state/status-styles.ts';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from '../quorum/EpochMark.svelte';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { modelOf } from '../../state/cluster-model.ts';
-import { clusterStatus } from '../../state/cluster-standing.ts';
+import { clusterStatus } from '../../state/cluster-status.ts';
 import { aPartition, aView } from '../../state/fixtures.test-data.ts';
 import { isUnderReplicated } from '../../state/matrix-rows.ts';
 import { moveProgress, moveText } from './partition-moves.ts';

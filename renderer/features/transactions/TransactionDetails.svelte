@@ -21,7 +21,7 @@
   import KeyValueList from '../../ui/KeyValueList.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
-  import { transactionStatusStyle } from './transaction-looks.ts';
+  import { transactionStatusStyle } from './transaction-styles.ts';
 
   type Props = { transaction: TransactionView; onclose: () => void; onchanged: () => Promise<void> };
   const { transaction, onclose, onchanged }: Props = $props();

@@ -18,7 +18,7 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import Lanes from '../drills/Lanes.svelte';
   import HangingDialog from './HangingDialog.svelte';
-  import { transactionStatusStyle } from './transaction-looks.ts';
+  import { transactionStatusStyle } from './transaction-styles.ts';
   import TransactionDetails from './TransactionDetails.svelte';
 
   const { cluster, router } = getPage();
@@ -27,8 +27,8 @@
   const windowMs = 60_000;
   const lanesMax = 6;
 
-  const list = new Loaded(cluster.answers.last('transactions.list', {}));
-  const ask = (): Promise<void> => list.load(cluster.answers.ask('transactions.list', {}));
+  const list = new Loaded(cluster.responses.last('transactions.list', {}));
+  const ask = (): Promise<void> => list.load(cluster.responses.request('transactions.list', {}));
   $effect(() => {
     void ask();
     const timer = setInterval(() => {

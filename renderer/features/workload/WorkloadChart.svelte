@@ -5,7 +5,7 @@
   import { historySpanMs } from '../../state/workload-history.ts';
   import { formatDuration, formatRate } from '../../text/format.ts';
   import { type ChartTheme, drawChart } from './draw-chart.ts';
-  import { observeSize } from '../../ui/size-of.ts';
+  import { observeSize } from '../../ui/observe-size.ts';
 
   const { cluster, preferences } = getPage();
   const model = getModel();

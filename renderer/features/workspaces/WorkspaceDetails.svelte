@@ -9,7 +9,7 @@
   import { getPage } from '../../state/context.ts';
   import { formatByteRate, formatBytes, plural } from '../../text/format.ts';
   import { rateText } from '../../state/rate-sum.ts';
-  import { profileDescriptions } from '../../state/standings.ts';
+  import { profileDescriptions } from '../../state/status-styles.ts';
   import { protocolDescriptions } from '../../text/external-words.ts';
   import { environmentBadge, workspaceActionBlocker, workspaceStatusStyle } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';

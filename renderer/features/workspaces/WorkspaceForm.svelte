@@ -7,7 +7,7 @@
   import { isHostName } from '../../../main/core/host-name.ts';
   import { getPage } from '../../state/context.ts';
   import { readConfigLines } from '../../text/config-lines.ts';
-  import { profileDescriptions } from '../../state/standings.ts';
+  import { profileDescriptions } from '../../state/status-styles.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';

@@ -3,7 +3,7 @@ import { clearLink } from '../../../main/core/link-conditions.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import { modelOf } from '../../state/cluster-model.ts';
 import { aPartition, aView } from '../../state/fixtures.test-data.ts';
-import { predictNetworkEffects } from './network-outlook.ts';
+import { predictNetworkEffects } from './network-prediction.ts';
 import { linkKey, type LinkDraft } from './network-plan.ts';
 import { networkPresets } from './network-presets.ts';
 

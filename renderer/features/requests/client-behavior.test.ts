@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RequestView } from '../../../main/contract/request-views.ts';
-import { analyzeClient, type Span, summarizeRequests, findOutage } from './client-conduct.ts';
+import { analyzeClient, type Span, summarizeRequests, findOutage } from './client-behavior.ts';
 import { notLeader, request as answered } from './request.test-kit.ts';
 
 const request = (id: number, wallMs: number, change: Partial<RequestView> = {}): RequestView =>
@@ -74,7 +74,7 @@ test('reports no retries or steps when nothing failed', () => {
   expect(calm).toMatchObject({ failed: 0, retries: 0, pauseMs: null, staleMs: null, steps: [], gap: { ms: 60 } });
 });
 
-test('sumsOf merges interleaved requests into one line per API, broker and outcome', () => {
+test('summarizeRequests merges interleaved requests into one line per API, broker and outcome', () => {
   const turns = [1, 2, 1, 2, 1].map((brokerId, index) => request(index, index * 10, { brokerId }));
   const asked = summarizeRequests([...turns, request(9, 60, { errors: [notLeader] })]);
   expect(asked.map(({ brokerId, outcome, count }) => `${brokerId} ${outcome} ${count}`)).toEqual([

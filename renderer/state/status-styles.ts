@@ -1,7 +1,7 @@
 // Labels, glyphs and descriptions for the statuses of brokers, replicas, the cluster and quorum nodes.
 
 import type { ClusterView, ReplicaView } from '../../main/contract/views.ts';
-import type { ClusterStatus } from './cluster-standing.ts';
+import type { ClusterStatus } from './cluster-status.ts';
 import type { BrokerStatus } from './matrix-rows.ts';
 import type { GlyphShape, GlyphTone } from '../ui/StateGlyph.svelte';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { modelOf } from './cluster-model.ts';
-import { clusterStatus } from './cluster-standing.ts';
+import { clusterStatus } from './cluster-status.ts';
 import { aPartition, aView } from './fixtures.test-data.ts';
 
 test('is degraded with an under-replicated partition, and unavailable without a controller or a partition leader', () => {

@@ -19,7 +19,7 @@ export class ResponseCache {
     return (this.#known.get(keyOf(endpoint, input)) as OutputOf<Name> | undefined) ?? null;
   }
 
-  async ask<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>): Promise<OutputOf<Name>> {
+  async request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>): Promise<OutputOf<Name>> {
     const output = await this.#bridge.request(endpoint, input);
     const key = keyOf(endpoint, input);
     this.#known.delete(key);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isolatedPoints } from './lone-points.ts';
+import { isolatedPoints } from './isolated-points.ts';
 
 test('finds values that have no neighbor on either side', () => {
   expect(isolatedPoints([5, null, 0, null, 1, 2, null, 7])).toEqual([0, 2, 7]);

@@ -1,6 +1,6 @@
 // Labels, glyphs and descriptions for a coordinator's transaction states.
 
-import type { StatusStyle } from '../../state/standings.ts';
+import type { StatusStyle } from '../../state/status-styles.ts';
 
 const looks: Readonly<Record<string, StatusStyle>> = {
   Ongoing: {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { modelOf } from '../../state/cluster-model.ts';
 import { aPartition, aTopic, aView } from '../../state/fixtures.test-data.ts';
-import { narrowModel } from './nearest.ts';
+import { narrowModel } from './narrow-model.ts';
 
 const names = ['orders', 'payments', 'zebra', 'zebra-2'];
 const model = modelOf(
