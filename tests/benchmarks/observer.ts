@@ -22,7 +22,7 @@ const latest = -1;
 
 const { clock, network } = nodeRuntime();
 
-export async function connectTo(node: { host: string; port: number }, timeoutMs = 30_000): Promise<RpcClient> {
+export async function connectClient(node: { host: string; port: number }, timeoutMs = 30_000): Promise<RpcClient> {
   return RpcClient.connect({
     clock,
     network,
@@ -162,20 +162,20 @@ export class Observer {
   async #connection(node: Node): Promise<RpcClient> {
     const known = this.#connections.get(node.id);
     if (known?.isOpen === true) return known;
-    const connection = await connectTo(node, requestTimeoutMs);
+    const connection = await connectClient(node, requestTimeoutMs);
     this.#connections.set(node.id, connection);
     return connection;
   }
 }
 
 /** Finds the active controller by sending DescribeQuorum to each controller listener. Only the active one succeeds. */
-export async function controllerAmong(nodes: readonly Node[]): Promise<{ id: number; epoch: number } | null> {
+export async function findActiveController(nodes: readonly Node[]): Promise<{ id: number; epoch: number } | null> {
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
   const answers = await Promise.all(
     nodes.map(async ({ host, controllerPort }) => {
       let connection: RpcClient | null = null;
       try {
-        connection = await connectTo({ host, port: controllerPort }, probeTimeoutMs);
+        connection = await connectClient({ host, port: controllerPort }, probeTimeoutMs);
         const answer = await connection.send(describeQuorumApi, { topics });
         const partition = answer.topics[0]?.partitions[0];
         if (answer.errorCode !== 0 || partition === undefined || partition.errorCode !== 0) return null;

@@ -76,7 +76,7 @@ const optionTypes = {
 /**
  * Background load, measured before each cluster starts. Noise during only one product's run would invalidate the ratio.
  */
-const others: Figure = {
+const backgroundLoad: Figure = {
   key: 'others',
   title: 'CPU that others used, before each start',
   unit: '% of a core',
@@ -126,8 +126,8 @@ async function main(): Promise<number> {
       }
     }
   }
-  const figures = [...chosen.flatMap((part) => part.figures), others];
-  const circumstances = circumstancesOf(results, rounds, profile ?? null);
+  const figures = [...chosen.flatMap((part) => part.figures), backgroundLoad];
+  const circumstances = describeConditions(results, rounds, profile ?? null);
   const table = resultTable(figures, results);
   console.log(`${circumstances}\n\n${table}`);
   if (failures > 0) console.log(`\n${failures} parts failed, see above`);
@@ -163,7 +163,7 @@ async function runOnce(
     say(`${figure.title}: ${value.toFixed(2)} ${figure.unit}`);
   };
   let failures = 0;
-  note(others, await machineCpuPercent(othersSampleMs));
+  note(backgroundLoad, await machineCpuPercent(othersSampleMs));
   const cluster = await start();
   const observer = new Observer(cluster.nodes);
   try {
@@ -192,14 +192,14 @@ function shownArguments(): string {
 }
 
 /** Describes the rounds, the profile and the machine, with a warning if the background load was high. */
-function circumstancesOf(
+function describeConditions(
   results: ReadonlyMap<ClusterName, Samples>,
   rounds: number,
   profile: ProfileName | null,
 ): string {
   const machine = `${availableParallelism()} × ${cpus()[0]?.model ?? 'unknown'}, Node ${process.versions.node}`;
   const line = `${rounds} rounds${profile === null ? '' : `, profile ${profile}`}; ${machine}.`;
-  const noise = Math.max(...[...results.values()].flatMap((samples) => samples.get(others.key) ?? []));
+  const noise = Math.max(...[...results.values()].flatMap((samples) => samples.get(backgroundLoad.key) ?? []));
   if (noise <= othersPercentMax) return line;
   return `${line}\n**Others used up to ${noise.toFixed(0)} % of a core: these figures are not to be relied on.**`;
 }

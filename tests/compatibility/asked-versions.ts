@@ -5,19 +5,19 @@ import { join } from 'node:path';
 import { projectRoot } from '../benchmarks/clusters/cluster.ts';
 
 /** The requested versions, keyed by API name. */
-export type AskedVersions = Readonly<Record<string, readonly number[]>>;
+export type RequestedVersions = Readonly<Record<string, readonly number[]>>;
 
 const file = (): string => join(projectRoot(), 'tests/compatibility/asked-versions.json');
 
 /** Returns the requested versions, keyed by client name and version. */
-export function readAskedVersions(): Readonly<Record<string, AskedVersions>> {
-  return JSON.parse(readFileSync(file(), 'utf8')) as Record<string, AskedVersions>;
+export function readRequestedVersions(): Readonly<Record<string, RequestedVersions>> {
+  return JSON.parse(readFileSync(file(), 'utf8')) as Record<string, RequestedVersions>;
 }
 
 /** Saves a client's requested versions, replacing those of any other version of the same client. */
-export function saveAskedVersions(client: string, asked: AskedVersions): void {
+export function saveRequestedVersions(client: string, asked: RequestedVersions): void {
   const [name = ''] = client.split(' ');
-  const others = Object.entries(readAskedVersions()).filter(([each]) => each.split(' ')[0] !== name);
+  const others = Object.entries(readRequestedVersions()).filter(([each]) => each.split(' ')[0] !== name);
   const rows = [...others, [client, asked] as const].sort(([a], [b]) => a.localeCompare(b));
   const lines = rows.map(([each, versions]) => {
     const apis = Object.entries(versions).map(([api, list]) => `    ${JSON.stringify(api)}: [${list.join(', ')}]`);

@@ -12,7 +12,7 @@ export type Codec = (typeof codecs)[number];
 /** The command of a client program that implements the verbs described in README.md. */
 export type Program = { readonly command: string; readonly args: readonly string[] };
 
-export type Setting = {
+export type InstallOptions = {
   readonly cache: string;
   /** A directory of Apache Kafka's jars, or null to fetch them with Maven. */
   readonly kafkaLibs: string | null;
@@ -26,15 +26,18 @@ export type Client = {
   readonly canDelete: boolean;
   /** Set if the client's program implements the `transact` verb. */
   readonly hasTransactions?: true;
-  /** Installs the client. Throws NotHere if a prerequisite is missing that cannot be installed into the cache. */
-  prepare(setting: Setting): Promise<Program>;
+  /**
+   * Installs the client. Throws MissingPrerequisiteError if a prerequisite is missing that cannot be installed into the
+   * cache.
+   */
+  prepare(setting: InstallOptions): Promise<Program>;
 };
 
-export class NotHere extends Error {
-  override readonly name = 'NotHere';
+export class MissingPrerequisiteError extends Error {
+  override readonly name = 'MissingPrerequisiteError';
 }
 
-export const pinned = {
+export const pinnedVersions = {
   python: [
     'confluent-kafka==2.16.1',
     'kafka-python==3.0.12',
@@ -116,28 +119,28 @@ function hasZstd(): boolean {
 }
 
 async function prepareKcat(): Promise<Program> {
-  await need('kcat', ['-V'], 'apt-get install kcat');
-  await need('bash', ['--version'], 'install bash');
+  await requireCommand('kcat', ['-V'], 'apt-get install kcat');
+  await requireCommand('bash', ['--version'], 'install bash');
   return { command: 'bash', args: [programOf('kcat', 'client.sh')] };
 }
 
-async function preparePython({ cache }: Setting, name: string): Promise<Program> {
+async function preparePython({ cache }: InstallOptions, name: string): Promise<Program> {
   const directory = join(cache, 'python');
   const python = join(directory, 'bin/python');
-  const done = join(directory, `installed-${pinned.python.join('-').replaceAll('=', '')}`);
+  const done = join(directory, `installed-${pinnedVersions.python.join('-').replaceAll('=', '')}`);
   if (!existsSync(done)) {
-    await need('python3', ['-m', 'venv', '--help'], 'apt-get install python3-venv');
+    await requireCommand('python3', ['-m', 'venv', '--help'], 'apt-get install python3-venv');
     await run('python3', ['-m', 'venv', '--clear', directory]);
-    await run(python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', ...pinned.python]);
+    await run(python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', ...pinnedVersions.python]);
     writeFileSync(done, '');
   }
   return { command: python, args: ['-u', programOf(name, 'client.py')] };
 }
 
-async function prepareJava({ cache, kafkaLibs }: Setting): Promise<Program> {
-  await need('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
+async function prepareJava({ cache, kafkaLibs }: InstallOptions): Promise<Program> {
+  await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
   const directory = join(cache, 'java');
-  const jars = kafkaLibs ?? (await fetchJars(join(directory, `kafka-clients-${pinned.java}`)));
+  const jars = kafkaLibs ?? (await fetchJars(join(directory, `kafka-clients-${pinnedVersions.java}`)));
   const classes = join(directory, 'classes');
   mkdirSync(classes, { recursive: true });
   await run('javac', ['-cp', `${jars}/*`, '-d', classes, programOf('java', 'Client.java')]);
@@ -147,14 +150,14 @@ async function prepareJava({ cache, kafkaLibs }: Setting): Promise<Program> {
 async function fetchJars(directory: string): Promise<string> {
   const jars = join(directory, 'jars');
   if (existsSync(jars) && readdirSync(jars).some((file) => file.startsWith('kafka-clients-'))) return jars;
-  await need('mvn', ['--version'], 'apt-get install maven, or give --kafka-libs');
+  await requireCommand('mvn', ['--version'], 'apt-get install maven, or give --kafka-libs');
   mkdirSync(directory, { recursive: true });
   const dependency = (group: string, artifact: string, version: string): string =>
     `<dependency><groupId>${group}</groupId><artifactId>${artifact}</artifactId><version>${version}</version></dependency>`;
   const project = [
     '<project xmlns="http://maven.apache.org/POM/4.0.0"><modelVersion>4.0.0</modelVersion>',
     '<groupId>highwater.test</groupId><artifactId>java-client</artifactId><version>1</version><dependencies>',
-    dependency('org.apache.kafka', 'kafka-clients', pinned.java),
+    dependency('org.apache.kafka', 'kafka-clients', pinnedVersions.java),
     dependency('org.slf4j', 'slf4j-nop', '1.7.36'),
     '</dependencies></project>',
   ];
@@ -164,8 +167,8 @@ async function fetchJars(directory: string): Promise<string> {
   return jars;
 }
 
-async function prepareGo({ cache }: Setting, name: string): Promise<Program> {
-  await need('go', ['version'], 'install Go (go.dev)');
+async function prepareGo({ cache }: InstallOptions, name: string): Promise<Program> {
+  await requireCommand('go', ['version'], 'install Go (go.dev)');
   const directory = join(cache, name);
   mkdirSync(directory, { recursive: true });
   for (const file of ['go.mod', 'go.sum', 'main.go']) copyFileSync(programOf(name, file), join(directory, file));
@@ -177,9 +180,9 @@ function prepareKafkajs(): Promise<Program> {
   return Promise.resolve({ command: process.execPath, args: [programOf('kafkajs', 'client.mjs')] });
 }
 
-async function preparePlatformatic({ cache }: Setting): Promise<Program> {
+async function preparePlatformatic({ cache }: InstallOptions): Promise<Program> {
   const directory = join(cache, 'platformatic');
-  const version = pinned.platformatic;
+  const version = pinnedVersions.platformatic;
   mkdirSync(directory, { recursive: true });
   const done = join(directory, `installed-${version}`);
   if (!existsSync(done)) {
@@ -191,12 +194,14 @@ async function preparePlatformatic({ cache }: Setting): Promise<Program> {
   return { command: process.execPath, args: [join(directory, 'client.mjs')] };
 }
 
-/** Checks that a required command runs, and otherwise throws NotHere with `advice` on installing it. */
-export async function need(command: string, args: readonly string[], advice: string): Promise<void> {
+/**
+ * Checks that a required command runs, and otherwise throws MissingPrerequisiteError with `advice` on installing it.
+ */
+export async function requireCommand(command: string, args: readonly string[], advice: string): Promise<void> {
   try {
     await run(command, args);
   } catch {
-    throw new NotHere(advice);
+    throw new MissingPrerequisiteError(advice);
   }
 }
 

@@ -1,6 +1,6 @@
 // Formats the client matrix for the terminal and for docs/reports/clients.md.
 
-import { measuredWith } from '../support/reports.ts';
+import { provenanceLine } from '../support/reports.ts';
 import type { Difference } from './programs/differences.ts';
 import type { ProgramResult } from './programs/program.ts';
 import { steps, type Outcome, type Outcomes } from './scenario.ts';
@@ -16,7 +16,7 @@ function cells(row: Row): string[] {
   return [row.name, row.version, ...steps.map((step) => words[row.outcomes[step].is])];
 }
 
-export function table(rows: readonly Row[]): string {
+export function matrixTable(rows: readonly Row[]): string {
   const lines = [['client', 'version', ...steps], ...rows.map(cells)];
   const widths = lines[0]?.map((_, column) => Math.max(...lines.map((line) => line[column]?.length ?? 0))) ?? [];
   const format = (line: readonly string[]): string =>
@@ -37,12 +37,12 @@ export type Findings = {
   readonly product: string;
 };
 
-export function page({ rows, results, differences, comparedCases, product }: Findings): string {
+export function renderReport({ rows, results, differences, comparedCases, product }: Findings): string {
   const cases = results.reduce((sum, each) => sum + ('cases' in each ? each.cases.length : 0), 0);
   const failures = [...rows.flatMap(failuresOfRow), ...results.flatMap(failuresOfProgram)];
   return `# Clients
 
-${measuredWith('npm run clients -- --against kafka --write-docs')}
+${provenanceLine('npm run clients -- --against kafka --write-docs')}
 
 Run against ${product}. How to run it, and what each step asserts: \`tests/compatibility/README.md\`.
 
@@ -52,7 +52,7 @@ Each client creates a topic with replication factor 3, produces with acks=all an
 reads alone, shares the partitions with a second member that joins later, commits, restarts and resumes without a
 duplicate or a gap, commits and aborts transactions, and deletes the topic.
 
-${table(rows)}
+${matrixTable(rows)}
 
 \`–\` not supported by the client; \`…\` not reached, because an earlier step failed.
 

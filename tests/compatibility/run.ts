@@ -8,16 +8,16 @@ import { parseArgs } from 'node:util';
 import { projectRoot, type Cluster } from '../benchmarks/clusters/cluster.ts';
 import { Observer } from '../benchmarks/observer.ts';
 import { profiles } from '../../main/cluster/supervisor/profiles.ts';
-import { clients, NotHere, type Setting } from './clients.ts';
+import { clients, MissingPrerequisiteError, type InstallOptions } from './clients.ts';
 import { runVerb } from './member.ts';
-import { comparedCount, differencesBetween, type Difference } from './programs/differences.ts';
+import { comparedCount, compareResults, type Difference } from './programs/differences.ts';
 import { kafkaJars } from './programs/jvm.ts';
 import type { Program, ProgramResult } from './programs/program.ts';
-import { isWholeProgram, merged, programs, programSettings, runProgram } from './programs/run-programs.ts';
-import { differenceList, page, table, type Row } from './report.ts';
-import { walk, type Surroundings } from './scenario.ts';
-import { saveAskedVersions } from './asked-versions.ts';
-import { Tap } from './tap.ts';
+import { allCasesPassed, mergeResults, programs, programSettings, runProgram } from './programs/run-programs.ts';
+import { differenceList, renderReport, matrixTable, type Row } from './report.ts';
+import { runSteps, type MatrixContext } from './scenario.ts';
+import { saveRequestedVersions } from './asked-versions.ts';
+import { VersionRecordingProxy } from './tap.ts';
 import { runningTarget, startTarget, type Product, type Target } from './target.ts';
 
 const names = [...clients, ...programs].map(({ name }) => name);
@@ -65,7 +65,7 @@ async function main(): Promise<number> {
   const cache = resolve(values.cache ?? join(tmpdir(), 'highwater-clients'));
   mkdirSync(cache, { recursive: true });
   const kafkaLibs = values['kafka-libs'] === undefined ? null : resolve(values['kafka-libs']);
-  const setting: Setting = { cache, kafkaLibs, schemaRegistry: values['schema-registry'] ?? null };
+  const setting: InstallOptions = { cache, kafkaLibs, schemaRegistry: values['schema-registry'] ?? null };
   const product: Product = values.kafka === true ? 'Apache Kafka' : 'Highwater';
 
   const earlier = (values.with?.split(',') ?? []).map(readOutcomes);
@@ -95,7 +95,7 @@ async function main(): Promise<number> {
     }
     return found;
   };
-  const results = merged([...earlier.flatMap((each) => each.results), ...(await answers(product))]);
+  const results = mergeResults([...earlier.flatMap((each) => each.results), ...(await answers(product))]);
   let differences: readonly Difference[] | null = null;
   let comparedCases = 0;
   if (values.against !== undefined) {
@@ -103,23 +103,23 @@ async function main(): Promise<number> {
     const files = values.against === 'kafka' ? [] : values.against.split(',');
     const kafkas =
       files.length > 0 ? files.flatMap((file) => readOutcomes(file).results) : await answers('Apache Kafka');
-    differences = differencesBetween(results, merged(kafkas));
-    comparedCases = comparedCount(results, merged(kafkas));
+    differences = compareResults(results, mergeResults(kafkas));
+    comparedCases = comparedCount(results, mergeResults(kafkas));
     console.log(`\n${differenceList(differences)}`);
   }
-  if (rows.length > 0) console.log(`\nAgainst ${values.bootstrap ?? product}:\n\n${table(rows)}`);
+  if (rows.length > 0) console.log(`\nAgainst ${values.bootstrap ?? product}:\n\n${matrixTable(rows)}`);
   save(results, differences);
   if (values['write-docs'] === true)
     writeFileSync(
       join(projectRoot(), 'docs/reports/clients.md'),
-      page({ rows, results, differences, comparedCases, product }),
+      renderReport({ rows, results, differences, comparedCases, product }),
     );
   const areSame = differences?.every(({ reason }) => reason !== null) ?? true;
-  return rows.every(isWhole) && results.every(isWholeProgram) && areSame ? 0 : 1;
+  return rows.every(isWhole) && results.every(allCasesPassed) && areSame ? 0 : 1;
 }
 
 /**
- * Runs a program through a Tap to record its API versions. Its output then contains the proxy's ports and cannot be
+ * Runs a program through a proxy to record its API versions. Its output then contains the proxy's ports and cannot be
  * compared with other runs.
  */
 async function noteVersions(
@@ -127,10 +127,10 @@ async function noteVersions(
   cluster: Cluster,
   run: (cluster: Cluster) => Promise<ProgramResult>,
 ): Promise<ProgramResult> {
-  const tap = await Tap.before(cluster.nodes);
+  const tap = await VersionRecordingProxy.before(cluster.nodes);
   try {
     const result = await run({ ...cluster, bootstrap: tap.bootstrap });
-    if ('cases' in result) saveAskedVersions(`${program.name} ${result.version}`, tap.take());
+    if ('cases' in result) saveRequestedVersions(`${program.name} ${result.version}`, tap.take());
     return result;
   } finally {
     tap.close();
@@ -146,7 +146,7 @@ const readOutcomes = (file: string): SavedOutcomes => JSON.parse(readFileSync(fi
 
 async function walkMatrix(
   only: readonly string[],
-  setting: Setting,
+  setting: InstallOptions,
   product: Product,
   bootstrap: string | null,
   notesVersions: boolean,
@@ -156,7 +156,7 @@ async function walkMatrix(
   const configs = { ...profiles.laptop, 'num.partitions': '4' };
   const target = bootstrap === null ? await start(product, setting, configs) : await runningTarget(bootstrap);
   const observer = new Observer(target.nodes);
-  const tap = notesVersions ? await Tap.before(target.nodes) : null;
+  const tap = notesVersions ? await VersionRecordingProxy.before(target.nodes) : null;
   const rows: Row[] = [];
   try {
     for (const client of wanted) {
@@ -167,7 +167,7 @@ async function walkMatrix(
         programBootstrap: tap?.bootstrap ?? direct,
         observer,
       });
-      if (tap !== null && row.version !== null) saveAskedVersions(`${client.name} ${row.version}`, tap.take());
+      if (tap !== null && row.version !== null) saveRequestedVersions(`${client.name} ${row.version}`, tap.take());
       rows.push(row);
       console.log(`${client.name} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
       for (const line of complaints(row)) console.log(`  ${line}`);
@@ -180,26 +180,30 @@ async function walkMatrix(
   return rows;
 }
 
-async function start(product: Product, setting: Setting, configs: Readonly<Record<string, string>>): Promise<Target> {
+async function start(
+  product: Product,
+  setting: InstallOptions,
+  configs: Readonly<Record<string, string>>,
+): Promise<Target> {
   return startTarget(product, product === 'Highwater' ? null : await kafkaJars(setting), configs);
 }
 
 async function rowOf(
   client: (typeof clients)[number],
-  setting: Setting,
-  around: Omit<Surroundings, 'suffix'>,
+  setting: InstallOptions,
+  around: Omit<MatrixContext, 'suffix'>,
 ): Promise<Row> {
   try {
     const program = await client.prepare(setting);
     const version = await runVerb(program, ['version']);
     const suffix = String(Date.now() % 1_000_000_000);
-    return { name: client.name, version, outcomes: await walk(client, program, { ...around, suffix }) };
+    return { name: client.name, version, outcomes: await runSteps(client, program, { ...around, suffix }) };
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     return {
       name: client.name,
       version: null,
-      missing: error instanceof NotHere ? why : `could not be prepared: ${why}`,
+      missing: error instanceof MissingPrerequisiteError ? why : `could not be prepared: ${why}`,
     };
   }
 }

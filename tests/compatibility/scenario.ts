@@ -25,16 +25,16 @@ const recordsPerProduce = 200;
 const patienceMs = 60_000;
 const padding = '0'.repeat(200);
 
-export type Surroundings = {
+export type MatrixContext = {
   readonly bootstrap: string;
-  /** The bootstrap address given to the client program: the brokers themselves, or a Tap in front of them. */
+  /** The bootstrap address given to the client program: the brokers themselves, or a proxy in front of them. */
   readonly programBootstrap: string;
   readonly observer: Observer;
   /** Makes topic and group names unique on a reused cluster. */
   readonly suffix: string;
 };
 
-export async function walk(client: Client, program: Program, around: Surroundings): Promise<Outcomes> {
+export async function runSteps(client: Client, program: Program, around: MatrixContext): Promise<Outcomes> {
   const outcomes = Object.fromEntries(steps.map((step) => [step, { is: 'not-reached' }])) as Outcomes;
   const journey = new Journey(client, program, around);
   /** Runs a step, records its outcome, and returns whether it passed. */
@@ -79,14 +79,14 @@ class Journey {
   readonly topic: string;
   readonly #group: string;
   readonly #program: Program;
-  readonly #around: Surroundings;
+  readonly #around: MatrixContext;
   readonly #members: Member[] = [];
   /** The codec that each record number was written with. */
   readonly #written = new Map<number, Codec>();
   #nextNumber = 0;
   #partitions = partitionCount;
 
-  constructor({ name }: Client, program: Program, around: Surroundings) {
+  constructor({ name }: Client, program: Program, around: MatrixContext) {
     this.topic = `matrix-${name}-${around.suffix}`;
     this.#group = `group-of-${this.topic}`;
     this.#program = program;

@@ -11,14 +11,14 @@ import { findCoordinatorApi } from '../../main/wire/protocol/messages/find-coord
 import { metadataApi } from '../../main/wire/protocol/messages/metadata.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
-import type { AskedVersions } from './asked-versions.ts';
+import type { RequestedVersions } from './asked-versions.ts';
 
 type Asked = { readonly api: Api; readonly version: number };
 
 const naming: ReadonlySet<number> = new Set([metadataApi.key, findCoordinatorApi.key, describeClusterApi.key]);
 const frameBytesMax = 0x7fffffff;
 
-export class Tap {
+export class VersionRecordingProxy {
   readonly #servers: readonly Server[];
   /** Maps a broker's port to the proxy port in front of it. */
   readonly #portFor = new Map<number, number>();
@@ -29,8 +29,8 @@ export class Tap {
     this.#servers = nodes.map((node) => createServer((client) => this.#join(client, node)));
   }
 
-  static async before(nodes: readonly Node[]): Promise<Tap> {
-    const tap = new Tap(nodes);
+  static async before(nodes: readonly Node[]): Promise<VersionRecordingProxy> {
+    const tap = new VersionRecordingProxy(nodes);
     for (const [index, server] of tap.#servers.entries()) {
       await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
       tap.#portFor.set(nodes[index]?.port ?? 0, (server.address() as AddressInfo).port);
@@ -43,7 +43,7 @@ export class Tap {
   }
 
   /** Returns the API versions requested since the previous call. */
-  take(): AskedVersions {
+  take(): RequestedVersions {
     const rows = [...this.#asked].sort(([a], [b]) => a.localeCompare(b));
     this.#asked.clear();
     return Object.fromEntries(rows.map(([name, versions]) => [name, [...versions].sort((a, b) => a - b)]));

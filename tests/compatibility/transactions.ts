@@ -6,7 +6,7 @@ import { Kafka, logLevel } from 'kafkajs';
 import { until } from '../benchmarks/clusters/cluster.ts';
 import type { Program } from './clients.ts';
 import { runVerb } from './member.ts';
-import type { Surroundings } from './scenario.ts';
+import type { MatrixContext } from './scenario.ts';
 
 const patienceMs = 60_000;
 const abortedTransactions = ['t1', 't4', 't7'];
@@ -16,7 +16,7 @@ const committedOffsets = '0:10 1:-1 2:9';
 
 export async function checkTransactions(
   program: Program,
-  { bootstrap, programBootstrap, observer, topic }: Surroundings & { readonly topic: string },
+  { bootstrap, programBootstrap, observer, topic }: MatrixContext & { readonly topic: string },
 ): Promise<void> {
   const kafka = new Kafka({ brokers: bootstrap.split(','), logLevel: logLevel.NOTHING });
   const admin = kafka.admin();

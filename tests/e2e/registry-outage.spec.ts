@@ -9,7 +9,7 @@ import { registerSchema } from '../support/schema-registry.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 /** An HTTP proxy in front of a registry. Closing it simulates a registry outage while the cluster keeps running. */
-class Door {
+class RegistryProxy {
   readonly #target: string;
   #server: Server | null = null;
   #port = 0;
@@ -47,7 +47,7 @@ class Door {
 
 const order = { type: 'record', name: 'Order', fields: [{ name: 'city', type: 'string' }] };
 
-const test = base.extend<{ cluster: TestCluster; door: Door }>({
+const test = base.extend<{ cluster: TestCluster; door: RegistryProxy }>({
   cluster: async ({}, use) => {
     const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'orders-value', { schema: JSON.stringify(order) });
@@ -56,7 +56,7 @@ const test = base.extend<{ cluster: TestCluster; door: Door }>({
     await cluster.down();
   },
   door: async ({ cluster }, use) => {
-    const door = new Door(cluster.ready.schemaRegistryUrl ?? '');
+    const door = new RegistryProxy(cluster.ready.schemaRegistryUrl ?? '');
     await door.open();
     await use(door);
     await door.close();

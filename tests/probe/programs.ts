@@ -1,11 +1,11 @@
 // Sample programs for `highwater probe`, both correct and with known defects, in common languages and clients. Their
-// dependencies are installed into a cache directory. A missing prerequisite throws NotHere.
+// dependencies are installed into a cache directory. A missing prerequisite throws MissingPrerequisiteError.
 
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DeliveryGuarantee } from '../../main/contract/probe-views.ts';
 import { projectRoot } from '../benchmarks/clusters/cluster.ts';
-import { clients, need, run, type Setting } from '../compatibility/clients.ts';
+import { clients, requireCommand, run, type InstallOptions } from '../compatibility/clients.ts';
 import { kafkaJars } from '../compatibility/programs/jvm.ts';
 
 export type KnownProgram = {
@@ -42,7 +42,7 @@ export const knownPrograms: readonly KnownProgram[] = [
 const folder = join(projectRoot(), 'tests/probe/programs');
 const bootstrap = '{bootstrap}';
 
-type Command = (way: string, setting: Setting) => Promise<readonly string[]>;
+type Command = (way: string, setting: InstallOptions) => Promise<readonly string[]>;
 
 const commands = {
   kafkajs: (way) =>
@@ -54,18 +54,18 @@ const commands = {
   'franz-go': async (way, setting) => [await goProgram(setting), bootstrap, way],
 } satisfies Readonly<Record<string, Command>>;
 
-export function commandOf({ client, way }: KnownProgram, setting: Setting): Promise<readonly string[]> {
+export function commandOf({ client, way }: KnownProgram, setting: InstallOptions): Promise<readonly string[]> {
   return commands[client](way, setting);
 }
 
-async function python(file: string, way: string, setting: Setting): Promise<readonly string[]> {
+async function python(file: string, way: string, setting: InstallOptions): Promise<readonly string[]> {
   const installed = await clients.find(({ name }) => name === 'confluent-kafka')?.prepare(setting);
   return [installed?.command ?? 'python3', '-u', join(folder, file), bootstrap, way];
 }
 
-async function java(name: string, way: string, setting: Setting): Promise<readonly string[]> {
+async function java(name: string, way: string, setting: InstallOptions): Promise<readonly string[]> {
   const jars = `${await kafkaJars(setting)}/*`;
-  await need('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
+  await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
   const classes = join(setting.cache, 'probe', 'classes');
   mkdirSync(classes, { recursive: true });
   await run('javac', ['-cp', jars, '-d', classes, join(folder, `${name}.java`)]);
@@ -73,8 +73,8 @@ async function java(name: string, way: string, setting: Setting): Promise<readon
   return ['java', ...flags, '-cp', `${classes}:${jars}`, name, bootstrap, way];
 }
 
-async function goProgram({ cache }: Setting): Promise<string> {
-  await need('go', ['version'], 'install Go (go.dev)');
+async function goProgram({ cache }: InstallOptions): Promise<string> {
+  await requireCommand('go', ['version'], 'install Go (go.dev)');
   const directory = join(cache, 'probe', 'go');
   mkdirSync(directory, { recursive: true });
   const client = join(folder, '../../compatibility/clients/franz-go');

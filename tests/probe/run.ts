@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { ProbeReport } from '../../main/contract/probe-views.ts';
-import { NotHere, type Setting } from '../compatibility/clients.ts';
+import { MissingPrerequisiteError, type InstallOptions } from '../compatibility/clients.ts';
 import { cliPath } from '../support/cluster.ts';
-import { cellsOf, rowsIn, writeFigures } from '../support/reports.ts';
+import { rowKey, readReportRows, writeFigures } from '../support/reports.ts';
 import { commandOf, knownPrograms, type KnownProgram } from './programs.ts';
 
 const { values } = parseArgs({
@@ -21,7 +21,7 @@ const { values } = parseArgs({
 
 type Outcome = { readonly isRight: boolean; readonly found: string; readonly figures: string };
 
-async function probe(program: KnownProgram, setting: Setting): Promise<Outcome> {
+async function probe(program: KnownProgram, setting: InstallOptions): Promise<Outcome> {
   const what = ['--in', 'orders', '--out', 'invoices', '--expect', program.promise, '--for', values.for, '--json'];
   const command = await commandOf(program, setting);
   const report = await probed([cliPath, 'probe', ...what, '--', ...command]);
@@ -48,7 +48,7 @@ mkdirSync(cache, { recursive: true });
 let wrong = 0;
 /** A row is identified by its client, program variant and delivery guarantee. */
 const keyColumns = 3;
-const rows = rowsIn('probes', keyColumns);
+const rows = readReportRows('probes', keyColumns);
 for (const program of knownPrograms.filter(({ client, way }) => `${client} ${way}`.includes(values.only))) {
   const name = `${program.client} ${program.way}, ${program.promise}`;
   try {
@@ -57,9 +57,9 @@ for (const program of knownPrograms.filter(({ client, way }) => `${client} ${way
     console.log(`${isRight ? '✓' : '✗'} ${name}: ${found} (${figures})`);
     const { client, way, promise, cause } = program;
     const row = `| ${client} | ${way} | ${promise} | ${cause ?? 'sound'} | ${isRight ? found : `**${found}**`} | ${figures} |`;
-    rows.set(cellsOf(row, keyColumns), row);
+    rows.set(rowKey(row, keyColumns), row);
   } catch (error) {
-    if (!(error instanceof NotHere)) throw error;
+    if (!(error instanceof MissingPrerequisiteError)) throw error;
     console.log(`· ${name}: not here: ${error.message}`);
   }
 }

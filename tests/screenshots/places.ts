@@ -3,7 +3,7 @@
 import type { Page } from '@playwright/test';
 import { goInPage } from '../support/go-in-page.ts';
 
-export type Place = {
+export type Screen = {
   readonly name: string;
   show(page: Page): Promise<void>;
   /** Runs after the screenshot to undo the changes made by `show`. */
@@ -13,7 +13,7 @@ export type Place = {
 };
 
 /** Describes a screen that only needs its URL hash opened. `ready` waits for its content. */
-function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>): Place {
+function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>): Screen {
   return {
     name,
     show: async (page) => {
@@ -34,7 +34,7 @@ async function ask(page: Page, action: string): Promise<void> {
 const text = (page: Page, words: string | RegExp): Promise<unknown> =>
   page.locator('main').getByText(words).first().waitFor();
 
-export const places: readonly Place[] = [
+export const screens: readonly Screen[] = [
   at('cluster', '#/cluster', (page) => page.getByRole('banner').getByText('Ready', { exact: true }).waitFor()),
   {
     name: 'failover',

@@ -16,8 +16,8 @@ import { chromiumArguments, chromiumPath } from '../e2e/chromium.ts';
 import { eventually } from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
 import { fillAccess, fillCluster } from './cluster-content.ts';
-import { type Place, places } from './places.ts';
-import { smallPng } from './small-png.ts';
+import { type Screen, screens } from './places.ts';
+import { shrinkPng } from './small-png.ts';
 
 const bytesMax = 200 * 1024;
 const cliPath = resolve('dist/cli/main.js');
@@ -34,7 +34,7 @@ const { values } = parseArgs({
   },
 });
 const only = values.only?.split(',');
-const wanted = places.filter(({ name }) => only === undefined || only.includes(name));
+const wanted = screens.filter(({ name }) => only === undefined || only.includes(name));
 const [width = 1280, height = 800] = values.size.split('x').map(Number);
 mkdirSync(values.to, { recursive: true });
 
@@ -64,7 +64,7 @@ try {
 
 /** Captures the screens in both themes on a fresh cluster. `fill` returns a function that disconnects its clients. */
 async function takeAll(
-  some: readonly Place[],
+  some: readonly Screen[],
   options: readonly string[],
   fill: (app: App) => Promise<() => Promise<void>>,
 ): Promise<void> {
@@ -82,7 +82,7 @@ async function takeAll(
   }
 }
 
-async function take(some: readonly Place[], url: string, theme: 'dark' | 'light'): Promise<void> {
+async function take(some: readonly Screen[], url: string, theme: 'dark' | 'light'): Promise<void> {
   const context = await browser.newContext({ viewport: { width, height }, colorScheme: theme });
   const page = await context.newPage();
   await page.goto(url);
@@ -91,7 +91,7 @@ async function take(some: readonly Place[], url: string, theme: 'dark' | 'light'
   for (const { name, show, after } of some) {
     await show(page);
     await undisturbed(page);
-    const png = smallPng(await page.screenshot({ animations: 'disabled', caret: 'hide' }));
+    const png = shrinkPng(await page.screenshot({ animations: 'disabled', caret: 'hide' }));
     writeFileSync(join(values.to, `${name}-${theme}.png`), png);
     const shown = join('docs/images', `${name}-${theme}.png`);
     if (existsSync(shown)) writeFileSync(shown, png);

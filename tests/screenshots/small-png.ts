@@ -8,7 +8,7 @@ const coloursMax = 256;
 
 type Pixels = { readonly width: number; readonly height: number; readonly rgb: Uint8Array };
 
-export function smallPng(png: Buffer): Buffer {
+export function shrinkPng(png: Buffer): Buffer {
   const pixels = decode(png);
   const palette = choosePalette(pixels.rgb);
   const header = Buffer.alloc(13);

@@ -2,7 +2,9 @@
 
 import type { Page } from '@playwright/test';
 
-/** Live counts of the sent frames that contain `text`, and of the received cluster deltas. Call it before navigating. */
+/**
+ * Live counts of the sent frames that contain `text`, and of the received cluster deltas. Call it before navigating.
+ */
 export function countFrames(page: Page, text: string): { readonly sent: number; readonly deltas: number } {
   const seen = { sent: 0, deltas: 0 };
   page.on('websocket', (socket) => {

@@ -3,7 +3,7 @@
 
 import { advertisedByKafka, apis } from '../../main/wire/protocol/api-keys.ts';
 import { apiVersionsApi } from '../../main/wire/protocol/messages/api-versions.ts';
-import { readAskedVersions } from '../compatibility/asked-versions.ts';
+import { readRequestedVersions } from '../compatibility/asked-versions.ts';
 import { RawClient } from './raw-client.ts';
 
 type Ranges = ReadonlyMap<number, string>;
@@ -38,7 +38,7 @@ export async function protocolTable(clientAddress: string, controllerAddress: st
 /** Lists the clients that used each version of an API, for example `7 kafkajs; 13 java, java-848`. */
 function askedBy(apiName: string): string {
   const clientsByVersion = new Map<number, string[]>();
-  for (const [client, versions] of Object.entries(readAskedVersions())) {
+  for (const [client, versions] of Object.entries(readRequestedVersions())) {
     const [name = ''] = client.split(' ');
     for (const version of versions[apiName] ?? []) {
       clientsByVersion.set(version, [...(clientsByVersion.get(version) ?? []), name]);

@@ -252,7 +252,7 @@ export class ReplicaCluster {
 
   /** Returns all record values in a node's log, in order. */
   values(nodeId: number, index = 0): string[] {
-    return valuesIn(this.node(nodeId).partition(index));
+    return logValues(this.node(nodeId).partition(index));
   }
 }
 
@@ -276,7 +276,7 @@ export function batchOf(
   );
 }
 
-export function valuesIn({ log }: Partition): string[] {
+export function logValues({ log }: Partition): string[] {
   const values: string[] = [];
   let offset: number = log.logStartOffset;
   while (offset < log.logEndOffset) {

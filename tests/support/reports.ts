@@ -13,7 +13,7 @@ export function reportPath(name: string): string {
 }
 
 /** Returns the line that states the command, date and machine behind a set of figures. */
-export function measuredWith(command: string): string {
+export function provenanceLine(command: string): string {
   const day = new Date().toISOString().slice(0, 10);
   return `\`${command}\`, ${day}, ${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}.`;
 }
@@ -22,15 +22,15 @@ export function measuredWith(command: string): string {
  * Reads a report's existing table rows, keyed by their first `columns` cells, so that a partial run can keep the rows
  * it did not measure.
  */
-export function rowsIn(name: string, columns: number): Map<string, string> {
+export function readReportRows(name: string, columns: number): Map<string, string> {
   const rows = readFileSync(reportPath(name), 'utf8')
     .split('\n')
     .filter((line) => line.startsWith('|') && !/^\|\s*-/.test(line));
   // Skip the header row.
-  return new Map(rows.slice(1).map((row) => [cellsOf(row, columns), row]));
+  return new Map(rows.slice(1).map((row) => [rowKey(row, columns), row]));
 }
 
-export function cellsOf(row: string, columns: number): string {
+export function rowKey(row: string, columns: number): string {
   return row
     .split('|')
     .slice(1, columns + 1)
@@ -43,6 +43,6 @@ export function writeFigures(name: string, command: string, figures: string): vo
   const text = readFileSync(path, 'utf8');
   const [begin, end] = [text.indexOf(marks.begin), text.indexOf(marks.end)];
   if (begin < 0 || end < begin) throw new Error(`${path} has no marks for its figures`);
-  const section = `${marks.begin}\n\n${measuredWith(command)}\n\n${figures}\n\n`;
+  const section = `${marks.begin}\n\n${provenanceLine(command)}\n\n${figures}\n\n`;
   writeFileSync(path, text.slice(0, begin) + section + text.slice(end));
 }

@@ -3,7 +3,7 @@
 import { connect } from 'node:net';
 import { eventually, type ReadyLine, type Status } from '../support/cluster.ts';
 import { kafkaFor, readAll } from '../support/kafkajs.ts';
-import { run, start, type Running, type System } from './system.ts';
+import { run, start, type RunningCommand, type System } from './system.ts';
 
 const startMsMax = 120_000;
 
@@ -11,9 +11,9 @@ export class SystemCluster {
   readonly ready: ReadyLine;
   readonly #system: System;
   readonly #data: string;
-  readonly #running: Running;
+  readonly #running: RunningCommand;
 
-  private constructor(system: System, data: string, ready: ReadyLine, running: Running) {
+  private constructor(system: System, data: string, ready: ReadyLine, running: RunningCommand) {
     this.#system = system;
     this.#data = data;
     this.ready = ready;

@@ -24,7 +24,7 @@ export function thisSystem(): System {
   };
 }
 
-export type Running = {
+export type RunningCommand = {
   readonly child: ChildProcess;
   /** Returns the combined stdout and stderr so far. */
   output(): string;
@@ -34,7 +34,7 @@ export type Running = {
 let count = 0;
 
 /** Starts a Highwater command. Its output goes to a file, because Node.js under Wine cannot write to a pipe. */
-export function start({ command, environment, folder }: System, args: readonly string[]): Running {
+export function start({ command, environment, folder }: System, args: readonly string[]): RunningCommand {
   const [program, ...first] = command;
   const file = join(folder.here, `output-${(count += 1)}`);
   const descriptor = openSync(file, 'w');

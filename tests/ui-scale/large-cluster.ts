@@ -7,7 +7,7 @@ import { eventually } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 import type { ContractClient } from '../support/contract-client.ts';
 
-export type Size = {
+export type ClusterSize = {
   readonly topics: number;
   readonly partitions: number;
   readonly replication: number;
@@ -22,7 +22,7 @@ const limitedClients = 100;
 const users = 50;
 const openTransactions = 20;
 /** Number of concurrent topic creation requests. */
-const abreast = 2;
+const createConcurrency = 2;
 
 export const longTopic = 'long';
 export const groupTopic = topicName(0);
@@ -32,7 +32,7 @@ export function topicName(index: number): string {
   return `topic-${String(index).padStart(3, '0')}`;
 }
 
-export async function createTopics(client: ContractClient, size: Size): Promise<void> {
+export async function createTopics(client: ContractClient, size: ClusterSize): Promise<void> {
   const names = Array.from({ length: size.topics }, (_, index) => topicName(index));
   const create = async (): Promise<void> => {
     for (let topic = names.shift(); topic !== undefined; topic = names.shift()) {
@@ -49,7 +49,7 @@ export async function createTopics(client: ContractClient, size: Size): Promise<
         });
     }
   };
-  await Promise.all(Array.from({ length: abreast }, create));
+  await Promise.all(Array.from({ length: createConcurrency }, create));
   await client.request('topic.create', { topic: longTopic, partitions: 6, replicationFactor: 1, configs: {} });
 }
 
@@ -132,7 +132,7 @@ async function openTransaction(bootstrap: string, index: number): Promise<() => 
 }
 
 /** Starts steady traffic across all partitions and returns a function that stops it. */
-export async function startTraffic(bootstrap: string, size: Size): Promise<() => Promise<void>> {
+export async function startTraffic(bootstrap: string, size: ClusterSize): Promise<() => Promise<void>> {
   const producer: Producer = kafkaFor(bootstrap, 'traffic').producer();
   await producer.connect();
   const timer = setInterval(() => {

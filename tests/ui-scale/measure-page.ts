@@ -8,10 +8,10 @@ declare const document: { querySelector(selector: string): Scroller | null };
 declare const location: { hash: string };
 declare const requestAnimationFrame: (act: (nowMs: number) => void) => void;
 
-export type Frames = { readonly count: number; readonly p50: number; readonly p95: number; readonly worst: number };
+export type FrameTimes = { readonly count: number; readonly p50: number; readonly p95: number; readonly worst: number };
 
 /** Waits until a growing list is more than twice as tall as its viewport, so that it can be scrolled. */
-export async function untilLong(page: Page, selector: string): Promise<void> {
+export async function untilScrollable(page: Page, selector: string): Promise<void> {
   await page.waitForFunction((selector) => {
     const scroller = document.querySelector(selector);
     return scroller !== null && scroller.scrollHeight > 2 * scroller.clientHeight;
@@ -19,7 +19,12 @@ export async function untilLong(page: Page, selector: string): Promise<void> {
 }
 
 /** Measures frame times while scrolling `selector` by `step` pixels per frame. */
-export async function framesWhileScrolling(page: Page, selector: string, step: number, forMs: number): Promise<Frames> {
+export async function framesWhileScrolling(
+  page: Page,
+  selector: string,
+  step: number,
+  forMs: number,
+): Promise<FrameTimes> {
   const times = await page.evaluate(
     ({ selector, step, forMs }) =>
       new Promise<number[]>((resolve) => {
@@ -48,7 +53,7 @@ export async function framesWhileScrolling(page: Page, selector: string, step: n
 }
 
 /** Measures the time from changing the URL hash until the element matching `selector` is painted. */
-export async function openingMs(page: Page, hash: string, selector: string): Promise<number> {
+export async function measureOpenMs(page: Page, hash: string, selector: string): Promise<number> {
   return page.evaluate(
     ({ hash, selector }) =>
       new Promise<number>((resolve, reject) => {

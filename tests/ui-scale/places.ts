@@ -3,7 +3,7 @@
 import { groupId, groupTopic, longTopic } from './large-cluster.ts';
 
 /** Each `ready` selector must match only on its own screen, so that the previous screen cannot satisfy it. */
-export const places: readonly { readonly name: string; readonly hash: string; readonly ready: string }[] = [
+export const screens: readonly { readonly name: string; readonly hash: string; readonly ready: string }[] = [
   { name: 'Topics', hash: '#/topics', ready: row1('Topics') },
   { name: 'A topic of 50 partitions', hash: `#/topics/${groupTopic}`, ready: row1(`Partitions of ${groupTopic}`) },
   { name: 'Configs of a topic', hash: `#/topics/${groupTopic}?tab=configs`, ready: row1(`Configs of ${groupTopic}`) },

@@ -23,12 +23,12 @@ import {
   createTopics,
   fillLongTopic,
   longTopic,
-  type Size,
+  type ClusterSize,
   startMembers,
   startTraffic,
 } from './large-cluster.ts';
-import { countPushes, framesWhileScrolling, openingMs, pageCost, untilLong } from './measure-page.ts';
-import { longLists, places } from './places.ts';
+import { countPushes, framesWhileScrolling, measureOpenMs, pageCost, untilScrollable } from './measure-page.ts';
+import { longLists, screens } from './places.ts';
 
 const cliPath = resolve('dist/cli/main.js');
 const overMs = 10_000;
@@ -46,7 +46,7 @@ const { values } = parseArgs({
     'write-docs': { type: 'boolean' },
   },
 });
-const size: Size = {
+const size: ClusterSize = {
   topics: Number(values.topics),
   partitions: Number(values.partitions),
   replication: Number(values.replication),
@@ -122,7 +122,7 @@ try {
 if (values['write-docs'] === true) writeFigures('ui-scale', 'npm run ui-scale', rows.join('\n'));
 
 async function scrolling(page: Page, session: CDPSession, name: string, selector: string): Promise<void> {
-  await untilLong(page, selector);
+  await untilScrollable(page, selector);
   const before = await pageCost(session);
   const [frames, busy] = await Promise.all([
     framesWhileScrolling(page, selector, 80, scrollMs),
@@ -141,11 +141,11 @@ async function scrolling(page: Page, session: CDPSession, name: string, selector
  * separately from the median of the others.
  */
 async function opening(page: Page, session: CDPSession): Promise<void> {
-  const times = new Map(places.map(({ name }) => [name, { took: [] as number[], work: [] as number[] }]));
+  const times = new Map(screens.map(({ name }) => [name, { took: [] as number[], work: [] as number[] }]));
   for (let round = 0; round <= openingRounds; round++) {
-    for (const { name, hash, ready } of places) {
+    for (const { name, hash, ready } of screens) {
       const before = await pageCost(session);
-      times.get(name)?.took.push(await openingMs(page, hash, ready));
+      times.get(name)?.took.push(await measureOpenMs(page, hash, ready));
       times.get(name)?.work.push(1000 * ((await pageCost(session)).taskSeconds - before.taskSeconds));
     }
   }

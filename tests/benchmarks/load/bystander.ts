@@ -18,7 +18,7 @@ export async function longestWaitMs(nodes: readonly Node[], work: () => Promise<
 }
 
 async function longestAt(node: Node, isOver: () => boolean): Promise<number> {
-  const socket = await opened(node);
+  const socket = await openSocket(node);
   const header = { correlationId: 1, clientId: 'bystander' };
   const question = Buffer.concat(encodeRequest(metadataApi, 12, header, { topics: [] }).chunks);
   let longestMs = 0;
@@ -37,7 +37,7 @@ async function longestAt(node: Node, isOver: () => boolean): Promise<number> {
 }
 
 /** Connects to a node. If connecting fails, resolves with the closed socket instead of rejecting. */
-export function opened({ host, port }: Node): Promise<Socket> {
+export function openSocket({ host, port }: Node): Promise<Socket> {
   return new Promise((resolve) => {
     const socket = connect({ host, port });
     socket.on('error', () => resolve(socket));

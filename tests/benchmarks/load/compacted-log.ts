@@ -6,7 +6,7 @@ import { describeLogDirsApi } from '../../../main/wire/protocol/messages/describ
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { until, type Node } from '../clusters/cluster.ts';
-import { connectTo } from '../observer.ts';
+import { connectClient } from '../observer.ts';
 import type { PartInput } from '../parts/figures.ts';
 
 const patienceMs = 120_000;
@@ -31,7 +31,7 @@ export class CompactedLog {
     const { topicId, partitions } = await observer.createTopic(name, 1, configs);
     const leader = cluster.nodes.find(({ id }) => id === partitions[0]?.leaderId);
     if (leader === undefined) throw new Error('the topic has no leader');
-    return new CompactedLog(name, topicId, leader, await connectTo(leader));
+    return new CompactedLog(name, topicId, leader, await connectClient(leader));
   }
 
   /** Writes 96 MB and resolves once compaction has reduced the log to less than a third. */

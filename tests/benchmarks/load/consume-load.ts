@@ -6,21 +6,21 @@ import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../../main/wire/protocol/messages/fetch.ts';
 import { RecordBatch, logOverheadBytes, recordBatchOverheadBytes } from '../../../main/wire/records/record-batch.ts';
 import type { Node } from '../clusters/cluster.ts';
-import { connectTo, type TopicView } from '../observer.ts';
+import { connectClient, type TopicView } from '../observer.ts';
 
 export const fetchSizes = { maxWaitMs: 500, minBytes: 1, maxBytes: 50 * 1024 * 1024, partitionMaxBytes: 1024 * 1024 };
 const timeoutMs = 30_000;
 
-export type Consumed = { readonly records: number; readonly seconds: number };
+export type ConsumeResult = { readonly records: number; readonly seconds: number };
 
 /** Reads every partition from its beginning to its end. */
 export async function consumeLoad(
   view: TopicView,
   nodes: readonly Node[],
   ends: ReadonlyMap<number, number>,
-): Promise<Consumed> {
+): Promise<ConsumeResult> {
   const connections = new Map<Node, RpcClient>();
-  for (const node of nodes) connections.set(node, await connectTo(node, timeoutMs));
+  for (const node of nodes) connections.set(node, await connectClient(node, timeoutMs));
   const startedMs = performance.now();
   try {
     const counts = await Promise.all(
@@ -47,7 +47,7 @@ async function readAll(
       if (position >= (ends.get(partition) ?? 0)) positions.delete(partition);
     }
     if (positions.size === 0) return records;
-    const answer = await fetchFrom(connection, topicId, positions);
+    const answer = await fetchPartitions(connection, topicId, positions);
     for (const { partitionIndex, bytes } of answer) {
       const before = positions.get(partitionIndex) ?? 0;
       const after = nextOffset(bytes, before);
@@ -60,7 +60,7 @@ async function readAll(
 export type FetchedPartition = { readonly partitionIndex: number; readonly bytes: Buffer };
 
 /** Sends one Fetch without a session and returns the partitions that had records. */
-export async function fetchFrom(
+export async function fetchPartitions(
   connection: RpcClient,
   topicId: string,
   positions: ReadonlyMap<number, number>,

@@ -5,7 +5,7 @@ import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { until, type Node } from '../clusters/cluster.ts';
-import { connectTo, type Observer } from '../observer.ts';
+import { connectClient, type Observer } from '../observer.ts';
 
 const pollMs = 20;
 const timeoutMs = 60_000;
@@ -22,7 +22,7 @@ export async function untilAllAcknowledge(
   const clientOf = async (node: Node): Promise<RpcClient> => {
     const known = clients.get(node.id);
     if (known?.isOpen === true) return known;
-    const client = await connectTo(node, timeoutMs);
+    const client = await connectClient(node, timeoutMs);
     clients.set(node.id, client);
     return client;
   };

@@ -6,7 +6,7 @@ import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch, type NewRecord } from '../../../main/wire/records/batch-builder.ts';
 import type { Node } from '../clusters/cluster.ts';
-import { connectTo, type TopicView } from '../observer.ts';
+import { connectClient, type TopicView } from '../observer.ts';
 import { startMetronome } from './metronome.ts';
 
 const inFlightMax = 5;
@@ -70,7 +70,7 @@ export class PacedProducer {
     const lanes: Lane[] = [];
     const laneOf: Lane[] = [];
     for (const node of nodes) {
-      const lane = new Lane(await connectTo(node, timeoutMs), topic, view.topicId);
+      const lane = new Lane(await connectClient(node, timeoutMs), topic, view.topicId);
       lanes.push(lane);
       for (const { partitionIndex, leaderId } of view.partitions) {
         if (leaderId === node.id) laneOf[partitionIndex] = lane;

@@ -5,7 +5,7 @@ import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import type { Node } from '../clusters/cluster.ts';
-import { connectTo, type TopicView } from '../observer.ts';
+import { connectClient, type TopicView } from '../observer.ts';
 import { recordBytes, type PreparedBatch } from './values.ts';
 
 export type ProduceLoad = {
@@ -18,14 +18,14 @@ export type ProduceLoad = {
   readonly bytes: number;
 };
 
-export type Produced = { readonly bytes: number; readonly seconds: number };
+export type ProduceResult = { readonly bytes: number; readonly seconds: number };
 
 const producersPerBroker = 2;
 const inFlightMax = 5;
 const timeoutMs = 30_000;
 
 /** Resolves when the last request is acknowledged. */
-export async function produceLoad(load: ProduceLoad): Promise<Produced> {
+export async function produceLoad(load: ProduceLoad): Promise<ProduceResult> {
   const lanes: Lane[] = [];
   const partitionsTotal = load.view.partitions.length;
   for (const node of load.nodes) {
@@ -35,7 +35,7 @@ export async function produceLoad(load: ProduceLoad): Promise<Produced> {
     if (partitions.length === 0) continue;
     const bytes = (load.bytes * partitions.length) / partitionsTotal / producersPerBroker;
     for (let n = 0; n < producersPerBroker; n++) {
-      lanes.push(new Lane(load, await connectTo(node, timeoutMs), partitions, bytes));
+      lanes.push(new Lane(load, await connectClient(node, timeoutMs), partitions, bytes));
     }
   }
   const startedMs = performance.now();

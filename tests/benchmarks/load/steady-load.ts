@@ -5,7 +5,7 @@ import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import type { Node } from '../clusters/cluster.ts';
-import { connectTo, type TopicView } from '../observer.ts';
+import { connectClient, type TopicView } from '../observer.ts';
 import { startMetronome } from './metronome.ts';
 
 const connectionsPerBroker = 48;
@@ -26,7 +26,9 @@ export async function steadyLoad({ topic, view, nodes, requests, perSecond, batc
   const free = new Map<number, RpcClient[]>();
   const all: RpcClient[] = [];
   for (const { id, host, port } of nodes) {
-    const clients = await Promise.all(Array.from({ length: connectionsPerBroker }, () => connectTo({ host, port })));
+    const clients = await Promise.all(
+      Array.from({ length: connectionsPerBroker }, () => connectClient({ host, port })),
+    );
     free.set(id, clients);
     all.push(...clients);
   }

@@ -23,7 +23,7 @@ class Uncounted extends ResponseMemory {
 }
 
 /** Returns the median CPU seconds per GB with and without the limit. */
-export async function boundCost(): Promise<{ readonly bounded: number; readonly unbounded: number }> {
+export async function measureResponseLimitCost(): Promise<{ readonly bounded: number; readonly unbounded: number }> {
   const bounded: number[] = [];
   const unbounded: number[] = [];
   for (let turn = 0; turn < turns * 2; turn++) {

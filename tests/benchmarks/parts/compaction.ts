@@ -5,7 +5,7 @@ import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import { pause } from '../clusters/cluster.ts';
 import { CompactedLog } from '../load/compacted-log.ts';
-import { connectTo } from '../observer.ts';
+import { connectClient } from '../observer.ts';
 import { cpuSeconds } from '../processes.ts';
 import type { Figure, Part, PartInput } from './figures.ts';
 
@@ -41,7 +41,7 @@ export const compactionPart: Part = {
 async function shortenPauses({ cluster }: PartInput): Promise<void> {
   const [node] = cluster.nodes;
   if (node === undefined) throw new Error('no nodes');
-  const client = await connectTo(node);
+  const client = await connectClient(node);
   const configs = [{ name: 'log.cleaner.backoff.ms', configOperation: 0, value: String(pauseMs) }];
   const resources = [{ resourceType: 4, resourceName: '', configs }];
   const answer = await client.send(incrementalAlterConfigsApi, { resources, validateOnly: false });

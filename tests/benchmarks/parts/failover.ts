@@ -7,7 +7,7 @@ import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { pause, until, type Node } from '../clusters/cluster.ts';
 import { createValue } from '../load/values.ts';
-import { connectTo, controllerAmong, Observer } from '../observer.ts';
+import { connectClient, findActiveController, Observer } from '../observer.ts';
 import type { Figure, Part, PartInput } from './figures.ts';
 
 const figure = (key: string, title: string): Figure => ({ key, title, unit: 'ms', better: 'less' });
@@ -41,7 +41,7 @@ async function round({ cluster, note, say }: PartInput, victimIs: 'leader' | 'co
   const before = new Observer(cluster.nodes);
   const view = await before.untilInSync(topic);
   await pause(settleMs);
-  const controller = await until('a controller', patienceMs, () => controllerAmong(cluster.nodes));
+  const controller = await until('a controller', patienceMs, () => findActiveController(cluster.nodes));
   before.close();
   const isController = (id: number): boolean => id === controller.id;
   // Watch a partition that the controller does not lead, so that leader and controller failures are measured
@@ -80,7 +80,7 @@ async function round({ cluster, note, say }: PartInput, victimIs: 'leader' | 'co
       'a new controller',
       patienceMs,
       async () => {
-        const now = await controllerAmong(survivors);
+        const now = await findActiveController(survivors);
         return now !== null && now.epoch > controller.epoch ? now : null;
       },
       pollMs,
@@ -145,7 +145,7 @@ class Writer {
     const node = this.#nodes.find((each) => each.id === id);
     if (node === undefined) throw new Error(`broker ${id} is not among the living`);
     this.close();
-    this.#connection = { id, client: await connectTo(node, patienceMs) };
+    this.#connection = { id, client: await connectClient(node, patienceMs) };
     return this.#connection.client;
   }
 }

@@ -13,10 +13,10 @@ import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { mutate } from '../../fuzz/mutate.ts';
 import type { Node } from '../clusters/cluster.ts';
 import { pause } from '../clusters/cluster.ts';
-import { longestWaitMs, opened } from '../load/bystander.ts';
-import { connectTo } from '../observer.ts';
+import { longestWaitMs, openSocket } from '../load/bystander.ts';
+import { connectClient } from '../observer.ts';
 import { cpuSeconds, proportionalSetBytes } from '../processes.ts';
-import { boundCost } from './bound-cost.ts';
+import { measureResponseLimitCost } from './bound-cost.ts';
 import type { Figure, Part, PartInput } from './figures.ts';
 
 const mebibyte = 1024 * 1024;
@@ -45,7 +45,7 @@ function framesOf<Q, P>(api: Api<Q, P>, version: number, request: Writable<Q>): 
 }
 
 async function fill(node: Node, name: string, topicId: string): Promise<void> {
-  const client = await connectTo(node);
+  const client = await connectClient(node);
   const row = { key: null, value: Buffer.alloc(recordBytes, 'x'), timestamp: Date.now() };
   for (let count = 0; count < records; count++) {
     const partitionData = [{ index: 0, records: buildBatch({}, [row]) }];
@@ -55,10 +55,10 @@ async function fill(node: Node, name: string, topicId: string): Promise<void> {
 }
 
 /** Opens connections that each send the request once and never read. Returns the memory of the largest broker in MB. */
-async function silentOnes({ cluster }: PartInput, node: Node, request: Buffer): Promise<number> {
+async function measureNonReadingClients({ cluster }: PartInput, node: Node, request: Buffer): Promise<number> {
   const sockets: Socket[] = [];
   for (let count = 0; count < silentClients; count++) {
-    const socket = await opened(node);
+    const socket = await openSocket(node);
     socket.pause();
     socket.write(request);
     sockets.push(socket);
@@ -69,13 +69,13 @@ async function silentOnes({ cluster }: PartInput, node: Node, request: Buffer): 
   return bytes / 1e6;
 }
 
-async function damaged(node: Node): Promise<void> {
+async function sendCorruptedRequests(node: Node): Promise<void> {
   const random = seededRandom(1, 'damaged requests');
   // Use ListOffsets rather than Metadata, where a corrupted topic name would create a topic.
   const asked = { name: 'heavy', partitions: [{ partitionIndex: 0, timestamp: -1 }] };
   const whole = framesOf(listOffsetsApi, 7, { replicaId: -1, topics: [asked] });
   for (let count = 0; count < damagedRequests; count += atOnce) {
-    const sockets = await Promise.all(Array.from({ length: atOnce }, () => opened(node)));
+    const sockets = await Promise.all(Array.from({ length: atOnce }, () => openSocket(node)));
     await Promise.all(
       sockets.map(
         (socket) =>
@@ -117,17 +117,17 @@ export const hostilePart: Part = {
     const settings = { includeSynonyms: true, includeDocumentation: true, resources };
     say('clients that never read');
     const waitedMs = await longestWaitMs([node], async () => {
-      note(fetching, await silentOnes(input, node, framesOf(fetchApi, fetchVersion, all)));
-      note(asking, await silentOnes(input, node, framesOf(describeConfigsApi, 4, settings)));
+      note(fetching, await measureNonReadingClients(input, node, framesOf(fetchApi, fetchVersion, all)));
+      note(asking, await measureNonReadingClients(input, node, framesOf(describeConfigsApi, 4, settings)));
     });
     note(beside, waitedMs);
     say('damaged requests');
     const before = cpuSeconds(cluster.brokerPids().values());
-    note(besideDamaged, await longestWaitMs([node], () => damaged(node)));
+    note(besideDamaged, await longestWaitMs([node], () => sendCorruptedRequests(node)));
     note(refusing, cpuSeconds(cluster.brokerPids().values()) - before);
     await observer.deleteTopic(topic);
     if (cluster.name !== 'highwater') return;
-    const cost = await boundCost();
+    const cost = await measureResponseLimitCost();
     note(bounded, cost.bounded);
     note(unbounded, cost.unbounded);
   },

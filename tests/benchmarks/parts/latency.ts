@@ -5,10 +5,10 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { RecordCursor } from '../../../main/wire/records/record.ts';
 import { until } from '../clusters/cluster.ts';
-import { fetchFrom, forEachWholeBatch } from '../load/consume-load.ts';
+import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
 import { PacedProducer } from '../load/paced-producer.ts';
 import { createValue } from '../load/values.ts';
-import { connectTo, type TopicView } from '../observer.ts';
+import { connectClient, type TopicView } from '../observer.ts';
 import { quantile, type Figure, type Part, type PartInput } from './figures.ts';
 
 const figure = (key: string, title: string): Figure => ({
@@ -37,7 +37,7 @@ export const latencyPart: Part = {
     const connections: RpcClient[] = [];
     const readers: Promise<void>[] = [];
     for (const node of cluster.nodes) {
-      const connection = await connectTo(node);
+      const connection = await connectClient(node);
       connections.push(connection);
       readers.push(readLeaderOf(node.id, connection, view, arrivals));
     }
@@ -93,7 +93,7 @@ async function readLeaderOf(node: number, connection: RpcClient, view: TopicView
   const positions = new Map(led.map(({ partitionIndex }) => [partitionIndex, 0]));
   if (positions.size === 0) return;
   while (!arrivals.isOver) {
-    const answer = await fetchFrom(connection, view.topicId, positions);
+    const answer = await fetchPartitions(connection, view.topicId, positions);
     const nowMs = performance.now();
     for (const { partitionIndex, bytes } of answer) {
       forEachWholeBatch(bytes, (batch) => {

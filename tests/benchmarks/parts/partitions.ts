@@ -5,7 +5,7 @@
 import { pause, until } from '../clusters/cluster.ts';
 import { longestWaitMs } from '../load/bystander.ts';
 import { untilAllAcknowledge } from '../load/every-partition.ts';
-import { controllerAmong, Observer } from '../observer.ts';
+import { findActiveController, Observer } from '../observer.ts';
 import { cpuSeconds, proportionalSetBytes } from '../processes.ts';
 import type { Figure, Part, Unit } from './figures.ts';
 
@@ -91,7 +91,7 @@ export const partitionsPart: Part = {
     note(idle, (100 * (cpuSeconds(cluster.pids()) - usedBefore)) / options.idleSeconds);
     note(memory, proportionalSetBytes(cluster.pids()) / 1e6);
 
-    const controller = await until('a controller', patienceMs, () => controllerAmong(cluster.nodes));
+    const controller = await until('a controller', patienceMs, () => findActiveController(cluster.nodes));
     const victim = cluster.nodes.find(({ id }) => id !== controller.id)?.id ?? 0;
     const others = cluster.nodes.filter(({ id }) => id !== victim);
     const survivors = new Observer(others);

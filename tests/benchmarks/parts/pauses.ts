@@ -6,7 +6,7 @@ import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-co
 import { until, type Node } from '../clusters/cluster.ts';
 import { longestWaitMs } from '../load/bystander.ts';
 import { CompactedLog } from '../load/compacted-log.ts';
-import { connectTo } from '../observer.ts';
+import { connectClient } from '../observer.ts';
 import type { Figure, Part, PartInput } from './figures.ts';
 
 const members = 100;
@@ -43,7 +43,7 @@ async function whileJoining({ cluster, observer, note }: PartInput): Promise<num
   if (any === undefined) throw new Error('no nodes');
   const groupId = 'a-hundred';
   const coordinator = await coordinatorOf(cluster.nodes, any, groupId);
-  const clients = await Promise.all(Array.from({ length: members }, () => connectTo(coordinator)));
+  const clients = await Promise.all(Array.from({ length: members }, () => connectClient(coordinator)));
   try {
     return await longestWaitMs([coordinator], async () => {
       const startedMs = performance.now();
@@ -59,7 +59,7 @@ async function whileJoining({ cluster, observer, note }: PartInput): Promise<num
 }
 
 async function coordinatorOf(nodes: readonly Node[], any: Node, groupId: string): Promise<Node> {
-  const client = await connectTo(any);
+  const client = await connectClient(any);
   try {
     return await until('a coordinator', patienceMs, async () => {
       const answer = await client.send(findCoordinatorApi, { keyType: 0, coordinatorKeys: [groupId] });

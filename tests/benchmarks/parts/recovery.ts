@@ -4,7 +4,7 @@
 import { until } from '../clusters/cluster.ts';
 import { produceLoad } from '../load/produce-load.ts';
 import { prepareBatches } from '../load/values.ts';
-import { controllerAmong, Observer } from '../observer.ts';
+import { findActiveController, Observer } from '../observer.ts';
 import { cpuSeconds } from '../processes.ts';
 import { warmMemory } from '../warm-memory.ts';
 import type { Figure, Part } from './figures.ts';
@@ -33,7 +33,7 @@ export const recoveryPart: Part = {
     await warmMemory(bytes * replicas);
     await produceLoad({ topic, view, nodes, batches: prepareBatches(24, 'none'), acks: -1, bytes });
     await observer.untilInSync(topic);
-    const controller = await until('a controller', patienceMs, () => controllerAmong(nodes));
+    const controller = await until('a controller', patienceMs, () => findActiveController(nodes));
     const victim = nodes.find(({ id }) => id !== controller.id)?.id ?? 0;
     const survivors = new Observer(nodes.filter(({ id }) => id !== victim));
     await cluster.kill(victim);

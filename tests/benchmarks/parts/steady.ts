@@ -3,10 +3,10 @@
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { fetchFrom, forEachWholeBatch } from '../load/consume-load.ts';
+import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
 import { steadyLoad, type SteadyLoad } from '../load/steady-load.ts';
 import { createValue, recordBytes } from '../load/values.ts';
-import { connectTo, type TopicView } from '../observer.ts';
+import { connectClient, type TopicView } from '../observer.ts';
 import { cpuSeconds } from '../processes.ts';
 import { warmMemory } from '../warm-memory.ts';
 import type { Figure, Part, PartInput } from './figures.ts';
@@ -87,7 +87,7 @@ class Reader {
 
   static async start(nodes: PartInput['cluster']['nodes'], view: TopicView): Promise<Reader> {
     const clients = new Map<number, RpcClient>();
-    for (const node of nodes) clients.set(node.id, await connectTo(node));
+    for (const node of nodes) clients.set(node.id, await connectClient(node));
     return new Reader(clients, view);
   }
 
@@ -104,7 +104,7 @@ class Reader {
     const positions = new Map(led.map(({ partitionIndex }) => [partitionIndex, 0]));
     if (positions.size === 0) return;
     for (let wasEmpty = false; !this.#isOver || !wasEmpty;) {
-      const answer = await fetchFrom(client, view.topicId, positions);
+      const answer = await fetchPartitions(client, view.topicId, positions);
       wasEmpty = answer.length === 0;
       for (const { partitionIndex, bytes } of answer) {
         forEachWholeBatch(bytes, (batch) => {

@@ -1,7 +1,7 @@
 // Compares two clusters' responses to the same requests, field by field. The order of array entries is ignored, because
 // Kafka's often comes from a hash table.
 
-import type { Note } from './side.ts';
+import type { RecordedStep } from './side.ts';
 
 export type Difference = {
   /** The location of the difference, as `scenario / step: field`. */
@@ -14,10 +14,10 @@ type Leaves = ReadonlyMap<string, string>;
 
 const absent = '(absent)';
 
-export function differencesBetween(
+export function compareResponses(
   scenario: string,
-  ours: readonly Note[],
-  kafkas: readonly Note[],
+  ours: readonly RecordedStep[],
+  kafkas: readonly RecordedStep[],
 ): readonly Difference[] {
   const known = new Map(kafkas.map(({ step, answer }) => [step, answer]));
   const found = ours.flatMap(({ step, answer }): Difference[] => {
@@ -91,7 +91,7 @@ function nameOf(row: unknown): string | null {
 }
 
 /** Merges a difference that occurs in several API versions into one entry, such as `(Fetch 4, 5, 7)`. */
-export function acrossVersions(differences: readonly Difference[]): readonly Difference[] {
+export function mergeAcrossVersions(differences: readonly Difference[]): readonly Difference[] {
   const rows = new Map<string, { difference: Difference; versions: string[] }>();
   for (const difference of differences) {
     const { at, ours, kafkas } = difference;

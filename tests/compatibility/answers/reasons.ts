@@ -4,20 +4,20 @@ import type { Difference } from './differences.ts';
 
 type Reason = { readonly at: RegExp; readonly because: string };
 
-const ownTrouble = 'Kafka itself fails (UNKNOWN_SERVER_ERROR or no response), whereas Highwater reports the problem.';
-const notLooked = 'No client sends this. Highwater does not validate it and uses the nearest meaningful value.';
+const kafkaFails = 'Kafka itself fails (UNKNOWN_SERVER_ERROR or no response), whereas Highwater reports the problem.';
+const notValidated = 'No client sends this. Highwater does not validate it and uses the nearest meaningful value.';
 
 const reasons: readonly Reason[] = [
-  { at: /null for records|a compression nobody knows|gzip bits on plain records/, because: ownTrouble },
+  { at: /null for records|a compression nobody knows|gzip bits on plain records/, because: kafkaFails },
   {
     at: /^Produce.* a partition twice/,
     because: 'Highwater writes both entries and Kafka only the last. No client sends two.',
   },
-  { at: /^(?:Fetch|ListOffsets) .*(?:isolation level (?:of )?7|-1 bytes|epoch -2)/, because: notLooked },
-  { at: /^Metadata .* (?:by neither|an odd name \(DescribeTopic)/, because: ownTrouble },
-  { at: /^CreatePartitions .* to 2000000/, because: ownTrouble },
-  { at: /one protocol twice/, because: ownTrouble },
-  { at: /one subtopology twice/, because: ownTrouble },
+  { at: /^(?:Fetch|ListOffsets) .*(?:isolation level (?:of )?7|-1 bytes|epoch -2)/, because: notValidated },
+  { at: /^Metadata .* (?:by neither|an odd name \(DescribeTopic)/, because: kafkaFails },
+  { at: /^CreatePartitions .* to 2000000/, because: kafkaFails },
+  { at: /one protocol twice/, because: kafkaFails },
+  { at: /one subtopology twice/, because: kafkaFails },
   {
     at: /^Share groups: records .* overlapping.*errorMessage/,
     because: 'Both reject it. The message depends on whether records are tracked per batch or individually.',
@@ -30,7 +30,7 @@ const reasons: readonly Reason[] = [
     at: /^Guests: the cluster .*errorMessage/,
     because: 'Kafka prints an internal Java object, whereas Highwater reports that cluster authorization failed.',
   },
-  { at: /^Share groups .* a fetch of an unknown topic/, because: ownTrouble },
+  { at: /^Share groups .* a fetch of an unknown topic/, because: kafkaFails },
   {
     at: /^Access control lists .* (?:type|operation|permission) \d+/,
     because: 'For unknown or ANY elements Kafka closes the connection or fails, whereas Highwater returns an error.',
@@ -39,15 +39,15 @@ const reasons: readonly Reason[] = [
     at: /^Quotas .* a user twice/,
     because: 'Kafka uses the last of the two, whereas Highwater rejects the duplicate.',
   },
-  { at: /an empty password \(AlterUserScram/, because: notLooked },
-  { at: /an operation nobody knows \(Incremental/, because: ownTrouble },
+  { at: /an empty password \(AlterUserScram/, because: notValidated },
+  { at: /an operation nobody knows \(Incremental/, because: kafkaFails },
   // Generated requests. Their step names contain the request body, which these patterns match.
-  { at: /"records":null.*\(Produce/, because: ownTrouble },
-  { at: /"ownerPrincipalType":null,"ownerPrincipalName":"[^"].*\(CreateDelegationToken/, because: ownTrouble },
-  { at: /"shareAcquireMode":(?:-|[2-9]|\d\d).*\(ShareFetch/, because: ownTrouble },
-  { at: /"name":"".*"cursor":null.*\(DescribeTopicPartitions/, because: ownTrouble },
-  { at: /"transactions":\[\].*\(AddPartitionsToTxn/, because: ownTrouble },
-  { at: /"sessionId":(?:-\d+|2147483647),"sessionEpoch":[1-9].*\(Fetch/, because: ownTrouble },
+  { at: /"records":null.*\(Produce/, because: kafkaFails },
+  { at: /"ownerPrincipalType":null,"ownerPrincipalName":"[^"].*\(CreateDelegationToken/, because: kafkaFails },
+  { at: /"shareAcquireMode":(?:-|[2-9]|\d\d).*\(ShareFetch/, because: kafkaFails },
+  { at: /"name":"".*"cursor":null.*\(DescribeTopicPartitions/, because: kafkaFails },
+  { at: /"transactions":\[\].*\(AddPartitionsToTxn/, because: kafkaFails },
+  { at: /"sessionId":(?:-\d+|2147483647),"sessionEpoch":[1-9].*\(Fetch/, because: kafkaFails },
   {
     at: /"configs":\[\{[^\]]*\},\{.*\(CreateTopics.*errorMessage/,
     because: 'With several unknown configs, Kafka names the first in hash table order.',
@@ -58,6 +58,6 @@ const reasons: readonly Reason[] = [
   },
 ];
 
-export function reasonFor({ at }: Difference): string | null {
+export function knownDifferenceReason({ at }: Difference): string | null {
   return reasons.find((reason) => reason.at.test(at))?.because ?? null;
 }

@@ -5,15 +5,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../../benchmarks/clusters/cluster.ts';
-import type { Note } from './side.ts';
+import type { RecordedStep } from './side.ts';
 
-export type Recording = ReadonlyMap<string, readonly Note[]>;
+export type Recording = ReadonlyMap<string, readonly RecordedStep[]>;
 
 export const recordingFile = (): string => join(projectRoot(), 'tests/compatibility/answers/kafka-4.3.1.txt');
 
 export function readRecording(file: string): Recording {
-  const recording = new Map<string, Note[]>();
-  let notes: Note[] = [];
+  const recording = new Map<string, RecordedStep[]>();
+  let notes: RecordedStep[] = [];
   for (const line of readFileSync(file, 'utf8').split('\n')) {
     if (line.startsWith('# ')) {
       notes = [];

@@ -7,14 +7,14 @@ import { resolve } from 'node:path';
 import { startApacheKafka } from '../../benchmarks/clusters/apache-cluster.ts';
 import type { Cluster } from '../../benchmarks/clusters/cluster.ts';
 import { startHighwater } from '../../benchmarks/clusters/highwater-cluster.ts';
-import { acrossVersions, differencesBetween, type Difference } from './differences.ts';
-import { reasonFor } from './reasons.ts';
+import { mergeAcrossVersions, compareResponses, type Difference } from './differences.ts';
+import { knownDifferenceReason } from './reasons.ts';
 import { readRecording, recordingFile, writeRecording, type Recording } from './recording.ts';
 import { scenarios } from './scenarios/index.ts';
 import { generatedScenario } from './scenarios/generated.ts';
 import { sequences } from './sequences/index.ts';
-import { clusterOptions, places, type Place } from './settings.ts';
-import { Side, type Note, type Scenario } from './side.ts';
+import { clusterOptions, clusterSetups, type ClusterSetup } from './settings.ts';
+import { ScenarioClient, type RecordedStep, type Scenario } from './side.ts';
 
 const usage = `usage: npm run differ -- [options]
   --kafka-libs DIR   start Apache Kafka 4.3.1 from these jars (default: use its recorded responses)
@@ -58,7 +58,7 @@ async function main(): Promise<number> {
     console.log(`${[...kafkas.values()].flat().length} answers are in ${file}`);
   }
   const ours = await answersOf((place) => startHighwater(clusterOptions(place)), chosen);
-  const differences = [...ours].flatMap(([name, notes]) => differencesBetween(name, notes, kafkas.get(name) ?? []));
+  const differences = [...ours].flatMap(([name, notes]) => compareResponses(name, notes, kafkas.get(name) ?? []));
   return report(differences, [...ours.values()].flat().length, values.all);
 }
 
@@ -74,11 +74,11 @@ function seedsIn(range: string): number[] {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
 
-type Start = (place: Place) => Promise<Cluster>;
+type Start = (place: ClusterSetup) => Promise<Cluster>;
 
 async function answersOf(start: Start, chosen: readonly Scenario[]): Promise<Recording> {
-  const recording = new Map<string, readonly Note[]>();
-  for (const place of places) {
+  const recording = new Map<string, readonly RecordedStep[]>();
+  for (const place of clusterSetups) {
     const those = chosen.filter((scenario) => (scenario.place ?? 'one node') === place);
     if (those.length > 0) await askAll(await start(place), those, recording);
   }
@@ -88,12 +88,12 @@ async function answersOf(start: Start, chosen: readonly Scenario[]): Promise<Rec
 async function askAll(
   cluster: Cluster,
   chosen: readonly Scenario[],
-  recording: Map<string, readonly Note[]>,
+  recording: Map<string, readonly RecordedStep[]>,
 ): Promise<void> {
   try {
     for (const scenario of chosen) {
       const startedMs = performance.now();
-      recording.set(scenario.name, await Side.answersTo(scenario, cluster.nodes));
+      recording.set(scenario.name, await ScenarioClient.answersTo(scenario, cluster.nodes));
       console.log(`  ${cluster.name}: ${scenario.name} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
     }
   } finally {
@@ -102,10 +102,10 @@ async function askAll(
 }
 
 function report(differences: readonly Difference[], count: number, isWhole: boolean): number {
-  const unexplained = differences.filter((each) => reasonFor(each) === null);
-  for (const each of acrossVersions(isWhole ? differences : unexplained)) {
+  const unexplained = differences.filter((each) => knownDifferenceReason(each) === null);
+  for (const each of mergeAcrossVersions(isWhole ? differences : unexplained)) {
     console.log(`${each.at}\n    ours   ${each.ours}\n    Kafka  ${each.kafkas}`);
-    const reason = reasonFor(each);
+    const reason = knownDifferenceReason(each);
     if (reason !== null) console.log(`    ${reason}`);
   }
   const explained = differences.length - unexplained.length;

@@ -3,20 +3,20 @@
 
 import type { ClusterOptions } from '../../benchmarks/clusters/cluster.ts';
 
-export const places = [
+export const clusterSetups = [
   'one node',
   'three nodes',
   'one node with guests',
   'one node in a hurry',
   'one node that forgets',
 ] as const;
-export type Place = (typeof places)[number];
+export type ClusterSetup = (typeof clusterSetups)[number];
 
 /** An unprivileged user that may do only what ACLs allow. Unauthenticated clients are the super user. */
 export const guest = { name: 'guest', password: 'guest' } as const;
 
 /** Configs that shorten the broker's delays and minimum timeouts. */
-const hurried: Readonly<Record<string, string>> = {
+const shortTimeoutConfigs: Readonly<Record<string, string>> = {
   'transaction.abort.timed.out.transaction.cleanup.interval.ms': '200',
   'group.min.session.timeout.ms': '500',
   'group.consumer.assignment.interval.ms': '0',
@@ -28,12 +28,12 @@ const hurried: Readonly<Record<string, string>> = {
 };
 
 /** Configs that expire offsets after one minute. An empty group is deleted once it has no offsets left. */
-const forgetful: Readonly<Record<string, string>> = {
+const shortRetentionConfigs: Readonly<Record<string, string>> = {
   'offsets.retention.minutes': '1',
   'offsets.retention.check.interval.ms': '500',
 };
 
-export const clusterOptions = (place: Place): ClusterOptions => ({
+export const clusterOptions = (place: ClusterSetup): ClusterOptions => ({
   nodeCount: place === 'three nodes' ? 3 : 1,
   heapMegabytes: place === 'three nodes' ? 384 : 512,
   ...(place === 'one node with guests' ? { users: { [guest.name]: guest.password } } : {}),
@@ -55,7 +55,7 @@ export const clusterOptions = (place: Place): ClusterOptions => ({
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'super.users': 'User:ANONYMOUS',
     ...(place === 'one node with guests' ? { 'delegation.token.secret.key': 'secret' } : {}),
-    ...(place === 'one node in a hurry' ? hurried : {}),
-    ...(place === 'one node that forgets' ? forgetful : {}),
+    ...(place === 'one node in a hurry' ? shortTimeoutConfigs : {}),
+    ...(place === 'one node that forgets' ? shortRetentionConfigs : {}),
   },
 });

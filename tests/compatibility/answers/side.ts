@@ -13,19 +13,19 @@ import { saslAuthenticateApi } from '../../../main/wire/protocol/messages/sasl-a
 import { saslHandshakeApi } from '../../../main/wire/protocol/messages/sasl-handshake.ts';
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import { RawClient } from '../../support/raw-client.ts';
-import { NormalForm } from './normal-form.ts';
-import { guest, type Place } from './settings.ts';
+import { ResponseNormalizer } from './normal-form.ts';
+import { guest, type ClusterSetup } from './settings.ts';
 
 /** The recorded result of a step: the response, or what happened instead. */
-export type Note = { readonly step: string; readonly answer: unknown };
+export type RecordedStep = { readonly step: string; readonly answer: unknown };
 
 export type Scenario = {
   readonly name: string;
   /** The cluster setup to run on. Defaults to one node. */
-  readonly place?: Place;
+  readonly place?: ClusterSetup;
   /** The user that sends the recorded requests. Defaults to the super user, which always sends the setup requests. */
   readonly asker?: 'guest';
-  run(side: Side): Promise<void>;
+  run(side: ScenarioClient): Promise<void>;
 };
 
 type AskOptions = {
@@ -44,21 +44,21 @@ const setupTimeoutMs = 30_000;
 const closes = 'closes the connection';
 const silent = 'no answer';
 
-export class Side {
-  readonly notes: Note[] = [];
+export class ScenarioClient {
+  readonly notes: RecordedStep[] = [];
   readonly nodes: readonly Node[];
-  readonly #form: NormalForm;
+  readonly #form: ResponseNormalizer;
   readonly #asker: 'guest' | 'super user';
   readonly #connections = new Map<string, RawClient>();
 
   constructor(nodes: readonly Node[], asker: 'guest' | 'super user' = 'super user') {
     this.nodes = nodes;
     this.#asker = asker;
-    this.#form = new NormalForm(nodes);
+    this.#form = new ResponseNormalizer(nodes);
   }
 
-  static async answersTo(scenario: Scenario, nodes: readonly Node[]): Promise<readonly Note[]> {
-    const side = new Side(nodes, scenario.asker);
+  static async answersTo(scenario: Scenario, nodes: readonly Node[]): Promise<readonly RecordedStep[]> {
+    const side = new ScenarioClient(nodes, scenario.asker);
     try {
       await scenario.run(side);
     } catch (error) {
@@ -111,22 +111,22 @@ export class Side {
     isSettled: (answer: P) => boolean,
   ): Promise<P> {
     const answer = await this.until(step, async () => {
-      const found = await this.quietly(api, version, body);
+      const found = await this.unrecorded(api, version, body);
       return isSettled(found) ? found : null;
     });
     this.note(`${step} (${api.name} ${version})`, this.#form.of(api as Api, version, answer));
     return answer;
   }
 
-  /** Sends a setup request without recording the response. Throws if there is none. */
-  async quietly<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>, options: AskOptions = {}): Promise<P> {
+  /** Sends a request without recording the response, for example for setup. Throws if there is no response. */
+  async unrecorded<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>, options: AskOptions = {}): Promise<P> {
     const answer = await this.exchange(api, version, body, options);
     if (typeof answer === 'string') throw new Error(`${api.name} ${version}: ${answer}`);
     return answer;
   }
 
   /** Sends a request that gets no response, such as Produce with acks=0. */
-  async tell<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): Promise<void> {
+  async sendOneWay<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): Promise<void> {
     const [node] = this.nodes;
     if (node === undefined) throw new Error('no node');
     const connection = await this.connection(`main@${node.id}`, node);
@@ -150,8 +150,8 @@ export class Side {
    * Assigns a placeholder to a random value now, so that both clusters use the same one regardless of which response
    * shows the value first.
    */
-  know(text: string): string {
-    this.#form.know(text);
+  registerId(text: string): string {
+    this.#form.registerId(text);
     return text;
   }
 
@@ -180,7 +180,7 @@ export class Side {
   ): Promise<string> {
     const settings = Object.entries(configs).map(([key, value]) => ({ name: key, value }));
     const topic = { name, numPartitions: partitions, replicationFactor, configs: settings };
-    const made = await this.quietly(createTopicsApi, 7, { topics: [topic], timeoutMs: setupTimeoutMs });
+    const made = await this.unrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: setupTimeoutMs });
     const result = made.topics[0];
     if (result === undefined || result.errorCode !== 0) throw new Error(`${name}: ${result?.errorMessage ?? '?'}`);
     await this.untilServed(name, partitions);
@@ -190,16 +190,16 @@ export class Side {
   async untilServed(name: string, partitions: number): Promise<void> {
     for (const { id } of this.nodes) {
       await this.until(`node ${id} to know ${name}`, async () => {
-        const known = await this.quietly(metadataApi, 12, { topics: [{ name }] }, { node: id });
+        const known = await this.unrecorded(metadataApi, 12, { topics: [{ name }] }, { node: id });
         const rows = known.topics[0]?.partitions ?? [];
         return rows.length === partitions && rows.every((each) => each.leaderId > 0) ? true : null;
       });
     }
-    const { topics } = await this.quietly(metadataApi, 12, { topics: [{ name }] });
+    const { topics } = await this.unrecorded(metadataApi, 12, { topics: [{ name }] });
     for (const { partitionIndex, leaderId } of topics[0]?.partitions ?? []) {
       const asked = [{ name, partitions: [{ partitionIndex, timestamp: -1 }] }];
       await this.until(`the leader of ${name}-${partitionIndex}`, async () => {
-        const ends = await this.quietly(listOffsetsApi, 7, { replicaId: -1, topics: asked }, { node: leaderId });
+        const ends = await this.unrecorded(listOffsetsApi, 7, { replicaId: -1, topics: asked }, { node: leaderId });
         return ends.topics[0]?.partitions[0]?.errorCode === 0 ? true : null;
       });
     }
@@ -211,7 +211,7 @@ export class Side {
    */
   async coordinator(key: string, keyType = 0): Promise<number> {
     return this.until(`a coordinator of ${key}`, async () => {
-      const found = await this.quietly(findCoordinatorApi, 6, { coordinatorKeys: [key], keyType });
+      const found = await this.unrecorded(findCoordinatorApi, 6, { coordinatorKeys: [key], keyType });
       const row = found.coordinators[0];
       return row?.errorCode === 0 ? row.nodeId : null;
     });

@@ -12,13 +12,13 @@ import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../main/wire/records/compression-type.ts';
 import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
 import { kafkaFor } from '../../support/kafkajs.ts';
-import { accept, persist, Refused, type Wire } from './wire.ts';
+import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
 const codecs: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 export const recordsPerBatch = 20;
 export const group = 'billing';
 /** The log start offset of plain-2 after its oldest records are deleted. */
-export const deletedBefore = 30;
+export const trimmedStartOffset = 30;
 
 /** The state of an idempotent producer, which is carried over from one cluster to the next. */
 export type Producer = {
@@ -32,7 +32,7 @@ export type Producer = {
   readonly startedMs: number;
 };
 
-export async function fill(wire: Wire): Promise<Producer> {
+export async function fillCluster(wire: RetryingClient): Promise<Producer> {
   await prepareCompression();
   await createTopic(wire, 'plain', 3, { 'segment.bytes': '1048576', 'retention.ms': '604800000' });
   await createTopic(wire, 'compacted', 1, { 'cleanup.policy': 'compact' });
@@ -45,18 +45,18 @@ export async function fill(wire: Wire): Promise<Producer> {
   }
   for (let round = 0; round < 3; round++) await produce(wire, producer, 'compacted', 0, 'none');
   await produce(wire, producer, 'stamped', 0, 'lz4');
-  await deleteBefore(wire, 'plain', 2, deletedBefore);
+  await deleteBefore(wire, 'plain', 2, trimmedStartOffset);
   await setClusterDefault(wire, 'log.retention.ms', '86400000');
   await commit(wire, 'plain', [7, 8, 35]);
   await transactions(wire);
-  await persist('the deletion of doomed', async () => {
+  await retry('the deletion of doomed', async () => {
     const topics = [{ name: 'doomed', topicId: 'AAAAAAAAAAAAAAAAAAAAAA' }];
     const answer = await wire.askAny(deleteTopicsApi, 6, { topics, topicNames: [], timeoutMs: 10_000 });
     const code = answer.responses[0]?.errorCode ?? -1;
     // UNKNOWN_TOPIC_OR_PARTITION (3) means that an earlier attempt succeeded and its response was lost.
-    if (code !== 3) accept('DeleteTopics', code);
+    if (code !== 3) throwOnError('DeleteTopics', code);
   });
-  await persist('no broker that knows doomed any more', async () => {
+  await retry('no broker that knows doomed any more', async () => {
     for (const address of wire.addresses) {
       const { topics } = await wire.metadata(null, address);
       if (topics.some(({ name }) => name === 'doomed')) throw new Error(`${address} still lists it`);
@@ -66,30 +66,30 @@ export async function fill(wire: Wire): Promise<Producer> {
 }
 
 export async function createTopic(
-  wire: Wire,
+  wire: RetryingClient,
   name: string,
   numPartitions: number,
   configs: Readonly<Record<string, string>>,
 ): Promise<void> {
   const settings = Object.entries(configs).map(([key, value]) => ({ name: key, value }));
   const topics = [{ name, numPartitions, replicationFactor: 3, assignments: [], configs: settings }];
-  await persist(`topic ${name}`, async () => {
+  await retry(`topic ${name}`, async () => {
     const answer = await wire.askAny(createTopicsApi, 7, { topics, timeoutMs: 10_000, validateOnly: false });
     const code = answer.topics[0]?.errorCode ?? -1;
     // TOPIC_ALREADY_EXISTS (36) means that an earlier attempt succeeded and its response was lost.
-    if (code !== 36) accept('CreateTopics', code);
+    if (code !== 36) throwOnError('CreateTopics', code);
   });
 }
 
-export async function newProducer(wire: Wire): Promise<Producer> {
-  const answer = await persist('a producer id', async () => {
+export async function newProducer(wire: RetryingClient): Promise<Producer> {
+  const answer = await retry('a producer id', async () => {
     const given = await wire.askAny(initProducerIdApi, 4, {
       transactionalId: null,
       transactionTimeoutMs: 60_000,
       producerId: -1,
       producerEpoch: -1,
     });
-    accept('InitProducerId', given.errorCode);
+    throwOnError('InitProducerId', given.errorCode);
     return given;
   });
   return { id: answer.producerId, epoch: answer.producerEpoch, nextSequence: new Map(), startedMs: Date.now() };
@@ -97,7 +97,7 @@ export async function newProducer(wire: Wire): Promise<Producer> {
 
 /** Writes one batch with acks=all and returns its base offset. */
 export async function produce(
-  wire: Wire,
+  wire: RetryingClient,
   producer: Producer,
   topic: string,
   partition: number,
@@ -111,7 +111,7 @@ export async function produce(
 }
 
 async function send(
-  wire: Wire,
+  wire: RetryingClient,
   producer: Producer,
   topic: string,
   partition: number,
@@ -138,10 +138,10 @@ async function send(
   const answer = await wire.toLeader(topic, partition, produceApi, 9, body, (given) => {
     const { errorCode } = first(given);
     // Do not retry a sequence error, which is final.
-    if (errorCode !== outOfOrderSequence) accept('Produce', errorCode);
+    if (errorCode !== outOfOrderSequence) throwOnError('Produce', errorCode);
   });
   const { errorCode, baseOffset } = first(answer);
-  accept(`Produce to ${topic}-${partition}`, errorCode);
+  throwOnError(`Produce to ${topic}-${partition}`, errorCode);
   return baseOffset;
 }
 
@@ -153,7 +153,7 @@ const outOfOrderSequence = 45;
  * the next batch is appended. Returns the problems found.
  */
 export async function checkProducerState(
-  wire: Wire,
+  wire: RetryingClient,
   producer: Producer,
   endOf: (topic: string, partition: number) => number,
 ): Promise<string[]> {
@@ -166,7 +166,7 @@ export async function checkProducerState(
     if (again !== end - recordsPerBatch)
       problems.push(`${key}: a batch sent again is at ${again}, the log ends at ${end}`);
     const gap = await send(wire, producer, topic, partition, next + 5, 'none').catch((error: unknown) => error);
-    if (!(gap instanceof Refused) || gap.errorCode !== outOfOrderSequence)
+    if (!(gap instanceof ResponseError) || gap.errorCode !== outOfOrderSequence)
       problems.push(`${key}: a gap in the sequence was answered with ${String(gap)}`);
     const offset = await produce(wire, producer, topic, partition);
     if (offset !== end) problems.push(`${key}: the next batch is at ${offset}, not at ${end}`);
@@ -174,22 +174,22 @@ export async function checkProducerState(
   return problems;
 }
 
-async function deleteBefore(wire: Wire, topic: string, partition: number, offset: number): Promise<void> {
+async function deleteBefore(wire: RetryingClient, topic: string, partition: number, offset: number): Promise<void> {
   const topics = [{ name: topic, partitions: [{ partitionIndex: partition, offset }] }];
   await wire.toLeader(topic, partition, deleteRecordsApi, 2, { topics, timeoutMs: 8000 }, (answer) =>
-    accept('DeleteRecords', answer.topics[0]?.partitions[0]?.errorCode ?? -1),
+    throwOnError('DeleteRecords', answer.topics[0]?.partitions[0]?.errorCode ?? -1),
   );
 }
 
-async function setClusterDefault(wire: Wire, name: string, value: string): Promise<void> {
+async function setClusterDefault(wire: RetryingClient, name: string, value: string): Promise<void> {
   const resource = { resourceType: 4, resourceName: '', configs: [{ name, configOperation: 0, value }] };
-  await persist(`the setting ${name}`, async () => {
+  await retry(`the setting ${name}`, async () => {
     const answer = await wire.askAny(incrementalAlterConfigsApi, 1, { resources: [resource], validateOnly: false });
-    accept('IncrementalAlterConfigs', answer.responses[0]?.errorCode ?? -1);
+    throwOnError('IncrementalAlterConfigs', answer.responses[0]?.errorCode ?? -1);
   });
 }
 
-async function commit(wire: Wire, topic: string, offsets: readonly number[]): Promise<void> {
+async function commit(wire: RetryingClient, topic: string, offsets: readonly number[]): Promise<void> {
   const partitions = offsets.map((committedOffset, partitionIndex) => ({
     partitionIndex,
     committedOffset,
@@ -198,12 +198,12 @@ async function commit(wire: Wire, topic: string, offsets: readonly number[]): Pr
   }));
   const body = { groupId: group, memberId: '', topics: [{ name: topic, partitions }] };
   await wire.toCoordinator(group, offsetCommitApi, 8, body, (answer) => {
-    for (const each of answer.topics[0]?.partitions ?? []) accept('OffsetCommit', each.errorCode);
+    for (const each of answer.topics[0]?.partitions ?? []) throwOnError('OffsetCommit', each.errorCode);
   });
 }
 
 /** Uses kafkajs to commit one transaction that includes group offsets, and to abort another. */
-async function transactions(wire: Wire): Promise<void> {
+async function transactions(wire: RetryingClient): Promise<void> {
   const kafka = kafkaFor(wire.addresses.join(','));
   const producer = kafka.producer({ transactionalId: 'ledger', idempotent: true, maxInFlightRequests: 1 });
   await producer.connect();

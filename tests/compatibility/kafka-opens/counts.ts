@@ -1,6 +1,6 @@
 // Tabulates each topic's record count before and after the other product takes over the same directories.
 
-import type { Facts } from './facts.ts';
+import type { ClusterState } from './facts.ts';
 
 export type Handover = {
   /** Names the product that wrote the directories and the one that opened them. */
@@ -8,12 +8,12 @@ export type Handover = {
   readonly topics: readonly { readonly name: string; readonly before: string; readonly after: string }[];
 };
 
-export function handover(label: string, before: Facts, after: Facts): Handover {
+export function handover(label: string, before: ClusterState, after: ClusterState): Handover {
   const names = [...new Set([...Object.keys(before.topics), ...Object.keys(after.topics)])].sort();
   return { label, topics: names.map((name) => ({ name, before: held(before, name), after: held(after, name) })) };
 }
 
-function held({ topics }: Facts, name: string): string {
+function held({ topics }: ClusterState, name: string): string {
   const partitions = topics[name]?.partitions;
   if (partitions === undefined) return 'not there';
   const ends = partitions.reduce((sum, { endOffset }) => sum + endOffset, 0);

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { java } from './nodes.ts';
+import { spawnJava } from './nodes.ts';
 
 const dumped = /\.(log|index|timeindex|txnindex|snapshot)$/;
 /** Matches the tool's messages for an unreadable file, or for an index that disagrees with its log. */
@@ -55,7 +55,12 @@ async function run(
 ): Promise<string[]> {
   if (files.length === 0) return [];
   const output = join(outputDirectory, `dump-${name}.txt`);
-  const child = java(jars, output, ['org.apache.kafka.tools.DumpLogSegments', ...flags, '--files', files.join(',')]);
+  const child = spawnJava(jars, output, [
+    'org.apache.kafka.tools.DumpLogSegments',
+    ...flags,
+    '--files',
+    files.join(','),
+  ]);
   const code = await new Promise<number | null>((resolve, reject) => {
     child.on('exit', resolve);
     child.on('error', reject);

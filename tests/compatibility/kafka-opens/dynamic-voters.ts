@@ -6,11 +6,11 @@ import { addRaftVoterApi } from '../../../main/wire/protocol/messages/add-raft-v
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { removeRaftVoterApi } from '../../../main/wire/protocol/messages/remove-raft-voter.ts';
 import { updateFeaturesApi } from '../../../main/wire/protocol/messages/update-features.ts';
-import { createTopic, fill, group, produce } from './contents.ts';
-import { differences, factsOf } from './facts.ts';
-import { KafkaNode, nodeIds, Ours, upArguments, whole, type Properties } from './nodes.ts';
-import type { Setting } from './stage.ts';
-import { accept, persist, Refused, type Wire } from './wire.ts';
+import { createTopic, fillCluster, group, produce } from './contents.ts';
+import { differences, readClusterState } from './facts.ts';
+import { KafkaNode, nodeIds, HighwaterCluster, upArguments, untilClusterInSync, type Properties } from './nodes.ts';
+import type { StageContext } from './stage.ts';
+import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
 /** The id of the node that Kafka replaces. */
 const kafkaId = 3;
@@ -22,23 +22,23 @@ type Quorum = {
   readonly directories: ReadonlyMap<number, string>;
 };
 
-export async function dynamicVoters({ jars, directory, say }: Setting): Promise<string[]> {
-  const ours = await Ours.up(`${directory}/cluster`, await upArguments());
+export async function runDynamicVotersStage({ jars, directory, say }: StageContext): Promise<string[]> {
+  const ours = await HighwaterCluster.up(`${directory}/cluster`, await upArguments());
   const { wire } = ours;
   const quorum = new Voters(wire, (id) => controllerOf(ours, id));
   const running: { kafka: KafkaNode | null } = { kafka: null };
   const begin = (more: Properties): KafkaNode =>
     (running.kafka = KafkaNode.start(jars, directory, propertiesOf(ours, more)));
   try {
-    const producer = await fill(wire);
-    await whole(wire);
+    const producer = await fillCluster(wire);
+    await untilClusterInSync(wire);
     await quorum.raise();
-    const before = await factsOf(wire, read);
+    const before = await readClusterState(wire, read);
     say('kraft.version is 1, by UpdateFeatures');
 
     await quorum.remove(kafkaId);
     await ours.broker('stop', kafkaId);
-    await whole(wire, [begin({})]);
+    await untilClusterInSync(wire, [begin({})]);
     await quorum.until(
       'Kafka is an observer',
       ({ voters, directories }) => !voters.includes(kafkaId) && directories.has(kafkaId),
@@ -64,7 +64,7 @@ export async function dynamicVoters({ jars, directory, say }: Setting): Promise<
     say('Kafka was voted out as leader; ours leads');
 
     await running.kafka?.stop();
-    await whole(wire, [begin({ 'controller.quorum.auto.join.enable': 'true' })]);
+    await untilClusterInSync(wire, [begin({ 'controller.quorum.auto.join.enable': 'true' })]);
     await quorum.until('Kafka joined by itself', ({ voters }) => voters.includes(kafkaId));
     say('Kafka joined by itself');
 
@@ -74,8 +74,8 @@ export async function dynamicVoters({ jars, directory, say }: Setting): Promise<
     await ours.broker('start', kafkaId);
     await quorum.until('ours is an observer', ({ directories }) => directories.has(kafkaId));
     await quorum.add(kafkaId);
-    await whole(wire);
-    const { 'made-by-kafka': made, ...topics } = (await factsOf(wire, read)).topics;
+    await untilClusterInSync(wire);
+    const { 'made-by-kafka': made, ...topics } = (await readClusterState(wire, read)).topics;
     const problems = made === undefined ? ['made-by-kafka, which was created while Kafka led, is gone'] : [];
     return [...problems, ...differences(before.topics, topics).map((line) => `at the end: ${line}`)];
   } finally {
@@ -84,13 +84,13 @@ export async function dynamicVoters({ jars, directory, say }: Setting): Promise<
   }
 }
 
-function controllerOf(ours: Ours, id: number): { host: string; port: number } {
+function controllerOf(ours: HighwaterCluster, id: number): { host: string; port: number } {
   const address = /CONTROLLER:\/\/([^:,]+):(\d+)/.exec(ours.properties(id)['listeners'] ?? '');
   return { host: address?.[1] ?? '', port: Number(address?.[2]) };
 }
 
 /** Returns the properties of a node with dynamic voters: bootstrap servers instead of a static voter list. */
-function propertiesOf(ours: Ours, more: Properties): Properties {
+function propertiesOf(ours: HighwaterCluster, more: Properties): Properties {
   const { 'controller.quorum.voters': _, ...properties } = ours.properties(kafkaId);
   const servers = nodeIds.map((id) => controllerOf(ours, id)).map(({ host, port }) => `${host}:${port}`);
   return { ...properties, 'controller.quorum.bootstrap.servers': servers.join(','), ...more };
@@ -98,10 +98,10 @@ function propertiesOf(ours: Ours, more: Properties): Properties {
 
 /** Describes and changes the quorum's voters through any broker. */
 class Voters {
-  readonly #wire: Wire;
+  readonly #wire: RetryingClient;
   readonly #controllerOf: (id: number) => { host: string; port: number };
 
-  constructor(wire: Wire, controllerAddress: (id: number) => { host: string; port: number }) {
+  constructor(wire: RetryingClient, controllerAddress: (id: number) => { host: string; port: number }) {
     this.#wire = wire;
     this.#controllerOf = controllerAddress;
   }
@@ -111,20 +111,20 @@ class Voters {
    * version.
    */
   raise(): Promise<void> {
-    return persist('kraft.version 1', async () => {
+    return retry('kraft.version 1', async () => {
       const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel: 1, upgradeType: 1 }];
       const body = { timeoutMs: 10_000, featureUpdates, validateOnly: false };
-      accept('UpdateFeatures', (await this.#wire.askAny(updateFeaturesApi, 2, body)).errorCode);
+      throwOnError('UpdateFeatures', (await this.#wire.askAny(updateFeaturesApi, 2, body)).errorCode);
     });
   }
 
   async describe(): Promise<Quorum> {
     const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
     const answer = await this.#wire.askAny(describeQuorumApi, 2, { topics });
-    accept('DescribeQuorum', answer.errorCode);
+    throwOnError('DescribeQuorum', answer.errorCode);
     const partition = answer.topics[0]?.partitions[0];
     if (partition === undefined) throw new Error('DescribeQuorum says nothing');
-    accept('DescribeQuorum', partition.errorCode);
+    throwOnError('DescribeQuorum', partition.errorCode);
     const { currentVoters, observers, leaderId: leader } = partition;
     const directories = new Map(
       [...currentVoters, ...observers].map((each) => [each.replicaId, each.replicaDirectoryId]),
@@ -133,7 +133,7 @@ class Voters {
   }
 
   until(what: string, holds: (quorum: Quorum) => boolean): Promise<void> {
-    return persist(what, async () => {
+    return retry(what, async () => {
       const quorum = await this.describe();
       const { leader, voters, directories } = quorum;
       if (!holds(quorum))
@@ -142,7 +142,7 @@ class Voters {
   }
 
   add(id: number): Promise<void> {
-    return persist(`AddRaftVoter of ${id}`, async () => {
+    return retry(`AddRaftVoter of ${id}`, async () => {
       const { voters, directories } = await this.describe();
       if (voters.includes(id)) return;
       const listeners = [{ name: 'CONTROLLER', ...this.#controllerOf(id) }];
@@ -153,7 +153,7 @@ class Voters {
   }
 
   remove(id: number): Promise<void> {
-    return persist(`RemoveRaftVoter of ${id}`, async () => {
+    return retry(`RemoveRaftVoter of ${id}`, async () => {
       const { voters, directories } = await this.describe();
       if (!voters.includes(id)) return;
       const body = { clusterId: null, voterId: id, voterDirectoryId: directories.get(id) ?? '' };
@@ -162,6 +162,6 @@ class Voters {
   }
 
   #accept(what: string, { errorCode, errorMessage }: { errorCode: number; errorMessage: string | null }): void {
-    if (errorCode !== 0) throw new Refused(`${what} (${errorMessage ?? 'without a word'})`, errorCode);
+    if (errorCode !== 0) throw new ResponseError(`${what} (${errorMessage ?? 'without a word'})`, errorCode);
   }
 }

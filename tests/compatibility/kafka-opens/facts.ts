@@ -7,9 +7,9 @@ import { describeProducersApi } from '../../../main/wire/protocol/messages/descr
 import { listOffsetsApi } from '../../../main/wire/protocol/messages/list-offsets.ts';
 import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
 import { batchesOf } from './reading.ts';
-import { accept, persist, type Wire } from './wire.ts';
+import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
-type PartitionFacts = {
+type PartitionState = {
   readonly replicas: readonly number[];
   readonly startOffset: number;
   readonly endOffset: number;
@@ -21,10 +21,10 @@ type PartitionFacts = {
   readonly producers: readonly string[];
 };
 
-export type Facts = {
+export type ClusterState = {
   readonly clusterId: string | null;
   readonly topics: Readonly<
-    Record<string, { id: string; settings: Readonly<Record<string, string | null>>; partitions: PartitionFacts[] }>
+    Record<string, { id: string; settings: Readonly<Record<string, string | null>>; partitions: PartitionState[] }>
   >;
   readonly clusterSettings: Readonly<Record<string, string | null>>;
   readonly groups: Readonly<Record<string, readonly string[]>>;
@@ -40,16 +40,16 @@ const clusterDefaultSource = 3;
  * Collects the cluster's state. The records of topics listed in `cleaned` are not read, because the cleaner may remove
  * some at any time.
  */
-export async function factsOf(
-  wire: Wire,
+export async function readClusterState(
+  wire: RetryingClient,
   options: { groups: readonly string[]; cleaned: readonly string[] },
-): Promise<Facts> {
-  const metadata = await persist('the list of topics', () => wire.metadata(null));
-  const topics: Record<string, Facts['topics'][string]> = {};
+): Promise<ClusterState> {
+  const metadata = await retry('the list of topics', () => wire.metadata(null));
+  const topics: Record<string, ClusterState['topics'][string]> = {};
   const listed = metadata.topics.filter(({ isInternal }) => !isInternal);
   for (const { name, topicId, partitions } of listed.sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1))) {
     if (name === null) continue;
-    const found: PartitionFacts[] = [];
+    const found: PartitionState[] = [];
     for (const { partitionIndex, replicaNodes } of partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex))
       found.push(await partitionFacts(wire, name, partitionIndex, replicaNodes, options.cleaned.includes(name)));
     topics[name] = { id: topicId, settings: await settings(wire, 2, name, topicSource), partitions: found };
@@ -65,12 +65,12 @@ export async function factsOf(
 }
 
 async function partitionFacts(
-  wire: Wire,
+  wire: RetryingClient,
   topic: string,
   partition: number,
   replicas: readonly number[],
   isCleaned: boolean,
-): Promise<PartitionFacts> {
+): Promise<PartitionState> {
   const startOffset = await offsetAt(wire, topic, partition, earliest, 0);
   const endOffset = await offsetAt(wire, topic, partition, latest, 0);
   const lastStableOffset = await offsetAt(wire, topic, partition, latest, 1);
@@ -98,7 +98,7 @@ async function partitionFacts(
 }
 
 async function offsetAt(
-  wire: Wire,
+  wire: RetryingClient,
   topic: string,
   partition: number,
   timestamp: number,
@@ -111,15 +111,15 @@ async function offsetAt(
     listOffsetsApi,
     7,
     { replicaId: -1, isolationLevel, topics },
-    (given) => accept('ListOffsets', given.topics[0]?.partitions[0]?.errorCode ?? -1),
+    (given) => throwOnError('ListOffsets', given.topics[0]?.partitions[0]?.errorCode ?? -1),
   );
   return answer.topics[0]?.partitions[0]?.offset ?? -1;
 }
 
-async function producersOf(wire: Wire, topic: string, partition: number): Promise<string[]> {
+async function producersOf(wire: RetryingClient, topic: string, partition: number): Promise<string[]> {
   const topics = [{ name: topic, partitionIndexes: [partition] }];
   const answer = await wire.toLeader(topic, partition, describeProducersApi, 0, { topics }, (given) =>
-    accept('DescribeProducers', given.topics[0]?.partitions[0]?.errorCode ?? -1),
+    throwOnError('DescribeProducers', given.topics[0]?.partitions[0]?.errorCode ?? -1),
   );
   const active = answer.topics[0]?.partitions[0]?.activeProducers ?? [];
   return active
@@ -131,31 +131,31 @@ async function producersOf(wire: Wire, topic: string, partition: number): Promis
 }
 
 async function settings(
-  wire: Wire,
+  wire: RetryingClient,
   resourceType: number,
   resourceName: string,
   source: number,
 ): Promise<Record<string, string | null>> {
   const resources = [{ resourceType, resourceName, configurationKeys: null }];
-  const answer = await persist(`the settings of ${resourceName}`, async () => {
+  const answer = await retry(`the settings of ${resourceName}`, async () => {
     const given = await wire.askAny(describeConfigsApi, 4, {
       resources,
       includeSynonyms: false,
       includeDocumentation: false,
     });
-    accept('DescribeConfigs', given.results[0]?.errorCode ?? -1);
+    throwOnError('DescribeConfigs', given.results[0]?.errorCode ?? -1);
     return given;
   });
   const given = (answer.results[0]?.configs ?? []).filter(({ configSource }) => configSource === source);
   return Object.fromEntries(given.map(({ name, value }) => [name, value] as const).sort());
 }
 
-async function groupOffsets(wire: Wire, groupId: string): Promise<string[]> {
+async function groupOffsets(wire: RetryingClient, groupId: string): Promise<string[]> {
   const body = { groups: [{ groupId, topics: null }], requireStable: true };
   const answer = await wire.toCoordinator(groupId, offsetFetchApi, 8, body, (given) => {
-    accept('OffsetFetch', given.groups[0]?.errorCode ?? -1);
+    throwOnError('OffsetFetch', given.groups[0]?.errorCode ?? -1);
     for (const { partitions } of given.groups[0]?.topics ?? [])
-      for (const each of partitions) accept('OffsetFetch', each.errorCode);
+      for (const each of partitions) throwOnError('OffsetFetch', each.errorCode);
   });
   return (answer.groups[0]?.topics ?? [])
     .flatMap(({ name, partitions }) =>

@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { java } from './nodes.ts';
+import { spawnJava } from './nodes.ts';
 
 /** The shell is in a separate jar, kafka-shell, which the server does not need. */
 export function hasMetadataShell(jars: string): boolean {
@@ -13,7 +13,7 @@ export function hasMetadataShell(jars: string): boolean {
  * Returns the problems found. `topics` lists all of the cluster's topics, including internal ones. A snapshot may lack
  * topics that were created after it.
  */
-export async function askMetadataShell(
+export async function checkWithMetadataShell(
   jars: string,
   directory: string,
   outputDirectory: string,
@@ -24,7 +24,7 @@ export async function askMetadataShell(
   const logs = readdirSync(folder).filter((name) => name.endsWith('.log'));
   const problems: string[] = [];
   for (const name of [...snapshots, ...logs].sort()) {
-    const found = await askUntilTold(jars, join(folder, name), join(outputDirectory, `shell-${name}`));
+    const found = await listTopicsWithRetries(jars, join(folder, name), join(outputDirectory, `shell-${name}`));
     const strange = found.filter((topic) => !topics.includes(topic) && topic !== 'doomed');
     if (strange.length > 0) problems.push(`${name} holds ${strange.join(', ')}`);
     const isWhole = name === '00000000000000000000.log';
@@ -39,7 +39,7 @@ export async function askMetadataShell(
  * Lists the topics, trying up to five times. The shell sometimes runs its command before the loaded metadata is
  * published, and then finds nothing.
  */
-async function askUntilTold(jars: string, file: string, output: string): Promise<string[]> {
+async function listTopicsWithRetries(jars: string, file: string, output: string): Promise<string[]> {
   for (let attempt = 1; ; attempt++) {
     const found = await topicsIn(jars, file, `${output}-${attempt}.txt`);
     if (found.length > 0 || attempt === 5) return found;
@@ -48,7 +48,7 @@ async function askUntilTold(jars: string, file: string, output: string): Promise
 
 async function topicsIn(jars: string, file: string, output: string): Promise<string[]> {
   const args = ['org.apache.kafka.shell.MetadataShell', '--snapshot', file, 'ls', '/image/topics/byName'];
-  const child = java(jars, output, args);
+  const child = spawnJava(jars, output, args);
   const code = await new Promise<number | null>((resolve, reject) => {
     child.on('exit', resolve);
     child.on('error', reject);

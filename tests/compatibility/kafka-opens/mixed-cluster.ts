@@ -1,7 +1,7 @@
 // A cluster that mixes Highwater and Kafka nodes. Each node can be swapped for the other product, killed and restarted.
 
-import { KafkaNode, Ours, upArguments, whole } from './nodes.ts';
-import type { Wire } from './wire.ts';
+import { KafkaNode, HighwaterCluster, upArguments, untilClusterInSync } from './nodes.ts';
+import type { RetryingClient } from './wire.ts';
 
 export type Product = 'ours' | 'kafka';
 
@@ -9,22 +9,22 @@ export class MixedCluster {
   /** Starts a cluster of Highwater nodes. `options` are extra arguments for `highwater up`. */
   static async up(jars: string, directory: string, options: readonly string[] = []): Promise<MixedCluster> {
     const args = [...(await upArguments()), ...options];
-    return new MixedCluster(jars, directory, await Ours.up(`${directory}/cluster`, args));
+    return new MixedCluster(jars, directory, await HighwaterCluster.up(`${directory}/cluster`, args));
   }
 
   readonly #jars: string;
   /** The directory for the Kafka nodes' properties files and output. */
   readonly #directory: string;
-  readonly #ours: Ours;
+  readonly #ours: HighwaterCluster;
   readonly #kafka = new Map<number, KafkaNode>();
 
-  private constructor(jars: string, directory: string, ours: Ours) {
+  private constructor(jars: string, directory: string, ours: HighwaterCluster) {
     this.#jars = jars;
     this.#directory = directory;
     this.#ours = ours;
   }
 
-  get wire(): Wire {
+  get wire(): RetryingClient {
     return this.#ours.wire;
   }
 
@@ -37,8 +37,8 @@ export class MixedCluster {
   }
 
   /** Waits until every node sees all nodes and every replica is in sync. */
-  async whole(): Promise<void> {
-    await whole(this.wire, [...this.#kafka.values()]);
+  async untilInSync(): Promise<void> {
+    await untilClusterInSync(this.wire, [...this.#kafka.values()]);
   }
 
   /**
@@ -52,7 +52,7 @@ export class MixedCluster {
     await meanwhile();
     if (to === 'kafka') this.#startKafka(id);
     else await this.#ours.broker('start', id);
-    await this.whole();
+    await this.untilInSync();
   }
 
   /** Kills a node with SIGKILL, runs `meanwhile`, restarts the node, and waits until the cluster is in sync. */
@@ -64,7 +64,7 @@ export class MixedCluster {
     await meanwhile();
     if (product === 'kafka') this.#startKafka(id);
     else await this.#ours.broker('start', id);
-    await this.whole();
+    await this.untilInSync();
   }
 
   #startKafka(id: number): void {

@@ -8,27 +8,27 @@ import { join } from 'node:path';
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { wholeBatchSize } from '../../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../../main/wire/records/record.ts';
-import { createTopic, fill, newProducer, produce, recordsPerBatch, type Producer } from './contents.ts';
+import { createTopic, fillCluster, newProducer, produce, recordsPerBatch, type Producer } from './contents.ts';
 import { MixedCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
 import { batchesOf } from './reading.ts';
-import type { Setting } from './stage.ts';
-import { accept, persist, type Wire } from './wire.ts';
+import type { StageContext } from './stage.ts';
+import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 const topic = 'under-fire';
 const partitions = [0, 1, 2];
 /** Batches that each partition must acknowledge while a node is down, before the node is restarted. */
 const batchesPerKill = 5;
 
-export async function mixedKills({ jars, directory, say }: Setting): Promise<string[]> {
+export async function runMixedKillsStage({ jars, directory, say }: StageContext): Promise<string[]> {
   const problems: string[] = [];
   const cluster = await MixedCluster.up(jars, directory);
   const { wire } = cluster;
   let kills = 0;
   try {
-    await fill(wire);
+    await fillCluster(wire);
     await createTopic(wire, topic, partitions.length, { 'min.insync.replicas': '2' });
-    await cluster.whole();
+    await cluster.untilInSync();
     const writers = await Promise.all(partitions.map(async (each) => new Writer(wire, await newProducer(wire), each)));
     const kill = async (id: number, why: string): Promise<void> => {
       await cluster.killed(id, async () => {
@@ -55,13 +55,13 @@ export async function mixedKills({ jars, directory, say }: Setting): Promise<str
     await cluster.down();
     throw error;
   }
-  for (const partition of partitions) problems.push(...unlike(cluster, partition));
+  for (const partition of partitions) problems.push(...compareReplicas(cluster, partition));
   return problems;
 }
 
 /** Writes batches to one partition continuously, retrying each until it is acknowledged. */
 class Writer {
-  readonly #wire: Wire;
+  readonly #wire: RetryingClient;
   readonly #producer: Producer;
   readonly #partition: number;
   /** Offset of each acknowledged batch. */
@@ -69,7 +69,7 @@ class Writer {
   #writing: Promise<void> | null = null;
   #isEnding = false;
 
-  constructor(wire: Wire, producer: Producer, partition: number) {
+  constructor(wire: RetryingClient, producer: Producer, partition: number) {
     this.#wire = wire;
     this.#producer = producer;
     this.#partition = partition;
@@ -94,7 +94,7 @@ class Writer {
   /** Waits until `batches` more batches have been acknowledged. */
   async more(batches: number): Promise<void> {
     const wanted = this.#offsets.length + batches;
-    const acknowledged = persist(`${batches} batches in ${topic}-${this.#partition}`, () =>
+    const acknowledged = retry(`${batches} batches in ${topic}-${this.#partition}`, () =>
       this.#offsets.length >= wanted ? Promise.resolve() : Promise.reject(new Error(`${this.#offsets.length}`)),
     );
     await Promise.race([acknowledged, this.#writing?.then(() => acknowledged)]);
@@ -128,11 +128,11 @@ class Writer {
   }
 }
 
-async function controllerOf(wire: Wire): Promise<number> {
-  return persist('the active controller', async () => {
+async function controllerOf(wire: RetryingClient): Promise<number> {
+  return retry('the active controller', async () => {
     const asked = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
     const answer = await wire.askAny(describeQuorumApi, 2, { topics: asked });
-    accept('DescribeQuorum', answer.errorCode);
+    throwOnError('DescribeQuorum', answer.errorCode);
     const leader = answer.topics[0]?.partitions[0]?.leaderId ?? -1;
     if (leader < 0) throw new Error('the quorum has no leader');
     return leader;
@@ -140,7 +140,7 @@ async function controllerOf(wire: Wire): Promise<number> {
 }
 
 /** Hashes the batches in each replica's segment files, and reports a problem if the replicas differ. */
-function unlike(cluster: MixedCluster, partition: number): string[] {
+function compareReplicas(cluster: MixedCluster, partition: number): string[] {
   const sums = nodeIds.map((id) => batchesSum(join(cluster.logDirectory(id), `${topic}-${partition}`)));
   return new Set(sums).size === 1 ? [] : [`${topic}-${partition}: replicas differ: ${sums.join(', ')}`];
 }

@@ -3,27 +3,27 @@
 
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { electLeadersApi } from '../../../main/wire/protocol/messages/elect-leaders.ts';
-import { fill, group, produce, type Producer } from './contents.ts';
-import { differences, factsOf, type Facts } from './facts.ts';
+import { fillCluster, group, produce, type Producer } from './contents.ts';
+import { differences, readClusterState, type ClusterState } from './facts.ts';
 import { MixedCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
-import type { Setting } from './stage.ts';
-import { accept, persist, type Wire } from './wire.ts';
+import type { StageContext } from './stage.ts';
+import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 const partitions = [0, 1, 2];
 const read = { groups: [group, 'till'], cleaned: ['compacted'] };
 
-export function mixed(setting: Setting): Promise<string[]> {
+export function runMixedStage(setting: StageContext): Promise<string[]> {
   return exchanged(setting, nodeIds, []);
 }
 
 /** The same swap with nodes that authenticate to each other over TLS and SASL. */
-export function mixedSecured(setting: Setting): Promise<string[]> {
+export function runMixedSecuredStage(setting: StageContext): Promise<string[]> {
   return exchanged(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);
 }
 
 async function exchanged(
-  { jars, directory, say }: Setting,
+  { jars, directory, say }: StageContext,
   ids: readonly number[],
   options: readonly string[],
 ): Promise<string[]> {
@@ -31,9 +31,9 @@ async function exchanged(
   const cluster = await MixedCluster.up(jars, directory, options);
   const { wire } = cluster;
   try {
-    const producer = await fill(wire);
-    await cluster.whole();
-    const before = untouched(await factsOf(wire, read));
+    const producer = await fillCluster(wire);
+    await cluster.untilInSync();
+    const before = untouched(await readClusterState(wire, read));
     const written = new Map<string, number>();
     for (const isToKafka of [true, false]) {
       for (const id of ids) {
@@ -42,7 +42,7 @@ async function exchanged(
         problems.push(...(await takesPart(wire, id, isToKafka ? 'Kafka' : 'ours')));
         await write(wire, producer, written);
       }
-      const facts = await factsOf(wire, read);
+      const facts = await readClusterState(wire, read);
       const ends = Object.fromEntries(
         [...written].map(([key, end]) => [key, end] as const).filter(([key]) => key.startsWith('plain')),
       );
@@ -61,12 +61,12 @@ async function exchanged(
 }
 
 /** Omits the topic that is written to during the swap. */
-function untouched(facts: Facts): Facts {
+function untouched(facts: ClusterState): ClusterState {
   const { plain: _, ...topics } = facts.topics;
   return { ...facts, topics };
 }
 
-async function write(wire: Wire, producer: Producer, written: Map<string, number>): Promise<void> {
+async function write(wire: RetryingClient, producer: Producer, written: Map<string, number>): Promise<void> {
   for (const partition of partitions) {
     const offset = await produce(wire, producer, 'plain', partition, 'lz4');
     written.set(`plain-${partition}`, offset + 20);
@@ -74,21 +74,21 @@ async function write(wire: Wire, producer: Producer, written: Map<string, number
 }
 
 /** Checks that the node leads its preferred partitions, and is either the quorum's leader or a caught-up voter. */
-async function takesPart(wire: Wire, id: number, product: string): Promise<string[]> {
-  await persist('the preferred leaders', async () => {
+async function takesPart(wire: RetryingClient, id: number, product: string): Promise<string[]> {
+  await retry('the preferred leaders', async () => {
     const answer = await wire.askAny(electLeadersApi, 2, { electionType: 0, topicPartitions: null, timeoutMs: 8000 });
-    accept('ElectLeaders', answer.errorCode);
+    throwOnError('ElectLeaders', answer.errorCode);
   });
-  await persist(`node ${id} (${product}) leads what it is preferred for`, async () => {
+  await retry(`node ${id} (${product}) leads what it is preferred for`, async () => {
     const { topics } = await wire.metadata(null);
     for (const { name, partitions: each } of topics)
       for (const { partitionIndex, leaderId, replicaNodes } of each)
         if (leaderId !== replicaNodes[0]) throw new Error(`${name ?? ''}-${partitionIndex} is led by ${leaderId}`);
   });
-  const voter = await persist(`node ${id} (${product}) as a voter`, async () => {
+  const voter = await retry(`node ${id} (${product}) as a voter`, async () => {
     const asked = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
     const answer = await wire.askAny(describeQuorumApi, 2, { topics: asked });
-    accept('DescribeQuorum', answer.errorCode);
+    throwOnError('DescribeQuorum', answer.errorCode);
     const partition = answer.topics[0]?.partitions[0];
     const found = partition?.currentVoters.find((each) => each.replicaId === id);
     if (partition === undefined || found === undefined) throw new Error(`${id} is no voter`);

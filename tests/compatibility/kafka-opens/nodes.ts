@@ -5,7 +5,7 @@ import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'no
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { freePorts, killAndWait, projectRoot, until } from '../../benchmarks/clusters/cluster.ts';
-import { persist, Wire } from './wire.ts';
+import { retry, RetryingClient } from './wire.ts';
 
 const readyTimeoutMs = 240_000;
 /** Long, because three Kafka nodes that stop at once each wait for a controller that has already stopped. */
@@ -15,7 +15,7 @@ export const nodeIds = [1, 2, 3] as const;
 /**
  * Long timeouts, so that three JVMs starting at once on a busy machine still form a quorum, and small internal topics.
  */
-export const calmSettings: Properties = {
+export const sharedConfigs: Properties = {
   'controller.quorum.election.timeout.ms': '4000',
   'controller.quorum.fetch.timeout.ms': '10000',
   'controller.quorum.request.timeout.ms': '10000',
@@ -34,7 +34,7 @@ const javaFlags = ['-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 export type Properties = Readonly<Record<string, string>>;
 
 /** A Highwater cluster in `directory`, controlled through the CLI. */
-export class Ours {
+export class HighwaterCluster {
   readonly directory: string;
   readonly bootstrap: string;
   readonly #supervisor: ChildProcess;
@@ -45,11 +45,11 @@ export class Ours {
     this.#supervisor = supervisor;
   }
 
-  static async up(directory: string, args: readonly string[]): Promise<Ours> {
-    const configs = Object.entries(calmSettings).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
+  static async up(directory: string, args: readonly string[]): Promise<HighwaterCluster> {
+    const configs = Object.entries(sharedConfigs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
     const all = ['up', '--json', '--data', directory, '--profile', 'kafka', ...configs, ...args];
-    const supervisor = spawn(process.execPath, [cli(), ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
-    endWithUs(supervisor);
+    const supervisor = spawn(process.execPath, [cliPath(), ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
+    killOnExit(supervisor);
     let output = '';
     const line = await new Promise<string>((resolve, reject) => {
       supervisor.stderr.on('data', (chunk: Buffer) => (output += chunk.toString()));
@@ -60,11 +60,11 @@ export class Ours {
       supervisor.on('exit', (code) => reject(new Error(`highwater up ended with code ${code}: ${output}`)));
     });
     const { bootstrap } = JSON.parse(line) as { bootstrap: string };
-    return new Ours(directory, bootstrap, supervisor);
+    return new HighwaterCluster(directory, bootstrap, supervisor);
   }
 
-  get wire(): Wire {
-    return new Wire(this.bootstrap);
+  get wire(): RetryingClient {
+    return new RetryingClient(this.bootstrap);
   }
 
   /** Returns the properties that a Kafka node needs to replace Highwater's node `id`. */
@@ -76,8 +76,11 @@ export class Ours {
 
   async broker(verb: 'start' | 'stop' | 'kill', id: number): Promise<void> {
     await new Promise<void>((resolve, reject) => {
-      execFile(process.execPath, [cli(), 'broker', verb, String(id), '--data', this.directory], (error, _, stderr) =>
-        error === null ? resolve() : reject(new Error(`highwater broker ${verb} ${id}: ${stderr}`)),
+      execFile(
+        process.execPath,
+        [cliPath(), 'broker', verb, String(id), '--data', this.directory],
+        (error, _, stderr) =>
+          error === null ? resolve() : reject(new Error(`highwater broker ${verb} ${id}: ${stderr}`)),
       );
     });
   }
@@ -109,8 +112,8 @@ export class KafkaNode {
     const id = properties['node.id'] ?? '';
     const file = join(directory, `kafka-${id}.properties`);
     writeProperties(file, properties);
-    const child = java(jars, join(directory, `kafka-${id}.log`), [...javaFlags, 'kafka.Kafka', file]);
-    endWithUs(child);
+    const child = spawnJava(jars, join(directory, `kafka-${id}.log`), [...javaFlags, 'kafka.Kafka', file]);
+    killOnExit(child);
     return new KafkaNode(child);
   }
 
@@ -136,7 +139,7 @@ export function writeProperties(file: string, properties: Properties): void {
   );
 }
 
-export function java(jars: string, outputFile: string, args: readonly string[]): ChildProcess {
+export function spawnJava(jars: string, outputFile: string, args: readonly string[]): ChildProcess {
   const output = openSync(outputFile, 'a');
   const child = spawn('java', ['-cp', `${jars}/*`, ...args], { stdio: ['ignore', output, output] });
   closeSync(output);
@@ -148,8 +151,8 @@ export function startKafka(jars: string, directory: string, properties: readonly
 }
 
 /** Waits until every node sees all nodes and every replica is in sync. */
-export async function whole(wire: Wire, nodes: readonly KafkaNode[] = []): Promise<void> {
-  await persist(
+export async function untilClusterInSync(wire: RetryingClient, nodes: readonly KafkaNode[] = []): Promise<void> {
+  await retry(
     'a whole cluster',
     async () => {
       for (const node of nodes) node.check();
@@ -168,12 +171,12 @@ export async function whole(wire: Wire, nodes: readonly KafkaNode[] = []): Promi
   );
 }
 
-export function cli(): string {
+export function cliPath(): string {
   return join(projectRoot(), 'dist/cli/main.js');
 }
 
 /** Kills the child when this process exits. */
-function endWithUs(child: ChildProcess): void {
+function killOnExit(child: ChildProcess): void {
   const kill = () => void child.kill('SIGKILL');
   process.on('exit', kill);
   child.on('exit', () => process.off('exit', kill));
@@ -210,7 +213,12 @@ function isFree(port: number): Promise<boolean> {
 }
 
 /** Waits until every node has checkpointed the partition's log start offset. */
-export async function startWritten(directory: string, topic: string, partition: number, offset: number): Promise<void> {
+export async function untilLogStartCheckpointed(
+  directory: string,
+  topic: string,
+  partition: number,
+  offset: number,
+): Promise<void> {
   const line = `${topic} ${partition} ${offset}\n`;
   await until(`${line.trim()} in each log-start-offset-checkpoint`, readyTimeoutMs, () =>
     Promise.resolve(

@@ -1,6 +1,6 @@
 // Generates docs/reports/kafka-opens.md from the outcomes of a run.
 
-import { measuredWith } from '../../support/reports.ts';
+import { provenanceLine } from '../../support/reports.ts';
 import { countsTable, type Handover } from './counts.ts';
 import { stages } from './stages.ts';
 
@@ -12,7 +12,7 @@ export type Outcome = {
 };
 
 /** Renders the page. If a stage has several outcomes, the last one is used. */
-export function page(outcomes: readonly Outcome[]): string {
+export function renderReport(outcomes: readonly Outcome[]): string {
   const last = new Map(outcomes.map((each) => [each.name, each]));
   const known = stages.flatMap(({ name, title }) => {
     const outcome = last.get(name);
@@ -29,7 +29,7 @@ export function page(outcomes: readonly Outcome[]): string {
   return `${[
     '# Directories and clusters shared with Apache Kafka 4.3.1',
     '',
-    `${measuredWith('npm run kafka-opens -- --kafka-libs DIR --write-docs')} It needs Java 17 and the jars of Apache Kafka 4.3.1.`,
+    `${provenanceLine('npm run kafka-opens -- --kafka-libs DIR --write-docs')} It needs Java 17 and the jars of Apache Kafka 4.3.1.`,
     'Three nodes are swapped one at a time or all at once, keeping their node ids, ports and directories.',
     '',
     '| stage | result |',

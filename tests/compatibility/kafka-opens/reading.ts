@@ -2,13 +2,13 @@
 
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { batchesIn, type RecordBatch } from '../../../main/wire/records/record-batch.ts';
-import { accept, type Wire } from './wire.ts';
+import { throwOnError, type RetryingClient } from './wire.ts';
 
 const chunkBytes = 1 << 20;
 
 /** Yields all batches in [startOffset, endOffset). Each is valid only until the next one is yielded. */
 export async function* batchesOf(
-  wire: Wire,
+  wire: RetryingClient,
   topic: string,
   partition: number,
   startOffset: number,
@@ -23,7 +23,7 @@ export async function* batchesOf(
   }
 }
 
-async function fetch(wire: Wire, topic: string, partition: number, fetchOffset: number): Promise<Buffer> {
+async function fetch(wire: RetryingClient, topic: string, partition: number, fetchOffset: number): Promise<Buffer> {
   const asked = { partition, fetchOffset, partitionMaxBytes: chunkBytes };
   const body = {
     replicaId: -1,
@@ -38,7 +38,7 @@ async function fetch(wire: Wire, topic: string, partition: number, fetchOffset: 
     rackId: '',
   };
   const answer = await wire.toLeader(topic, partition, fetchApi, 12, body, (given) => {
-    accept('Fetch', given.responses[0]?.partitions[0]?.errorCode ?? -1);
+    throwOnError('Fetch', given.responses[0]?.partitions[0]?.errorCode ?? -1);
     if (bytesOf(given.responses[0]?.partitions[0]?.records).length === 0) throw new Error('nothing to read yet');
   });
   return bytesOf(answer.responses[0]?.partitions[0]?.records);

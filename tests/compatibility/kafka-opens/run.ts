@@ -9,10 +9,10 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { projectRoot } from '../../benchmarks/clusters/cluster.ts';
 import { handover, type Handover } from './counts.ts';
-import type { Setting } from './stage.ts';
+import type { StageContext } from './stage.ts';
 import { stages } from './stages.ts';
-import { page, type Outcome } from './page.ts';
-import { cli } from './nodes.ts';
+import { renderReport, type Outcome } from './page.ts';
+import { cliPath } from './nodes.ts';
 
 const usage = `usage: npm run kafka-opens -- --kafka-libs DIR [options]
   --kafka-libs DIR   jars of Apache Kafka 4.3.1 (requires Java 17 or later)
@@ -38,7 +38,7 @@ async function main(): Promise<number> {
   const jars = values['kafka-libs'] === undefined ? null : resolve(values['kafka-libs']);
   if (jars === null || !existsSync(jars)) return say(`skipped: no directory of Kafka's jars\n${usage}`, 0);
   if (spawnSync('java', ['-version']).status !== 0) return say('skipped: no Java here', 0);
-  if (!existsSync(cli())) return say('dist/cli/main.js is missing: run `npm run build` first', 1);
+  if (!existsSync(cliPath())) return say('dist/cli/main.js is missing: run `npm run build` first', 1);
   const only = values.only?.split(',');
   const chosen = stages.filter(({ name }) => only?.includes(name) ?? true);
   const directory = values.keep ?? mkdtempSync(join(tmpdir(), 'kafka-opens-'));
@@ -49,7 +49,7 @@ async function main(): Promise<number> {
     const own = join(directory, stage.name);
     mkdirSync(own);
     const handovers: Handover[] = [];
-    const setting: Setting = {
+    const setting: StageContext = {
       jars,
       directory: own,
       say: (text) => console.log(`  ${text}`),
@@ -69,7 +69,7 @@ async function main(): Promise<number> {
     (file) => JSON.parse(readFileSync(file, 'utf8')) as Outcome[],
   );
   if (values['write-docs'] === true) {
-    writeFileSync(join(projectRoot(), 'docs/reports/kafka-opens.md'), page([...earlier, ...outcomes]));
+    writeFileSync(join(projectRoot(), 'docs/reports/kafka-opens.md'), renderReport([...earlier, ...outcomes]));
   }
   return say(`${outcomes.length - failed} passed, ${failed} failed`, failed === 0 ? 0 : 1);
 }

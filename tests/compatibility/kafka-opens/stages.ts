@@ -7,71 +7,71 @@ import { freePorts } from '../../benchmarks/clusters/cluster.ts';
 import {
   checkProducerState,
   createTopic,
-  deletedBefore,
-  fill,
+  trimmedStartOffset,
+  fillCluster,
   group,
   newProducer,
   produce,
   type Producer,
 } from './contents.ts';
 import { dump } from './dumps.ts';
-import { dynamicVoters } from './dynamic-voters.ts';
-import { differences, factsOf, type Facts } from './facts.ts';
+import { runDynamicVotersStage } from './dynamic-voters.ts';
+import { differences, readClusterState, type ClusterState } from './facts.ts';
 import {
-  calmSettings,
-  java,
+  sharedConfigs,
+  spawnJava,
   nodeIds,
-  Ours,
+  HighwaterCluster,
   startKafka,
-  startWritten,
+  untilLogStartCheckpointed,
   upArguments,
-  whole,
+  untilClusterInSync,
   writeProperties,
   type KafkaNode,
   type Properties,
 } from './nodes.ts';
-import { askMetadataShell, hasMetadataShell } from './metadata-shell.ts';
-import { mixed, mixedSecured } from './mixed.ts';
-import { mixedKills } from './mixed-kills.ts';
-import type { Setting, Stage } from './stage.ts';
-import { Wire } from './wire.ts';
+import { checkWithMetadataShell, hasMetadataShell } from './metadata-shell.ts';
+import { runMixedStage, runMixedSecuredStage } from './mixed.ts';
+import { runMixedKillsStage } from './mixed-kills.ts';
+import type { StageContext, Stage } from './stage.ts';
+import { RetryingClient } from './wire.ts';
 
 export const stages: readonly Stage[] = [
   {
     name: 'stopped',
     title: 'Kafka opens Highwater’s data after a clean stop, and Highwater reopens it',
-    run: (each) => taken(each, false),
+    run: (each) => runHandoverStage(each, false),
   },
   {
     name: 'killed',
     title: 'Kafka opens Highwater’s data after SIGKILL of all nodes, and Highwater reopens it',
-    run: (each) => taken(each, true),
+    run: (each) => runHandoverStage(each, true),
   },
   {
     name: 'letter-case',
     title: 'Kafka opens a partition directory renamed to avoid a letter-case clash, and Highwater reopens it',
-    run: (each) => taken(each, false, asBesideAnother),
+    run: (each) => runHandoverStage(each, false, renameForCaseClash),
   },
   {
     name: 'born-in-kafka',
     title: 'Highwater opens data written by Kafka, after a clean stop and after SIGKILL',
-    run: bornInKafka,
+    run: runKafkaCreatedStage,
   },
-  { name: 'mixed', title: 'Nodes are swapped for Kafka and back, one at a time, under traffic', run: mixed },
+  { name: 'mixed', title: 'Nodes are swapped for Kafka and back, one at a time, under traffic', run: runMixedStage },
   {
     name: 'mixed-secured',
     title: 'Nodes of both products authenticate to each other over TLS and SASL',
-    run: mixedSecured,
+    run: runMixedSecuredStage,
   },
   {
     name: 'mixed-kills',
     title: 'Nodes of a mixed cluster, including the active controller, are killed under traffic',
-    run: mixedKills,
+    run: runMixedKillsStage,
   },
   {
     name: 'dynamic-voters',
     title: 'With kraft.version 1, nodes of both products join, lead and leave one quorum',
-    run: dynamicVoters,
+    run: runDynamicVotersStage,
   },
 ];
 
@@ -81,24 +81,24 @@ const read = { groups: [group, 'till'], cleaned: ['compacted'] };
  * Renames a partition directory as Highwater would name it on Windows and macOS if a topic `STAMPED` already had the
  * plain name.
  */
-function asBesideAnother(cluster: string): void {
+function renameForCaseClash(cluster: string): void {
   for (const id of nodeIds) renameSync(join(cluster, `node-${id}/stamped-0`), join(cluster, `node-${id}/stamped-00`));
 }
 
-async function taken(
-  setting: Setting,
+async function runHandoverStage(
+  setting: StageContext,
   isKilled: boolean,
   prepare: (cluster: string) => void = () => undefined,
 ): Promise<string[]> {
   const { directory, say } = setting;
   const problems: string[] = [];
   const original = join(directory, 'ours');
-  const ours = await Ours.up(original, await upArguments());
+  const ours = await HighwaterCluster.up(original, await upArguments());
   const wire = ours.wire;
-  const producer = await fill(wire);
-  await whole(wire);
-  const before = await factsOf(wire, read);
-  await startWritten(original, 'plain', 2, deletedBefore);
+  const producer = await fillCluster(wire);
+  await untilClusterInSync(wire);
+  const before = await readClusterState(wire, read);
+  await untilLogStartCheckpointed(original, 'plain', 2, trimmedStartOffset);
   await (isKilled ? ours.kill() : ours.down());
   say(`ours is ${isKilled ? 'killed' : 'stopped'}: ${count(before)}`);
 
@@ -113,10 +113,10 @@ async function taken(
     { properties, wire, before, producer, isKilled, problems },
   );
 
-  const again = await Ours.up(copy, []);
+  const again = await HighwaterCluster.up(copy, []);
   try {
-    await whole(wire);
-    const served = await factsOf(wire, read);
+    await untilClusterInSync(wire);
+    const served = await readClusterState(wire, read);
     setting.handedOver(`Kafka ${isKilled ? 'killed' : 'stopped'}, Highwater reopens`, afterKafka, served);
     problems.push(...differences(afterKafka, served).map((line) => `ours after Kafka: ${line}`));
     problems.push(...(await continued(wire, producer, afterKafka)).map((line) => `ours after Kafka: ${line}`));
@@ -128,7 +128,7 @@ async function taken(
 
 /** Runs Kafka's offline tools on the nodes' files. They run sequentially, since each starts a JVM. */
 async function readByTools(
-  { jars, directory, say }: Setting,
+  { jars, directory, say }: StageContext,
   cluster: string,
   isKilled: boolean,
   topics: readonly string[],
@@ -145,14 +145,14 @@ async function readByTools(
     say('without the jar of kafka-shell, the metadata shell is left out');
     return problems;
   }
-  const shell = await askMetadataShell(jars, join(cluster, 'node-1'), directory, topics);
+  const shell = await checkWithMetadataShell(jars, join(cluster, 'node-1'), directory, topics);
   problems.push(...shell.problems.map((line) => `metadata shell: ${line}`));
   say(`the metadata shell read ${shell.files} files`);
   return problems;
 }
 
 /** Lists the cluster's topics, including the internal ones that filling it created. */
-function topicsOf(facts: Facts): string[] {
+function topicsOf(facts: ClusterState): string[] {
   return [...Object.keys(facts.topics), '__consumer_offsets', '__transaction_state'];
 }
 
@@ -161,22 +161,22 @@ function topicsOf(facts: Facts): string[] {
  * its final state.
  */
 async function inKafka(
-  { jars, directory, say, handedOver }: Setting,
+  { jars, directory, say, handedOver }: StageContext,
   run: {
     properties: readonly Properties[];
-    wire: Wire;
-    before: Facts;
+    wire: RetryingClient;
+    before: ClusterState;
     producer: Producer;
     isKilled: boolean;
     problems: string[];
   },
-): Promise<Facts> {
+): Promise<ClusterState> {
   const { wire, producer, problems } = run;
   const nodes = startKafka(jars, directory, run.properties);
   try {
-    await whole(wire, nodes);
+    await untilClusterInSync(wire, nodes);
     say('Kafka runs on the copies');
-    const served = await factsOf(wire, read);
+    const served = await readClusterState(wire, read);
     handedOver(`Highwater ${run.isKilled ? 'killed' : 'stopped'}, Kafka opens`, run.before, served);
     problems.push(...differences(run.before, served).map((line) => `Kafka: ${line}`));
     problems.push(...(await continued(wire, producer, served)).map((line) => `Kafka: ${line}`));
@@ -184,14 +184,14 @@ async function inKafka(
     await produce(wire, producer, 'made-by-kafka', 1, 'snappy');
     const other = await newProducer(wire);
     if (other.id <= producer.id) problems.push(`Kafka gave producer id ${other.id} after ${producer.id}`);
-    await whole(wire, nodes);
-    return await factsOf(wire, read);
+    await untilClusterInSync(wire, nodes);
+    return await readClusterState(wire, read);
   } finally {
     await Promise.all(nodes.map((node) => (run.isKilled ? node.kill() : node.stop())));
   }
 }
 
-function continued(wire: Wire, producer: Producer, facts: Facts): Promise<string[]> {
+function continued(wire: RetryingClient, producer: Producer, facts: ClusterState): Promise<string[]> {
   return checkProducerState(
     wire,
     producer,
@@ -199,34 +199,34 @@ function continued(wire: Wire, producer: Producer, facts: Facts): Promise<string
   );
 }
 
-async function bornInKafka({ jars, directory, say, handedOver }: Setting): Promise<string[]> {
+async function runKafkaCreatedStage({ jars, directory, say, handedOver }: StageContext): Promise<string[]> {
   const problems: string[] = [];
   const ports = await freePorts(6);
   const properties = nodeIds.map((id) => kafkaProperties(id, ports, join(directory, `node-${id}`)));
   for (const each of properties) await format(jars, directory, each);
-  const wire = new Wire(
+  const wire = new RetryingClient(
     ports
       .slice(0, 3)
       .map((port) => `127.0.0.1:${port}`)
       .join(','),
   );
   let nodes: KafkaNode[] = startKafka(jars, directory, properties);
-  await whole(wire, nodes);
-  const producer = await fill(wire);
-  await whole(wire, nodes);
-  let facts = await factsOf(wire, read);
-  await startWritten(directory, 'plain', 2, deletedBefore);
+  await untilClusterInSync(wire, nodes);
+  const producer = await fillCluster(wire);
+  await untilClusterInSync(wire, nodes);
+  let facts = await readClusterState(wire, read);
+  await untilLogStartCheckpointed(directory, 'plain', 2, trimmedStartOffset);
   for (const isKilled of [false, true]) {
     await Promise.all(nodes.map((node) => (isKilled ? node.kill() : node.stop())));
     say(`Kafka is ${isKilled ? 'killed' : 'stopped'}: ${count(facts)}`);
     const copy = join(directory, isKilled ? 'killed' : 'stopped');
     mkdirSync(copy);
     for (const id of nodeIds) cpSync(join(directory, `node-${id}`), join(copy, `node-${id}`), { recursive: true });
-    const ours = await Ours.up(copy, await upArguments());
+    const ours = await HighwaterCluster.up(copy, await upArguments());
     try {
-      await whole(ours.wire);
+      await untilClusterInSync(ours.wire);
       const label = `ours after Kafka ${isKilled ? 'killed' : 'stopped'}`;
-      const served = await factsOf(ours.wire, read);
+      const served = await readClusterState(ours.wire, read);
       handedOver(`Kafka’s own ${isKilled ? 'killed' : 'stopped'}, Highwater opens`, facts, served);
       problems.push(...differences(facts, served).map((line) => `${label}: ${line}`));
       const copied = { ...producer, nextSequence: new Map(producer.nextSequence) };
@@ -236,8 +236,8 @@ async function bornInKafka({ jars, directory, say, handedOver }: Setting): Promi
     }
     if (isKilled) break;
     nodes = startKafka(jars, directory, properties);
-    await whole(wire, nodes);
-    facts = await factsOf(wire, read);
+    await untilClusterInSync(wire, nodes);
+    facts = await readClusterState(wire, read);
   }
   return problems;
 }
@@ -255,7 +255,7 @@ function kafkaProperties(id: number, ports: readonly number[], logDir: string): 
     'inter.broker.listener.name': 'PLAINTEXT',
     'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
     'log.dirs': logDir,
-    ...calmSettings,
+    ...sharedConfigs,
     'offsets.topic.replication.factor': '3',
     'transaction.state.log.replication.factor': '3',
     'min.insync.replicas': '2',
@@ -266,12 +266,12 @@ async function format(jars: string, directory: string, properties: Properties): 
   const file = join(directory, `format-${properties['node.id'] ?? ''}.properties`);
   writeProperties(file, properties);
   const args = ['kafka.tools.StorageTool', 'format', '-t', 'highwaterKafkaOpens000', '-c', file];
-  const tool = java(jars, join(directory, 'format.log'), args);
+  const tool = spawnJava(jars, join(directory, 'format.log'), args);
   const code = await new Promise<number | null>((resolve) => tool.on('exit', resolve));
   if (code !== 0) throw new Error(`StorageTool ended with code ${code}; see ${join(directory, 'format.log')}`);
 }
 
-function count({ topics, groups }: Facts): string {
+function count({ topics, groups }: ClusterState): string {
   const partitions = Object.values(topics).flatMap((topic) => topic.partitions);
   const records = partitions.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
   return `${Object.keys(topics).length} topics, ${partitions.length} partitions, ${records} offsets, ${Object.keys(groups).length} groups`;

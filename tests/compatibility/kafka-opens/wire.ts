@@ -12,7 +12,7 @@ const patienceMs = 90_000;
 const pauseMs = 150;
 
 /** An error code in a response. The caller decides whether to retry. */
-export class Refused extends Error {
+export class ResponseError extends Error {
   readonly errorCode: number;
   constructor(what: string, errorCode: number) {
     super(`${what}: error ${errorCode}`);
@@ -20,12 +20,12 @@ export class Refused extends Error {
   }
 }
 
-export function accept(what: string, errorCode: number): void {
-  if (errorCode !== 0) throw new Refused(what, errorCode);
+export function throwOnError(what: string, errorCode: number): void {
+  if (errorCode !== 0) throw new ResponseError(what, errorCode);
 }
 
 /** Retries `attempt` until it succeeds. On timeout, the last failure is the error's cause. */
-export async function persist<T>(what: string, attempt: () => Promise<T>, timeoutMs = patienceMs): Promise<T> {
+export async function retry<T>(what: string, attempt: () => Promise<T>, timeoutMs = patienceMs): Promise<T> {
   const deadlineMs = performance.now() + timeoutMs;
   for (;;) {
     try {
@@ -37,7 +37,7 @@ export async function persist<T>(what: string, attempt: () => Promise<T>, timeou
   }
 }
 
-export class Wire {
+export class RetryingClient {
   readonly addresses: readonly string[];
 
   constructor(bootstrap: string) {
@@ -92,7 +92,7 @@ export class Wire {
     body: Writable<Q>,
     check: (answer: P) => void,
   ): Promise<P> {
-    return persist(`${api.name} of ${topic}-${partition}`, async () => {
+    return retry(`${api.name} of ${topic}-${partition}`, async () => {
       const { brokers, topics } = await this.metadata([topic]);
       const leader = topics[0]?.partitions.find((each) => each.partitionIndex === partition)?.leaderId;
       const broker = brokers.find((each) => each.nodeId === leader);
@@ -111,10 +111,10 @@ export class Wire {
     body: Writable<Q>,
     check: (answer: P) => void,
   ): Promise<P> {
-    return persist(`${api.name} of group ${group}`, async () => {
+    return retry(`${api.name} of group ${group}`, async () => {
       const { coordinators } = await this.askAny(findCoordinatorApi, 4, { keyType: 0, coordinatorKeys: [group] });
       const found = coordinators[0];
-      accept('FindCoordinator', found?.errorCode ?? -1);
+      throwOnError('FindCoordinator', found?.errorCode ?? -1);
       const answer = await this.ask(`${found?.host}:${found?.port}`, api, version, body);
       check(answer);
       return answer;

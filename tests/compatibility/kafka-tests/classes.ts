@@ -2,7 +2,7 @@
 // the older ones (in `kafka.…`) create brokers from configs. Classes that stop most brokers (ClientRebootstrapTest) are
 // excluded, because in Highwater that also stops the majority of the controllers.
 
-export const groups: readonly { readonly title: string; readonly classes: readonly string[] }[] = [
+export const testClassGroups: readonly { readonly title: string; readonly classes: readonly string[] }[] = [
   {
     title: 'Consumers',
     classes: [

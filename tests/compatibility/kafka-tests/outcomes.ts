@@ -1,9 +1,9 @@
 // Classifies and formats the outcome of each Kafka test.
 
-import { reasonFor } from './reasons.ts';
+import { knownFailureReason } from './reasons.ts';
 
 /** A test result as printed by `RunTests.java`. */
-export type Told = {
+export type RawTestResult = {
   readonly className: string;
   readonly name: string;
   /** Identifies one invocation. A test can run several times under one name with different configs. */
@@ -27,16 +27,16 @@ export type Outcome = {
   readonly reason: string;
 };
 
-export function judged({ className, name, id, outcome, reason }: Told): Outcome {
+export function classifyResult({ className, name, id, outcome, reason }: RawTestResult): Outcome {
   const told = { className, name, id, reason };
   if (outcome === 'successful') return { ...told, is: 'passed' };
   if (outcome === 'aborted') return { ...told, is: reason.includes('repeated: ') ? 'repeated' : 'inside' };
-  const known = reasonFor(className, name);
+  const known = knownFailureReason(className, name);
   return known === null ? { ...told, is: 'failed' } : { ...told, is: 'differs', reason: known };
 }
 
 /** Keeps only the last outcome of each test. */
-export const lastOfEach = (outcomes: readonly Outcome[]): Outcome[] => [
+export const latestOutcomes = (outcomes: readonly Outcome[]): Outcome[] => [
   ...new Map(outcomes.map((each) => [each.id, each])).values(),
 ];
 
@@ -47,7 +47,7 @@ export function countsOf(outcomes: readonly Outcome[]): Record<Outcome['is'], nu
 }
 
 /** Formats a class's outcomes for the terminal. */
-export function linesOf(className: string, outcomes: readonly Outcome[]): string[] {
+export function formatOutcomes(className: string, outcomes: readonly Outcome[]): string[] {
   const { passed, failed, differs, inside } = countsOf(outcomes);
   const others = [
     ...(failed === 0 ? [] : [`${failed} FAILED`]),

@@ -1,14 +1,14 @@
 // Generates docs/reports/kafka-tests.md from the outcomes.
 
-import { measuredWith } from '../../support/reports.ts';
-import { groups } from './classes.ts';
+import { provenanceLine } from '../../support/reports.ts';
+import { testClassGroups } from './classes.ts';
 import { countsOf, simpleName, type Outcome } from './outcomes.ts';
 
-export function page(found: readonly Outcome[]): string {
-  const known = new Set(groups.flatMap(({ classes }) => classes));
+export function renderReport(found: readonly Outcome[]): string {
+  const known = new Set(testClassGroups.flatMap(({ classes }) => classes));
   const outcomes = found.filter(({ className }) => known.has(className));
   const all = countsOf(outcomes);
-  const sections = groups.flatMap(({ title, classes }) => {
+  const sections = testClassGroups.flatMap(({ title, classes }) => {
     const rows = classes.flatMap((name) => {
       const own = outcomes.filter(({ className }) => className === name);
       if (own.length === 0) return [];
@@ -34,7 +34,7 @@ export function page(found: readonly Outcome[]): string {
   return `${[
     '# Apache Kafka’s own tests',
     '',
-    measuredWith('npm run kafka-tests -- --write-docs'),
+    provenanceLine('npm run kafka-tests -- --write-docs'),
     '',
     'Apache Kafka 4.3.1 ships its integration tests as jars. Here they run against real Highwater clusters, with Kafka’s own clients and',
     'assertions. See `tests/compatibility/kafka-tests/README.md`.',

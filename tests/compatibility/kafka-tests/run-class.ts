@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../../benchmarks/clusters/cluster.ts';
-import { judged, type Outcome, type Told } from './outcomes.ts';
+import { classifyResult, type Outcome, type RawTestResult } from './outcomes.ts';
 
 const flags = ['-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:+EnableDynamicAgentLoading'];
 const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j2.level=OFF'];
@@ -29,7 +29,7 @@ export async function runClass(name: string, classPath: string, tests: string): 
   });
   clearTimeout(timer);
   const told = output.split('\n').flatMap((line) => (line.startsWith('test ') ? [line.slice('test '.length)] : []));
-  const outcomes = told.map((line) => judged(JSON.parse(line) as Told));
+  const outcomes = told.map((line) => classifyResult(JSON.parse(line) as RawTestResult));
   if (child.exitCode === 0) return outcomes;
   const end = `ended with ${child.exitCode ?? child.signalCode}: ${errors}`;
   return [...outcomes, { className: name, name: 'the rest of it', id: name, is: 'failed', reason: end }];

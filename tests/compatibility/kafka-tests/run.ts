@@ -6,15 +6,15 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { projectRoot } from '../../benchmarks/clusters/cluster.ts';
-import { need, pinned, run } from '../clients.ts';
-import { fetchJars, needJava } from '../programs/jvm.ts';
-import { groups } from './classes.ts';
-import { lastOfEach, linesOf, type Outcome } from './outcomes.ts';
-import { page } from './page.ts';
+import { requireCommand, pinnedVersions, run } from '../clients.ts';
+import { fetchJars, requireJava } from '../programs/jvm.ts';
+import { testClassGroups } from './classes.ts';
+import { latestOutcomes, formatOutcomes, type Outcome } from './outcomes.ts';
+import { renderReport } from './page.ts';
 import { runClass } from './run-class.ts';
 
 const usage = `usage: npm run kafka-tests -- [options]
-  --only PATTERN   run only classes whose name matches; they cover ${groups.map(({ title }) => `"${title}"`).join(', ')}
+  --only PATTERN   run only classes whose name matches; they cover ${testClassGroups.map(({ title }) => `"${title}"`).join(', ')}
   --tests PATTERN  run only tests whose name matches
   --kafka          use Apache Kafka's own brokers, to check that this machine can pass the tests
   --cache DIR      directory for the jars (default: highwater-clients in the temporary directory)
@@ -66,32 +66,34 @@ async function main(): Promise<number> {
     (file) => JSON.parse(readFileSync(file, 'utf8')) as Outcome[],
   );
   try {
-    const wanted = groups.flatMap((group) => group.classes).filter((name) => new RegExp(values.only).test(name));
+    const wanted = testClassGroups
+      .flatMap((group) => group.classes)
+      .filter((name) => new RegExp(values.only).test(name));
     for (const name of wanted) {
       // The shim overrides Kafka's classes of the same name only if it comes first on the class path.
       const classPath = values.kafka ? `${jars}/*:${classes}` : `${classes}:${jars}/*`;
       const found = await runClass(name, classPath, values.tests);
       outcomes.push(...found);
-      for (const line of linesOf(name, found)) console.log(line);
+      for (const line of formatOutcomes(name, found)) console.log(line);
       if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(outcomes, null, 1)}\n`);
     }
   } finally {
     rmSync(classes, { recursive: true, force: true });
   }
-  const last = lastOfEach(outcomes);
-  if (values['write-docs']) writeFileSync(join(projectRoot(), 'docs/reports/kafka-tests.md'), page(last));
+  const last = latestOutcomes(outcomes);
+  if (values['write-docs']) writeFileSync(join(projectRoot(), 'docs/reports/kafka-tests.md'), renderReport(last));
   const unexplained = last.filter(({ is }) => is === 'failed');
   console.log(`${last.filter(({ is }) => is === 'passed').length} passed, ${unexplained.length} failed`);
   return unexplained.length === 0 ? 0 : 1;
 }
 
 async function testJars(cache: string): Promise<string> {
-  const directory = join(cache, `kafka-tests-${pinned.java}`);
+  const directory = join(cache, `kafka-tests-${pinnedVersions.java}`);
   const jars = join(directory, 'jars');
   if (existsSync(jars)) return jars;
   const versioned = artifacts.map((artifact) => {
     const [name = '', classifier] = artifact.split(':');
-    return `org.apache.kafka:${name}:${pinned.java}${classifier === undefined ? '' : `:${classifier}`}`;
+    return `org.apache.kafka:${name}:${pinnedVersions.java}${classifier === undefined ? '' : `:${classifier}`}`;
   });
   await fetchJars(directory, jars, [...versioned, ...others]);
   return jars;
@@ -99,8 +101,8 @@ async function testJars(cache: string): Promise<string> {
 
 /** Compiles the shim classes, which override Kafka's, into a new temporary directory. */
 async function compileShim(jars: string): Promise<string> {
-  await needJava();
-  await need('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
+  await requireJava();
+  await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
   const sources = join(projectRoot(), 'tests/compatibility/kafka-tests/shim');
   const files = readdirSync(sources).map((file) => join(sources, file));
   const classes = mkdtempSync(join(tmpdir(), 'highwater-kafka-tests-classes-'));

@@ -19,7 +19,7 @@ type Reason = { readonly of: RegExp; readonly because: string };
 const reasons: readonly Reason[] = [];
 
 /** Lists the cases that ran against both products and whose output or failure differs. */
-export function differencesBetween(
+export function compareResults(
   ours: readonly ProgramResult[],
   kafkas: readonly ProgramResult[],
 ): readonly Difference[] {

@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { projectRoot, until } from '../../benchmarks/clusters/cluster.ts';
-import { NotHere, need, pinned, run, type Setting } from '../clients.ts';
+import { MissingPrerequisiteError, requireCommand, pinnedVersions, run, type InstallOptions } from '../clients.ts';
 
 const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-Dlog4j2.level=ERROR'];
 /** Flags that minimize the overhead of a JVM that runs for a few seconds. */
@@ -17,14 +17,14 @@ const shortLived = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
  * Returns a directory with the jars of the Kafka server, its tools, Streams, and Connect with its file connectors.
  * Fetches them if necessary.
  */
-export async function kafkaJars({ cache, kafkaLibs }: Setting): Promise<string> {
+export async function kafkaJars({ cache, kafkaLibs }: InstallOptions): Promise<string> {
   if (kafkaLibs !== null) return kafkaLibs;
-  const directory = join(cache, `kafka-${pinned.java}`);
+  const directory = join(cache, `kafka-${pinnedVersions.java}`);
   const jars = join(directory, 'jars');
   if (existsSync(jars) && readdirSync(jars).some((file) => file.startsWith('connect-file-'))) return jars;
   const artifacts = ['kafka_2.13', 'kafka-tools', 'kafka-shell', 'kafka-streams', 'connect-runtime', 'connect-file'];
   await fetchJars(directory, jars, [
-    ...artifacts.map((artifact) => `org.apache.kafka:${artifact}:${pinned.java}`),
+    ...artifacts.map((artifact) => `org.apache.kafka:${artifact}:${pinnedVersions.java}`),
     'org.slf4j:slf4j-simple:1.7.36',
   ]);
   return jars;
@@ -34,7 +34,7 @@ export async function kafkaJars({ cache, kafkaLibs }: Setting): Promise<string> 
  * Fetches artifacts and their dependencies with Maven. Each is `group:name:version` or `group:name:version:classifier`.
  */
 export async function fetchJars(directory: string, jars: string, artifacts: readonly string[]): Promise<void> {
-  await need('mvn', ['--version'], 'apt-get install maven, or give --kafka-libs');
+  await requireCommand('mvn', ['--version'], 'apt-get install maven, or give --kafka-libs');
   mkdirSync(directory, { recursive: true });
   const parts = ['groupId', 'artifactId', 'version', 'classifier'] as const;
   const dependencies = artifacts.map((artifact) => {
@@ -52,8 +52,8 @@ export async function fetchJars(directory: string, jars: string, artifacts: read
 }
 
 /** Compiles `clients/java/NAME.java` for each name, and returns the class path to run them with. */
-export async function compile(names: readonly string[], jars: string, { cache }: Setting): Promise<string> {
-  await need('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
+export async function compile(names: readonly string[], jars: string, { cache }: InstallOptions): Promise<string> {
+  await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
   const classes = join(cache, 'java', 'classes');
   mkdirSync(classes, { recursive: true });
   const sources = names.map((name) => join(projectRoot(), 'tests/compatibility/clients/java', `${name}.java`));
@@ -78,15 +78,15 @@ export async function archiveClasses(jars: string, bootstrap: string): Promise<v
   await run('java', [...flags, '-cp', classPath, ...tool]);
 }
 
-export async function needJava(): Promise<void> {
+export async function requireJava(): Promise<void> {
   try {
-    await need('java', ['-version'], '');
+    await requireCommand('java', ['-version'], '');
   } catch {
-    throw new NotHere('apt-get install default-jdk-headless (17 or newer)');
+    throw new MissingPrerequisiteError('apt-get install default-jdk-headless (17 or newer)');
   }
 }
 
-export type Ended = { readonly code: number | string; readonly out: string };
+export type JvmExit = { readonly code: number | string; readonly out: string };
 
 export type JavaOptions = {
   readonly stdin?: string;
@@ -150,7 +150,7 @@ export class Jvm {
     });
   }
 
-  async ended(timeoutMs = 120_000): Promise<Ended> {
+  async ended(timeoutMs = 120_000): Promise<JvmExit> {
     try {
       await until('the end', timeoutMs, () => Promise.resolve(this.hasEnded ? true : null));
     } catch (error) {
@@ -160,7 +160,7 @@ export class Jvm {
     return { code: this.#end ?? -1, out: this.out };
   }
 
-  async end(signal: 'SIGTERM' | 'SIGKILL' | 'SIGINT'): Promise<Ended> {
+  async end(signal: 'SIGTERM' | 'SIGKILL' | 'SIGINT'): Promise<JvmExit> {
     if (!this.hasEnded) this.#child.kill(signal);
     return this.ended();
   }
@@ -171,6 +171,6 @@ export async function runJava(
   main: string,
   args: readonly string[],
   options: JavaOptions = {},
-): Promise<Ended> {
+): Promise<JvmExit> {
   return new Jvm(classPath, main, args, { stdin: '', ...options }).ended(options.timeoutMs);
 }

@@ -1,10 +1,10 @@
 // Normalizes a program's output by replacing what differs between any two clusters: addresses, random ids, times and
 // paths.
 
-import type { Around } from './program.ts';
+import type { CaseContext } from './program.ts';
 
 /** Also drops stack frames and empty lines, and collapses the spaces that align columns. */
-export function normal(text: string, { cluster }: Around): string {
+export function normalizeOutput(text: string, { cluster }: CaseContext): string {
   let answer = text;
   for (const { id, host, port, controllerPort } of cluster.nodes) {
     answer = answer.replaceAll(new RegExp(`(${host}:|\\b)${port}\\b`, 'g'), `$1PORT-${id}`);
@@ -30,12 +30,12 @@ export function normal(text: string, { cluster }: Around): string {
 const isBase64Uuid = (word: string): boolean => /[a-z]/.test(word) && /[A-Z]/.test(word) && /[\d_-]/.test(word);
 
 /** Sorts the lines of output whose order comes from a hash table. */
-export function sorted(text: string): string {
+export function sortLines(text: string): string {
   return text.split('\n').sort().join('\n');
 }
 
 /** Keeps only the lines that match. */
-export function only(text: string, pattern: RegExp): string {
+export function matchingLines(text: string, pattern: RegExp): string {
   return text
     .split('\n')
     .filter((line) => pattern.test(line))

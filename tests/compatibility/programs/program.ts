@@ -3,9 +3,9 @@
 
 import type { Cluster } from '../../benchmarks/clusters/cluster.ts';
 import { Observer } from '../../benchmarks/observer.ts';
-import type { Setting } from '../clients.ts';
+import type { InstallOptions } from '../clients.ts';
 
-export type Around = {
+export type CaseContext = {
   readonly cluster: Cluster;
   readonly bootstrap: string;
   /** A temporary directory for this run's files, removed afterwards. */
@@ -21,13 +21,16 @@ export type Case = {
 
 export type Program = {
   readonly name: string;
-  /** Installs the program. Throws NotHere if a prerequisite is missing that cannot be installed into the cache. */
-  prepare(setting: Setting): Promise<Prepared>;
+  /**
+   * Installs the program. Throws MissingPrerequisiteError if a prerequisite is missing that cannot be installed into
+   * the cache.
+   */
+  prepare(setting: InstallOptions): Promise<PreparedProgram>;
 };
 
-export type Prepared = {
+export type PreparedProgram = {
   readonly version: string;
-  cases(around: Around): readonly Case[];
+  cases(around: CaseContext): readonly Case[];
 };
 
 export type CaseResult = { readonly name: string; readonly ms: number } & (
@@ -76,7 +79,10 @@ export function expectEqual(found: string, expected: string, what: string): void
 }
 
 /** Runs `action` with a temporary Observer, for example to create topics or read end offsets. */
-export async function observing<T>({ cluster }: Around, action: (observer: Observer) => Promise<T>): Promise<T> {
+export async function withObserver<T>(
+  { cluster }: CaseContext,
+  action: (observer: Observer) => Promise<T>,
+): Promise<T> {
   const observer = new Observer(cluster.nodes);
   try {
     return await action(observer);

@@ -4,16 +4,22 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Cluster } from '../../benchmarks/clusters/cluster.ts';
-import { NotHere, type Setting } from '../clients.ts';
-import { compaction } from './compaction/program.ts';
-import { connect } from './connect/program.ts';
+import { MissingPrerequisiteError, type InstallOptions } from '../clients.ts';
+import { compactionProgram } from './compaction/program.ts';
+import { connectProgram } from './connect/program.ts';
 import { archiveClasses, kafkaJars } from './jvm.ts';
 import { runCases, type CaseResult, type Program, type ProgramResult } from './program.ts';
 import { javaPrograms } from './java/program.ts';
-import { serializers } from './serializers/program.ts';
+import { serializersProgram } from './serializers/program.ts';
 import { kafkaTools } from './tools/program.ts';
 
-export const programs: readonly Program[] = [kafkaTools, javaPrograms, connect, compaction, serializers];
+export const programs: readonly Program[] = [
+  kafkaTools,
+  javaPrograms,
+  connectProgram,
+  compactionProgram,
+  serializersProgram,
+];
 
 /** Broker configs for both products: an authorizer, small internal topics and short delays. */
 export const programSettings: Readonly<Record<string, string>> = {
@@ -41,7 +47,7 @@ export const programSettings: Readonly<Record<string, string>> = {
 export async function runProgram(
   { name, prepare }: Program,
   cluster: Cluster,
-  setting: Setting,
+  setting: InstallOptions,
   options: {
     readonly cases: RegExp;
     readonly log: (line: string) => void;
@@ -64,7 +70,7 @@ export async function runProgram(
     return { name, version: prepared.version, cases: await runCases(all, onResult) };
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    const missing = error instanceof NotHere ? why : `could not be prepared: ${why}`;
+    const missing = error instanceof MissingPrerequisiteError ? why : `could not be prepared: ${why}`;
     options.log(`${name} is not here: ${missing}`);
     return { name, version: null, missing };
   } finally {
@@ -77,11 +83,11 @@ function lineOf(result: CaseResult): string {
   return `${result.name}: ${result.is === 'ok' ? 'ok' : `FAILED: ${result.why}`} (${seconds} s)`;
 }
 
-export const isWholeProgram = (result: ProgramResult): boolean =>
+export const allCasesPassed = (result: ProgramResult): boolean =>
   'cases' in result && result.cases.every(({ is }) => is === 'ok');
 
 /** Merges the results of several runs, keeping the last result of each case. */
-export function merged(results: readonly ProgramResult[]): readonly ProgramResult[] {
+export function mergeResults(results: readonly ProgramResult[]): readonly ProgramResult[] {
   const byName = new Map<string, ProgramResult>();
   for (const result of results) {
     const before = byName.get(result.name);

@@ -122,7 +122,7 @@ const quotas: Scenario = {
       ['user', 0, 'ann'],
     ]);
     for (const entity of [ann, [['user', null]] as Entity, [...ann, ['client-id', 'c']] as Entity]) {
-      await side.quietly(alterClientQuotasApi, 1, {
+      await side.unrecorded(alterClientQuotasApi, 1, {
         entries: [
           {
             entity: named(entity),

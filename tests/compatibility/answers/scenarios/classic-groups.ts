@@ -10,7 +10,7 @@ import { leaveGroupApi } from '../../../../main/wire/protocol/messages/leave-gro
 import { listGroupsApi } from '../../../../main/wire/protocol/messages/list-groups.ts';
 import { syncGroupApi, type SyncGroupRequest } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, Side } from '../side.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
 
 const protocols = [{ name: 'range', metadata: Buffer.from('m') }];
 
@@ -25,21 +25,25 @@ function sync(groupId: string, memberId: string, generationId: number, more: Wri
 }
 
 /** Creates a stable classic group with one member, and returns the member id. */
-export async function stableGroup(side: Side, groupId: string, groupInstanceId: string | null = null): Promise<string> {
+export async function createStableGroup(
+  side: ScenarioClient,
+  groupId: string,
+  groupInstanceId: string | null = null,
+): Promise<string> {
   await side.coordinator(groupId);
   const first = await side.until(`a coordinator that serves ${groupId}`, async () => {
-    const answer = await side.quietly(joinGroupApi, 5, join(groupId, '', { groupInstanceId }));
+    const answer = await side.unrecorded(joinGroupApi, 5, join(groupId, '', { groupInstanceId }));
     return answer.errorCode === 79 || answer.errorCode === 0 ? answer : null;
   });
-  const joined = first.errorCode === 0 ? first : await side.quietly(joinGroupApi, 5, join(groupId, first.memberId));
-  await side.quietly(syncGroupApi, 3, { ...sync(groupId, joined.memberId, joined.generationId), groupInstanceId });
-  return side.know(joined.memberId);
+  const joined = first.errorCode === 0 ? first : await side.unrecorded(joinGroupApi, 5, join(groupId, first.memberId));
+  await side.unrecorded(syncGroupApi, 3, { ...sync(groupId, joined.memberId, joined.generationId), groupInstanceId });
+  return side.registerId(joined.memberId);
 }
 
 const joining: Scenario = {
   name: 'Classic groups: joining',
   async run(side) {
-    await stableGroup(side, 'warm');
+    await createStableGroup(side, 'warm');
     await side.askEach('without a member id', joinGroupApi, (version) => join(`fresh-${version}`, ''));
     await side.askEach('a member nobody knows', joinGroupApi, (version) => join(`fresh-${version}`, 'nobody'));
     await side.askEach('a group nobody knows', joinGroupApi, (version) => join(`none-${version}`, 'nobody'));
@@ -68,7 +72,7 @@ const living: Scenario = {
   name: 'Classic groups: a member',
   async run(side) {
     const groupId = 'lived-in';
-    const memberId = await stableGroup(side, groupId);
+    const memberId = await createStableGroup(side, groupId);
     const beat = (what: string, generationId: number, member = memberId, group = groupId) =>
       side.askEach(what, heartbeatApi, () => ({ groupId: group, generationId, memberId: member }));
     await beat('a beat', 1);
@@ -117,7 +121,7 @@ const living: Scenario = {
 const lists: Scenario = {
   name: 'Classic groups: lists and coordinators',
   async run(side) {
-    await stableGroup(side, 'listed-group');
+    await createStableGroup(side, 'listed-group');
     await side.coordinator('any', 1);
     const one = (answer: unknown, step: string): void => {
       const groups = (answer as { groups: { groupId: string }[] } | null)?.groups ?? [];
@@ -127,10 +131,10 @@ const lists: Scenario = {
       );
     };
     const listed = async (what: string, statesFilter: readonly string[], typesFilter: readonly string[] = []) => {
-      one(await side.quietly(listGroupsApi, 5, { statesFilter, typesFilter }), what);
+      one(await side.unrecorded(listGroupsApi, 5, { statesFilter, typesFilter }), what);
     };
     for (let version = 0; version <= 5; version++)
-      one(await side.quietly(listGroupsApi, version, {}), `version ${version}`);
+      one(await side.unrecorded(listGroupsApi, version, {}), `version ${version}`);
     await listed('stable ones', ['Stable']);
     await listed('stable ones, in small letters', ['stable']);
     await listed('empty ones', ['Empty']);
@@ -159,7 +163,7 @@ const instances: Scenario = {
   name: 'Classic groups: static members',
   async run(side) {
     const groupId = 'static';
-    const memberId = await stableGroup(side, groupId, 'one');
+    const memberId = await createStableGroup(side, groupId, 'one');
     const groupInstanceId = 'one';
     const beat = (what: string, body: object) =>
       side.ask(what, heartbeatApi, 4, { groupId, generationId: 1, memberId, groupInstanceId, ...body });
@@ -187,12 +191,12 @@ const rebalance: Scenario = {
   name: 'Classic groups: two members',
   async run(side) {
     const groupId = 'two-members';
-    const first = await stableGroup(side, groupId);
-    const id = await side.quietly(joinGroupApi, 5, join(groupId, ''));
-    side.know(id.memberId);
-    const second = side.quietly(joinGroupApi, 5, join(groupId, id.memberId), { on: 'second' });
+    const first = await createStableGroup(side, groupId);
+    const id = await side.unrecorded(joinGroupApi, 5, join(groupId, ''));
+    side.registerId(id.memberId);
+    const second = side.unrecorded(joinGroupApi, 5, join(groupId, id.memberId), { on: 'second' });
     await side.until('the first to hear of it', async () => {
-      const beat = await side.quietly(heartbeatApi, 4, { groupId, generationId: 1, memberId: first });
+      const beat = await side.unrecorded(heartbeatApi, 4, { groupId, generationId: 1, memberId: first });
       return beat.errorCode === 27 ? true : null;
     });
     await side.ask('its assignment while others join', syncGroupApi, 5, sync(groupId, first, 1));
@@ -202,7 +206,7 @@ const rebalance: Scenario = {
     const generationId = leader?.generationId ?? 0;
     side.note('what the second hears', { ...follower, memberId: '', leader: follower.leader === first });
     await side.ask('a beat before the assignment', heartbeatApi, 4, { groupId, generationId, memberId: first });
-    const waiting = side.quietly(
+    const waiting = side.unrecorded(
       syncGroupApi,
       3,
       { ...sync(groupId, id.memberId, generationId), assignments: [] },

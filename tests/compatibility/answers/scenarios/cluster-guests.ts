@@ -38,7 +38,7 @@ import { unregisterBrokerApi } from '../../../../main/wire/protocol/messages/unr
 import { updateFeaturesApi } from '../../../../main/wire/protocol/messages/update-features.ts';
 import { writeShareGroupStateApi } from '../../../../main/wire/protocol/messages/write-share-group-state.ts';
 import { writeTxnMarkersApi } from '../../../../main/wire/protocol/messages/write-txn-markers.ts';
-import type { Scenario, Side } from '../side.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
 
 const directoryId = 'Zm9yZXZlci1ub3QtaGVyZQ';
 
@@ -57,7 +57,7 @@ const outside: Scenario = {
   },
 };
 
-async function asNode(side: Side, topicId: string): Promise<void> {
+async function asNode(side: ScenarioClient, topicId: string): Promise<void> {
   const marked = [{ name: 'of-the-cluster', partitionIndexes: [0] }];
   await side.askEach('markers', writeTxnMarkersApi, () => ({ markers: [{ producerId: 5, topics: marked }] }));
   const state = { groupId: 'g', topics: [{ topicId, partitions: [{ partition: 0 }] }] };
@@ -75,7 +75,7 @@ async function asNode(side: Side, topicId: string): Promise<void> {
   await side.ask('epochs for a replica', offsetForLeaderEpochApi, 4, { replicaId: 1, topics: epochs });
 }
 
-async function administration(side: Side): Promise<void> {
+async function administration(side: ScenarioClient): Promise<void> {
   const filter = { resourceTypeFilter: 1, resourceNameFilter: null, principalFilter: null, hostFilter: null };
   const all = { ...filter, patternTypeFilter: 1, operation: 1, permissionType: 1 };
   await side.askEach('entries', describeAclsApi, () => ({ ...all, patternTypeFilter: 3 }));
@@ -116,7 +116,7 @@ async function administration(side: Side): Promise<void> {
   await side.ask('a voter removed', removeRaftVoterApi, 0, voter);
 }
 
-async function descriptions(side: Side): Promise<void> {
+async function descriptions(side: ScenarioClient): Promise<void> {
   await side.askEach('the cluster', describeClusterApi, () => ({ includeClusterAuthorizedOperations: true }));
   await side.ask('the cluster with fenced ones', describeClusterApi, 2, { includeFencedBrokers: true });
   const quorum = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
@@ -130,7 +130,7 @@ async function descriptions(side: Side): Promise<void> {
   }));
 }
 
-async function settings(side: Side): Promise<void> {
+async function settings(side: ScenarioClient): Promise<void> {
   for (const [type, name] of [
     [4, '1'],
     [4, ''],
@@ -148,7 +148,7 @@ async function settings(side: Side): Promise<void> {
   await side.askEach('what has settings', listConfigResourcesApi, () => ({}));
 }
 
-async function topics(side: Side): Promise<void> {
+async function topics(side: ScenarioClient): Promise<void> {
   const plain = { numPartitions: 1, replicationFactor: 1 };
   const planned = ['others-missing', 'anybodys'].map((name) => ({ name, ...plain }));
   await side.askEach('topics made', createTopicsApi, () => ({
@@ -160,7 +160,7 @@ async function topics(side: Side): Promise<void> {
   await side.askEach('a topic made by being asked for', metadataApi, () => asked, { from: 4 });
 }
 
-async function tokens(side: Side): Promise<void> {
+async function tokens(side: ScenarioClient): Promise<void> {
   const owners = [{ principalType: 'User', principalName: 'guest' }];
   const made = { ownerPrincipalType: null, ownerPrincipalName: null, renewers: [], maxLifetimeMs: 3_600_000 };
   const token = await side.ask('a token', createDelegationTokenApi, 3, made);
@@ -168,7 +168,7 @@ async function tokens(side: Side): Promise<void> {
   await create('a token for another', { ownerPrincipalType: 'User', ownerPrincipalName: 'ann' });
   await create('renewed by an odd type', { renewers: [{ principalType: 'Planet', principalName: 'mars' }] });
   await side.until('the token to be known', async () => {
-    const found = await side.quietly(describeDelegationTokenApi, 3, { owners }, { as: 'guest' });
+    const found = await side.unrecorded(describeDelegationTokenApi, 3, { owners }, { as: 'guest' });
     return found.tokens.length > 0 ? true : null;
   });
   await side.ask('its tokens', describeDelegationTokenApi, 3, { owners });

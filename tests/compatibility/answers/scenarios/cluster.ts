@@ -12,7 +12,7 @@ import { saslAuthenticateApi } from '../../../../main/wire/protocol/messages/sas
 import { saslHandshakeApi } from '../../../../main/wire/protocol/messages/sasl-handshake.ts';
 import { unregisterBrokerApi } from '../../../../main/wire/protocol/messages/unregister-broker.ts';
 import { updateFeaturesApi } from '../../../../main/wire/protocol/messages/update-features.ts';
-import type { Scenario, Side } from '../side.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
 
 const nodes: Scenario = {
   name: 'The cluster',
@@ -125,7 +125,7 @@ const features: Scenario = {
   },
 };
 
-async function both(side: Side): Promise<void> {
+async function both(side: ScenarioClient): Promise<void> {
   const one = { feature: 'group.version', maxVersionLevel: 1, upgradeType: 1 };
   const ask = (what: string, featureUpdates: readonly object[]) =>
     side.ask(what, updateFeaturesApi, 2, { timeoutMs: 3000, validateOnly: true, featureUpdates });

@@ -8,7 +8,7 @@ import {
 } from '../../../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import { listConfigResourcesApi } from '../../../../main/wire/protocol/messages/list-config-resources.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, Side } from '../side.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
 
 const types = { topic: 2, broker: 4, clientMetrics: 16, group: 32 } as const;
 
@@ -101,7 +101,7 @@ const changes: Scenario = {
 type Setter = (name: string, value: string | null, operation?: number) => Changes;
 
 async function ofBrokers(
-  side: Side,
+  side: ScenarioClient,
   ask: (what: string, name: string, configs: Changes, validateOnly?: boolean) => Promise<unknown>,
   set: Setter,
 ): Promise<void> {
@@ -126,7 +126,7 @@ async function ofBrokers(
   await ask('a listener’s own', '1', set('listener.name.plaintext.max.connections', 'x'), true);
   await ask('fewer in sync', '', set('min.insync.replicas', '1'), true);
   await side.until('the settings to be known', async () => {
-    const found = await side.quietly(describeConfigsApi, 4, about(types.broker, '', null));
+    const found = await side.unrecorded(describeConfigsApi, 4, about(types.broker, '', null));
     return found.results[0]?.configs.every(({ name }) => name !== 'log.retention.ms') === true ? true : null;
   });
   await side.ask('what is left of it', describeConfigsApi, 4, about(types.broker, ''));
@@ -164,7 +164,7 @@ async function ofOthers(
   for (const type of [0, 1, 3, 8, 99]) await ask(`resource type ${type}`, type, 'x', set('a', 'b'));
 }
 
-async function atOnce(side: Side): Promise<void> {
+async function atOnce(side: ScenarioClient): Promise<void> {
   const row = { resourceType: types.topic, resourceName: 'changed', configs: [{ name: 'retention.ms', value: '5' }] };
   const odd = { ...row, resourceName: 'nowhere' };
   await side.ask('a topic twice', incrementalAlterConfigsApi, 1, { resources: [row, row] });

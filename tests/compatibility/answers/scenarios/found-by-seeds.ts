@@ -102,7 +102,7 @@ const brokers: Scenario = {
 };
 
 /** Must run before all other scenarios, while no group exists. It deletes its topic afterwards. */
-export const beforeAnyGroup: Scenario = {
+export const noGroupsScenario: Scenario = {
   name: 'Found by seeds: before any group',
   async run(side) {
     await side.createTopic('early');
@@ -114,12 +114,12 @@ export const beforeAnyGroup: Scenario = {
       producerEpoch: 0,
       topics: [{ name: 'early', partitions }],
     });
-    await side.quietly(deleteTopicsApi, 5, { topicNames: ['early'], timeoutMs: 5000 });
+    await side.unrecorded(deleteTopicsApi, 5, { topicNames: ['early'], timeoutMs: 5000 });
     await side.until('the topic to go', async () => {
-      const { topics } = await side.quietly(metadataApi, 12, { topics: null });
+      const { topics } = await side.unrecorded(metadataApi, 12, { topics: null });
       return topics.length === 0 ? true : null;
     });
   },
 };
 
-export const foundBySeeds: readonly Scenario[] = [decisions, brokers];
+export const seedRegressionScenarios: readonly Scenario[] = [decisions, brokers];

@@ -9,8 +9,8 @@ import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-
 import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts';
 import type { Random } from '../../../../main/runtime/runtime.ts';
 import { seededRandom } from '../../../../main/runtime/simulated/seeded-random.ts';
-import type { Scenario, Side } from '../side.ts';
-import { stableGroup } from './classic-groups.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
+import { createStableGroup } from './classic-groups.ts';
 import { batch } from './records.ts';
 
 /**
@@ -47,8 +47,8 @@ export function generatedScenario(seed: number, count: number): Scenario {
       const random = seededRandom('answers', seed);
       const topic = `seed-${seed}`;
       const topicId = await side.createTopic(topic, 2);
-      await stableGroup(side, `group-${seed}`);
-      await firstThings(side, topicId);
+      await createStableGroup(side, `group-${seed}`);
+      await initializeCoordinators(side, topicId);
       for (let index = 0; index < count; index++) {
         const { api, versions } = oneOf(random, asked);
         // Metadata before version 4 always auto-creates topics, and the clusters would finish creating them at
@@ -61,8 +61,8 @@ export function generatedScenario(seed: number, count: number): Scenario {
           uuids: [topicId],
           blobs: [batch()],
         };
-        const body = timed(meant(randomStruct(api.request.fields, version, random, words)), random);
-        await side.ask(`${index}. ${JSON.stringify(body, told(topicId))}`, api, version, body as never, {
+        const body = timed(makePlausible(randomStruct(api.request.fields, version, random, words)), random);
+        await side.ask(`${index}. ${JSON.stringify(body, stepNameReplacer(topicId))}`, api, version, body as never, {
           timeoutMs: 6000,
         });
       }
@@ -74,39 +74,39 @@ export function generatedScenario(seed: number, count: number): Scenario {
  * Triggers the lazy creation of coordinators and producer ids and waits for it, so that its timing cannot affect
  * responses.
  */
-async function firstThings(side: Side, topicId: string): Promise<void> {
+async function initializeCoordinators(side: ScenarioClient, topicId: string): Promise<void> {
   await side.coordinator('some transaction', 1);
   await side.coordinator(`some group:${topicId}:0`, 2);
   const asked = { transactionalId: null, transactionTimeoutMs: 1000 };
   await side.until('ids of producers', async () => {
-    const { errorCode } = await side.quietly(initProducerIdApi, 4, asked);
+    const { errorCode } = await side.unrecorded(initProducerIdApi, 4, asked);
     return errorCode === ErrorCode.NONE ? true : null;
   });
   // Number the topic ids in name order, independent of the order in any response.
-  const { topics } = await side.quietly(metadataApi, 12, { topics: null });
+  const { topics } = await side.unrecorded(metadataApi, 12, { topics: null });
   const ids = topics.map((topic) => [topic.name ?? '', topic.topicId] as const).sort();
-  for (const [, id] of ids) side.know(id);
+  for (const [, id] of ids) side.registerId(id);
 }
 
 /** Enum fields and their number of valid values. For other values Kafka only returns a generic failure. */
-const meanings: Readonly<Record<string, number>> = { isolationLevel: 2, configOperation: 4 };
+const enumSizes: Readonly<Record<string, number>> = { isolationLevel: 2, configOperation: 4 };
 
 /**
  * Makes a random request plausible. It removes duplicate entries and topics without partitions, for which Kafka's
  * responses are accidents of its data structures.
  */
-function meant<T>(value: T): T {
+function makePlausible<T>(value: T): T {
   if (Array.isArray(value)) {
-    const rows = new Map(value.map((row: unknown) => [nameOf(row), meant(row)]));
+    const rows = new Map(value.map((row: unknown) => [nameOf(row), makePlausible(row)]));
     return [...rows.values()].filter((row) => !isHollow(row)) as T;
   }
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
   const fields = Object.entries(value).map(([name, each]) => {
-    const count = meanings[name];
+    const count = enumSizes[name];
     if (name === 'allowAutoTopicCreation') return [name, false];
     // Always send as a client, never as a replica.
     if (name === 'replicaId') return [name, Math.min(Number(each), -1)];
-    return [name, count === undefined || typeof each !== 'number' ? meant(each) : Math.abs(each) % count];
+    return [name, count === undefined || typeof each !== 'number' ? makePlausible(each) : Math.abs(each) % count];
   });
   return Object.fromEntries(fields) as T;
 }
@@ -136,7 +136,7 @@ function timed(body: Record<string, unknown>, random: Random): Record<string, un
   };
 }
 
-function told(topicId: string): (key: string, value: unknown) => unknown {
+function stepNameReplacer(topicId: string): (key: string, value: unknown) => unknown {
   return (_key, value) => {
     if (value === topicId) return '<topic id>';
     if (typeof value === 'bigint') return String(value);

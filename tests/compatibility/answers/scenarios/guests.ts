@@ -46,8 +46,8 @@ import { streamsGroupDescribeApi } from '../../../../main/wire/protocol/messages
 import { streamsGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
-import type { Scenario, Side } from '../side.ts';
-import { stableGroup } from './classic-groups.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
+import { createStableGroup } from './classic-groups.ts';
 import { guest } from '../settings.ts';
 import { batch } from './records.ts';
 
@@ -58,7 +58,7 @@ const principal = `User:${guest.name}`;
 type Entry = readonly [resourceType: number, resourceName: string, operation: number];
 
 /** Creates ACLs that allow the guest these operations, and waits until the broker has them. */
-async function allow(side: Side, entries: readonly Entry[]): Promise<void> {
+async function allow(side: ScenarioClient, entries: readonly Entry[]): Promise<void> {
   const creations = entries.map(([resourceType, resourceName, allowed]) => ({
     resourceType,
     resourceName,
@@ -67,10 +67,10 @@ async function allow(side: Side, entries: readonly Entry[]): Promise<void> {
     host: '*',
     permissionType: 3,
   }));
-  await side.quietly(createAclsApi, 3, { creations });
+  await side.unrecorded(createAclsApi, 3, { creations });
   const theirs = { resourceTypeFilter: 1, resourceNameFilter: null, principalFilter: principal, hostFilter: null };
   await side.until('the broker to know what the guest may', async () => {
-    const { resources } = await side.quietly(describeAclsApi, 3, { ...theirs, operation: 1, permissionType: 1 });
+    const { resources } = await side.unrecorded(describeAclsApi, 3, { ...theirs, operation: 1, permissionType: 1 });
     return resources.length === entries.length ? true : null;
   });
 }
@@ -78,14 +78,14 @@ async function allow(side: Side, entries: readonly Entry[]): Promise<void> {
 type Topic = { readonly name: string; readonly topicId: string };
 
 /** Returns four topics: two that exist and two that do not. The guest may describe only one of each pair. */
-async function topicsOf(side: Side): Promise<readonly Topic[]> {
+async function topicsOf(side: ScenarioClient): Promise<readonly Topic[]> {
   const topics = [
     { name: 'others', topicId: await side.createTopic('others') },
     { name: 'shown', topicId: await side.createTopic('shown') },
     { name: 'others-missing', topicId: 'Zm9yZXZlci1ub3QtaGVyZQ' },
     { name: 'missing', topicId: 'Zm9yZXZlci1ub3QtdGhlcg' },
   ];
-  for (const { topicId } of topics) side.know(topicId);
+  for (const { topicId } of topics) side.registerId(topicId);
   return topics;
 }
 
@@ -95,8 +95,8 @@ const outside: Scenario = {
   asker: 'guest',
   async run(side) {
     const topics = await topicsOf(side);
-    await stableGroup(side, 'others-group');
-    await stableGroup(side, 'shown-group');
+    await createStableGroup(side, 'others-group');
+    await createStableGroup(side, 'shown-group');
     await side.coordinator('others-id', 1);
     await allow(side, [
       [resource.topic, 'shown', operation.describe],
@@ -118,7 +118,7 @@ const outside: Scenario = {
   },
 };
 
-async function ofRecords(side: Side, topics: readonly Topic[]): Promise<void> {
+async function ofRecords(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const named = (version: number, key: 'name' | 'topic', { name, topicId }: Topic) =>
     version >= 13 ? { topicId } : { [key]: name };
   const partitionData = [{ index: 0, records: batch() }];
@@ -149,7 +149,7 @@ async function ofRecords(side: Side, topics: readonly Topic[]): Promise<void> {
   });
 }
 
-async function ofTopics(side: Side, topics: readonly Topic[]): Promise<void> {
+async function ofTopics(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const names = topics.map(({ name }) => ({ name }));
   await side.askEach('topics by name', metadataApi, () => ({ topics: names, allowAutoTopicCreation: false }), {
     from: 4,
@@ -177,7 +177,7 @@ async function ofTopics(side: Side, topics: readonly Topic[]): Promise<void> {
   await side.ask('settings replaced', alterConfigsApi, 2, altered);
 }
 
-async function ofMembers(side: Side, groupId: string): Promise<void> {
+async function ofMembers(side: ScenarioClient, groupId: string): Promise<void> {
   const member = { groupId, memberId: 'm', generationId: 1 };
   const protocols = [{ name: 'range', metadata: Buffer.alloc(0) }];
   const joining = { groupId, memberId: '', sessionTimeoutMs: 30_000, protocolType: 'consumer', protocols };
@@ -211,7 +211,7 @@ function reading(groupId: string, topics: readonly Topic[] | null) {
   };
 }
 
-async function ofGroup(side: Side, groupId: string, topics: readonly Topic[]): Promise<void> {
+async function ofGroup(side: ScenarioClient, groupId: string, topics: readonly Topic[]): Promise<void> {
   await side.askEach(`${groupId}: who coordinates`, findCoordinatorApi, (version) =>
     version < 4 ? { key: groupId } : { coordinatorKeys: [groupId, 'open-group'] },
   );
@@ -229,7 +229,7 @@ async function ofGroup(side: Side, groupId: string, topics: readonly Topic[]): P
   });
 }
 
-async function ofNewerMembers(side: Side, groupId: string, [others]: readonly Topic[]): Promise<void> {
+async function ofNewerMembers(side: ScenarioClient, groupId: string, [others]: readonly Topic[]): Promise<void> {
   const subscribedTopicNames = ['shown'];
   const member = { groupId, memberId: 'bWVtYmVyLW9uZS1mb3ItYQ', memberEpoch: 0 };
   const joining = { ...member, rebalanceTimeoutMs: 1000, topicPartitions: [], subscribedTopicNames };
@@ -257,7 +257,7 @@ async function ofNewerMembers(side: Side, groupId: string, [others]: readonly To
 }
 
 /** Uses groups that the guest may read together with topics that it may not. */
-async function ofOpenGroup(side: Side, topics: readonly Topic[]): Promise<void> {
+async function ofOpenGroup(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const groupId = 'open-group';
   await side.askEach('offsets of others’ topics committed', offsetCommitApi, committing(groupId, topics));
   await side.askEach('offsets of others’ topics', offsetFetchApi, reading(groupId, topics));
@@ -272,7 +272,7 @@ async function ofOpenGroup(side: Side, topics: readonly Topic[]): Promise<void> 
   await side.ask('groups that are listed', listGroupsApi, 5, {});
 }
 
-async function ofTransactions(side: Side, topics: readonly Topic[]): Promise<void> {
+async function ofTransactions(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const producer = { transactionalId: 'others-id', producerId: 5, producerEpoch: 0 };
   await side.askEach('a producer', initProducerIdApi, () => ({
     transactionalId: 'others-id',

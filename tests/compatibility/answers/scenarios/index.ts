@@ -7,7 +7,7 @@ import { clusterGuestScenarios } from './cluster-guests.ts';
 import { clusterScenarios } from './cluster.ts';
 import { configScenarios } from './configs.ts';
 import { controllerScenarios } from './controller.ts';
-import { beforeAnyGroup, foundBySeeds } from './found-by-seeds.ts';
+import { noGroupsScenario, seedRegressionScenarios } from './found-by-seeds.ts';
 import { guestScenarios } from './guests.ts';
 import { newerGroupScenarios } from './newer-groups.ts';
 import { offsetScenarios } from './offsets.ts';
@@ -22,7 +22,7 @@ import { transactionScenarios } from './transactions.ts';
 import { wireScenarios } from './wire.ts';
 
 export const scenarios: readonly Scenario[] = [
-  beforeAnyGroup,
+  noGroupsScenario,
   ...wireScenarios,
   ...produceScenarios,
   ...readingScenarios,
@@ -38,7 +38,7 @@ export const scenarios: readonly Scenario[] = [
   ...reconciliationScenarios,
   ...sharingScenarios,
   ...transactionReadScenarios,
-  ...foundBySeeds,
+  ...seedRegressionScenarios,
   ...threeNodeScenarios,
   ...guestScenarios,
   ...clusterGuestScenarios,

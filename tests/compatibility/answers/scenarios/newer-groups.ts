@@ -20,8 +20,8 @@ import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/
 import { streamsGroupDescribeApi } from '../../../../main/wire/protocol/messages/streams-group-describe.ts';
 import { streamsGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, Side } from '../side.ts';
-import { stableGroup } from './classic-groups.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
+import { createStableGroup } from './classic-groups.ts';
 
 const memberId = 'bWVtYmVyLW9uZS1mb3ItYQ';
 const otherId = 'bWVtYmVyLXR3by1mb3ItYQ';
@@ -34,7 +34,7 @@ const consumers: Scenario = {
   async run(side) {
     const groupId = 'consumers';
     const topicId = await side.createTopic('consumed', 2);
-    await stableGroup(side, 'warm-consumers');
+    await createStableGroup(side, 'warm-consumers');
     const beat = (what: string, body: Beat, version = 1) =>
       side.ask(what, consumerGroupHeartbeatApi, version, { groupId, memberId, ...body });
     const subscribed = { ...joining, subscribedTopicNames: ['consumed'] };
@@ -90,7 +90,7 @@ async function refusedJoins(
   await beat('a group nobody knows is left', { memberEpoch: -1, groupId: 'unknown-consumers' });
 }
 
-async function offsetsOf(side: Side, groupId: string, topicId: string): Promise<void> {
+async function offsetsOf(side: ScenarioClient, groupId: string, topicId: string): Promise<void> {
   const commit = (what: string, member: string, epoch: number) =>
     side.askEach(what, offsetCommitApi, (version) => ({
       groupId,
@@ -121,7 +121,7 @@ const shares: Scenario = {
   async run(side) {
     const groupId = 'sharers';
     const topicId = await side.createTopic('shared', 1);
-    await stableGroup(side, 'warm-sharers');
+    await createStableGroup(side, 'warm-sharers');
     const beat = (what: string, body: object) =>
       side.ask(what, shareGroupHeartbeatApi, 1, {
         groupId,
@@ -205,7 +205,7 @@ const streams: Scenario = {
   name: 'Streams groups',
   async run(side) {
     await side.createTopic('streamed', 2);
-    await stableGroup(side, 'warm-streams');
+    await createStableGroup(side, 'warm-streams');
     const topology = { epoch: 1, subtopologies: [{ subtopologyId: '0', sourceTopics: ['streamed'] }] };
     const join = {
       groupId: 'streamers',

@@ -5,7 +5,7 @@ import { offsetDeleteApi } from '../../../../main/wire/protocol/messages/offset-
 import { offsetFetchApi, type OffsetFetchRequest } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import type { Scenario } from '../side.ts';
-import { stableGroup } from './classic-groups.ts';
+import { createStableGroup } from './classic-groups.ts';
 
 type Topic = { readonly name: string; readonly topicId: string };
 const nowhere: Topic = { name: 'nowhere', topicId: 'Zm9yZXZlci1ub3QtaGVyZQ' };
@@ -41,7 +41,7 @@ const simple: Scenario = {
   name: 'Offsets: without members',
   async run(side) {
     const topic = { name: 'committed', topicId: await side.createTopic('committed', 2) };
-    await stableGroup(side, 'warm-offsets');
+    await createStableGroup(side, 'warm-offsets');
     await side.askEach('read before any', offsetFetchApi, committed('lonely', [topic]));
     await side.askEach('all, before any', offsetFetchApi, committed('lonely', null), { from: 2 });
     await side.askEach('committed', offsetCommitApi, commit('lonely', topic));
@@ -128,7 +128,7 @@ const members: Scenario = {
   name: 'Offsets: of a classic member',
   async run(side) {
     const topic = { name: 'members-offsets', topicId: await side.createTopic('members-offsets', 1) };
-    const memberId = await stableGroup(side, 'with-member');
+    const memberId = await createStableGroup(side, 'with-member');
     const as = (more: Writable<OffsetCommitRequest>) => commit('with-member', topic, {}, more);
     await side.askEach('by the member', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 1 }));
     await side.askEach('of the former generation', offsetCommitApi, as({ memberId, generationIdOrMemberEpoch: 0 }));

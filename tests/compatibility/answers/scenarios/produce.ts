@@ -6,8 +6,8 @@ import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-
 import { produceApi, type ProduceRequest } from '../../../../main/wire/protocol/messages/produce.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
-import type { Scenario, Side } from '../side.ts';
-import { batch, changedBatch, corruptBatch, keylessBatch, longAgoMs, oldMessage } from './records.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
+import { batch, changedBatch, corruptBatch, keylessBatch, pastTimestampMs, legacyMessage } from './records.ts';
 
 type Target = { readonly name: string; readonly topicId?: string };
 
@@ -42,8 +42,8 @@ const refusals: Scenario = {
     await side.askEach('a broken checksum', produceApi, to(topic, corruptBatch()));
     await side.ask('null for records', produceApi, 9, to(topic, null)(9), { timeoutMs: 2000 });
     await side.askEach('no bytes', produceApi, to(topic, Buffer.alloc(0)));
-    await side.askEach('format 0', produceApi, to(topic, oldMessage(0)));
-    await side.askEach('format 1', produceApi, to(topic, oldMessage(1)));
+    await side.askEach('format 0', produceApi, to(topic, legacyMessage(0)));
+    await side.askEach('format 1', produceApi, to(topic, legacyMessage(1)));
     await side.askEach('two batches', produceApi, to(topic, Buffer.concat([batch(), batch()])));
     await side.askEach('a cut batch', produceApi, to(topic, batch().subarray(0, 50)), { from: 8 });
     await side.askEach(
@@ -83,14 +83,14 @@ const refusals: Scenario = {
 };
 
 /** A Produce with acks=0 gets no response. A follow-up request shows whether the broker closed the connection. */
-async function withoutAcks(side: Side, topic: Target): Promise<void> {
+async function withoutAcks(side: ScenarioClient, topic: Target): Promise<void> {
   const cases: [string, (version: number) => Writable<ProduceRequest>][] = [
     ['a record', to(topic, batch(), { acks: 0 })],
     ['no such topic', to({ name: 'nowhere' }, batch(), { acks: 0 })],
     ['a broken checksum', to(topic, corruptBatch(), { acks: 0 })],
   ];
   for (const [what, body] of cases) {
-    await side.tell(produceApi, 9, body(9));
+    await side.sendOneWay(produceApi, 9, body(9));
     await side.ask(`after acks 0: ${what}`, apiVersionsApi, 0, {});
   }
 }
@@ -142,10 +142,10 @@ const settings: Scenario = {
 };
 
 /** Obtains a producer id, retrying because a node that has just started has no ids to allocate yet. */
-async function newProducerId(side: Side): Promise<number> {
+async function newProducerId(side: ScenarioClient): Promise<number> {
   return side.until('a producer id', async () => {
     const body = { transactionalId: null, transactionTimeoutMs: 60_000 };
-    const { errorCode, producerId } = await side.quietly(initProducerIdApi, 4, body);
+    const { errorCode, producerId } = await side.unrecorded(initProducerIdApi, 4, body);
     return errorCode === 0 ? producerId : null;
   });
 }
@@ -214,7 +214,10 @@ const contents: Scenario = {
       ['a negative count', changedBatch((bytes) => bytes.writeInt32BE(-1, 57))],
       ['a last offset delta too large', changedBatch((bytes) => bytes.writeInt32BE(5, 23))],
       ['a negative last offset delta', changedBatch((bytes) => bytes.writeInt32BE(-1, 23))],
-      ['a maximum timestamp that is wrong', changedBatch((bytes) => bytes.writeBigInt64BE(BigInt(longAgoMs + 99), 35))],
+      [
+        'a maximum timestamp that is wrong',
+        changedBatch((bytes) => bytes.writeBigInt64BE(BigInt(pastTimestampMs + 99), 35)),
+      ],
       ['a maximum timestamp of −1', changedBatch((bytes) => bytes.writeBigInt64BE(-1n, 35))],
       ['attribute bits nobody knows', changedBatch((bytes) => bytes.writeInt16BE(0x100, 21))],
       ['the bit of log append time', changedBatch((bytes) => bytes.writeInt16BE(8, 21))],

@@ -12,18 +12,18 @@ import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
 import type { BatchOptions } from '../../../../main/wire/records/batch-builder.ts';
-import type { Scenario, Side } from '../side.ts';
-import { batch, longAgoMs } from './records.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
+import { batch, pastTimestampMs } from './records.ts';
 
 type Topic = { readonly name: string; readonly topicId: string };
 type Position = Writable<FetchRequest['topics'][number]['partitions'][number]>;
 
 /** Creates a topic whose partition 0 holds three batches of two records, at offsets 0 to 5. */
-async function filledTopic(side: Side, name: string, options: BatchOptions = {}): Promise<Topic> {
+async function filledTopic(side: ScenarioClient, name: string, options: BatchOptions = {}): Promise<Topic> {
   const topicId = await side.createTopic(name, 2);
   for (let index = 0; index < 3; index++) {
     const partitionData = [{ index: 0, records: batch(options, 2) }];
-    await side.quietly(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData: [{ name, partitionData }] });
+    await side.unrecorded(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData: [{ name, partitionData }] });
   }
   return { name, topicId };
 }
@@ -104,7 +104,7 @@ const fetches: Scenario = {
   },
 };
 
-async function asReplica(side: Side, topic: Topic): Promise<void> {
+async function asReplica(side: ScenarioClient, topic: Topic): Promise<void> {
   for (const replicaId of [1, 9, -2]) {
     await side.ask(`as replica ${replicaId}`, fetchApi, 12, from(topic, { fetchOffset: 0 }, { replicaId })(12));
     const replicaState = { replicaId, replicaEpoch: 3 };
@@ -169,8 +169,20 @@ const offsets: Scenario = {
       topics: [{ name: topic.name, partitions: [{ partitionIndex, timestamp, ...more }] }],
       timeoutMs: 1000,
     });
-    for (const timestamp of [-1, -2, -3, -4, -5, -6, -7, 0, longAgoMs, longAgoMs + 1, longAgoMs + 2]) {
-      const name = timestamp > 0 ? `a time + ${timestamp - longAgoMs} ms` : `timestamp ${timestamp}`;
+    for (const timestamp of [
+      -1,
+      -2,
+      -3,
+      -4,
+      -5,
+      -6,
+      -7,
+      0,
+      pastTimestampMs,
+      pastTimestampMs + 1,
+      pastTimestampMs + 2,
+    ]) {
+      const name = timestamp > 0 ? `a time + ${timestamp - pastTimestampMs} ms` : `timestamp ${timestamp}`;
       await side.askEach(name, listOffsetsApi, () => at(timestamp));
       await side.ask(`${name}, an empty partition`, listOffsetsApi, 11, at(timestamp, 1));
     }
@@ -201,7 +213,7 @@ const offsets: Scenario = {
   },
 };
 
-async function epochs(side: Side, topic: Topic): Promise<void> {
+async function epochs(side: ScenarioClient, topic: Topic): Promise<void> {
   const ask = (what: string, topicName: string, partition: number, leaderEpoch: number, currentLeaderEpoch = -1) =>
     side.askEach(what, offsetForLeaderEpochApi, () => ({
       replicaId: -1,

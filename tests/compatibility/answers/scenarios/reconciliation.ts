@@ -17,8 +17,8 @@ import {
 } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, Side } from '../side.ts';
-import { stableGroup } from './classic-groups.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
+import { createStableGroup } from './classic-groups.ts';
 
 const first = 'bWVtYmVyLW9uZS1mb3ItYQ';
 const second = 'bWVtYmVyLXR3by1mb3ItYQ';
@@ -30,7 +30,7 @@ const consumers: Scenario = {
   async run(side) {
     const groupId = 'reconciled';
     const topicId = await side.createTopic('reconciled', 4);
-    await stableGroup(side, 'warm-reconciled');
+    await createStableGroup(side, 'warm-reconciled');
     const having = (partitions: readonly number[]) => ({
       topicPartitions: partitions.length === 0 ? [] : [{ topicId, partitions }],
     });
@@ -100,7 +100,7 @@ const migration: Scenario = {
   async run(side) {
     const groupId = 'mixed';
     await side.createTopic('mixed', 2);
-    await stableGroup(side, 'warm-mixed');
+    await createStableGroup(side, 'warm-mixed');
     const joining = { rebalanceTimeoutMs: 30_000, subscribedTopicNames: ['mixed'], topicPartitions: [] };
     await side.ask('a newer member', consumerGroupHeartbeatApi, 1, {
       groupId,
@@ -123,7 +123,7 @@ const migration: Scenario = {
     await join('without metadata', '', { protocols: [{ name: 'range', metadata: Buffer.alloc(0) }] });
     await join('of another protocol type', '', { protocolType: 'connect' });
     const asked = await join('without a member id', '');
-    const memberId = side.know(asked?.memberId ?? '');
+    const memberId = side.registerId(asked?.memberId ?? '');
     const joined = await join('joins', memberId);
     const generationId = joined?.generationId ?? 0;
     const member = { groupId, memberId, generationId };
@@ -146,7 +146,7 @@ const streams: Scenario = {
   async run(side) {
     await side.createTopic('source-of-two', 2);
     await side.createTopic('source-of-three', 3);
-    await stableGroup(side, 'warm-topologies');
+    await createStableGroup(side, 'warm-topologies');
     type Topology = NonNullable<Writable<StreamsGroupHeartbeatRequest>['topology']>;
     type Subtopology = NonNullable<Topology['subtopologies']>[number];
     const none = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
@@ -186,7 +186,7 @@ const streams: Scenario = {
 };
 
 async function ofTwo(
-  side: Side,
+  side: ScenarioClient,
   one: Writable<StreamsGroupHeartbeatRequest>,
   other: Writable<StreamsGroupHeartbeatRequest>,
 ): Promise<void> {

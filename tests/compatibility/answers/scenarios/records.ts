@@ -5,20 +5,20 @@ import { buildBatch, type BatchOptions } from '../../../../main/wire/records/bat
 import { legacyChecksum } from '../../../../main/wire/records/legacy.ts';
 import { RecordBatch } from '../../../../main/wire/records/record-batch.ts';
 
-export const longAgoMs = Date.UTC(2023, 10, 14);
+export const pastTimestampMs = Date.UTC(2023, 10, 14);
 
 export function batch(options: BatchOptions = {}, count = 1, valueBytes = 1): Buffer {
   const value = Buffer.alloc(valueBytes, 'v');
   const records = Array.from({ length: count }, (_, index) => ({
     key: Buffer.from(`k${index}`),
     value,
-    timestamp: longAgoMs + index,
+    timestamp: pastTimestampMs + index,
   }));
   return buildBatch(options, records);
 }
 
 export function keylessBatch(): Buffer {
-  return buildBatch({}, [{ key: null, value: Buffer.from('v'), timestamp: longAgoMs }]);
+  return buildBatch({}, [{ key: null, value: Buffer.from('v'), timestamp: pastTimestampMs }]);
 }
 
 /** Returns a batch with its last byte inverted, so that its checksum no longer matches. */
@@ -38,10 +38,10 @@ export function changedBatch(change: (bytes: Buffer) => void, options: BatchOpti
 }
 
 /** Returns one message in the legacy format 0 or 1. */
-export function oldMessage(magic: 0 | 1): Buffer {
+export function legacyMessage(magic: 0 | 1): Buffer {
   const body = Buffer.alloc(magic === 0 ? 11 : 19);
   body.writeInt8(magic, 0);
-  if (magic === 1) body.writeBigInt64BE(BigInt(longAgoMs), 2);
+  if (magic === 1) body.writeBigInt64BE(BigInt(pastTimestampMs), 2);
   const keyAt = magic === 0 ? 2 : 10;
   body.writeInt32BE(-1, keyAt);
   body.writeInt32BE(1, keyAt + 4);

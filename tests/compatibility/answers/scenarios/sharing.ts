@@ -11,7 +11,7 @@ import { shareAcknowledgeApi } from '../../../../main/wire/protocol/messages/sha
 import { shareFetchApi, type ShareFetchRequest } from '../../../../main/wire/protocol/messages/share-fetch.ts';
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import type { Scenario, Side } from '../side.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
 import { batch } from './records.ts';
 
 const groupId = 'takers';
@@ -25,14 +25,14 @@ type Acknowledged = readonly [firstOffset: number, lastOffset: number, ...types:
 const batches = (rows: readonly Acknowledged[]) =>
   rows.map(([firstOffset, lastOffset, ...acknowledgeTypes]) => ({ firstOffset, lastOffset, acknowledgeTypes }));
 
-async function fromTheStart(side: Side): Promise<void> {
+async function fromTheStart(side: ScenarioClient): Promise<void> {
   const about = { resourceType: 32, resourceName: groupId };
   const name = 'share.auto.offset.reset';
   const configs = [{ name, value: 'earliest' }];
-  await side.quietly(incrementalAlterConfigsApi, 1, { resources: [{ ...about, configs }] });
+  await side.unrecorded(incrementalAlterConfigsApi, 1, { resources: [{ ...about, configs }] });
   await side.until('the group’s setting', async () => {
     const resources = [{ ...about, configurationKeys: [name] }];
-    const { results } = await side.quietly(describeConfigsApi, 4, { resources });
+    const { results } = await side.unrecorded(describeConfigsApi, 4, { resources });
     return results[0]?.configs[0]?.value === 'earliest' ? true : null;
   });
 }
@@ -43,11 +43,12 @@ const taking: Scenario = {
     const topicId = await side.createTopic('taken');
     const partitionData = [{ index: 0, records: batch({}, 2) }];
     const topicData = [{ name: 'taken', partitionData }];
-    for (let index = 0; index < 4; index++) await side.quietly(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData });
+    for (let index = 0; index < 4; index++)
+      await side.unrecorded(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData });
     await side.coordinator(groupId);
     await fromTheStart(side);
     const join = { groupId, memberEpoch: 0, subscribedTopicNames: ['taken'] };
-    await side.quietly(shareGroupHeartbeatApi, 1, { ...join, memberId });
+    await side.unrecorded(shareGroupHeartbeatApi, 1, { ...join, memberId });
     const fetching = (rows: readonly Acknowledged[] = [], more: Writable<ShareFetchRequest> = {}) => ({
       groupId,
       memberId,
@@ -100,19 +101,19 @@ const taking: Scenario = {
     await offsets(side, 'while it lives');
     await acknowledge('it ends its session', -1, [], { topics: [] });
     await fetch('after that', 18, fetching());
-    await side.quietly(shareGroupHeartbeatApi, 1, { ...join, memberId, memberEpoch: -1 });
+    await side.unrecorded(shareGroupHeartbeatApi, 1, { ...join, memberId, memberEpoch: -1 });
     await changes(side);
   },
 };
 
-async function offsets(side: Side, what: string): Promise<void> {
+async function offsets(side: ScenarioClient, what: string): Promise<void> {
   const topics = [{ topicName: 'taken', partitions: [0] }];
   await side.askEach(`offsets ${what}`, describeShareGroupOffsetsApi, () => ({ groups: [{ groupId, topics }] }));
   await side.ask(`all offsets ${what}`, describeShareGroupOffsetsApi, 1, { groups: [{ groupId, topics: null }] });
 }
 
 /** Alters and deletes the share group's offsets once it has no members. */
-async function changes(side: Side): Promise<void> {
+async function changes(side: ScenarioClient): Promise<void> {
   const alter = (what: string, topicName: string, partitionIndex: number, startOffset: number) =>
     side.ask(what, alterShareGroupOffsetsApi, 0, {
       groupId,
@@ -139,7 +140,7 @@ const idle: Scenario = {
     await side.coordinator(member.groupId);
     await side.until('the group to take members', async () => {
       const join = { ...member, memberEpoch: 0, subscribedTopicNames: ['untaken'] };
-      const { errorCode } = await side.quietly(shareGroupHeartbeatApi, 1, join);
+      const { errorCode } = await side.unrecorded(shareGroupHeartbeatApi, 1, join);
       return errorCode === 0 ? true : null;
     });
     const fetching = (shareSessionEpoch: number, partitionIndex: number, minBytes: number) => ({

@@ -30,22 +30,22 @@ import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
-import type { Scenario, Side } from '../side.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
 import { batch } from './records.ts';
 
 /** Creates a topic with one partition per entry of `rows`, assigned to the listed brokers. Returns the topic id. */
-async function placed(side: Side, name: string, rows: readonly (readonly number[])[]): Promise<string> {
+async function placed(side: ScenarioClient, name: string, rows: readonly (readonly number[])[]): Promise<string> {
   const assignments = rows.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
   const topic = { name, numPartitions: -1, replicationFactor: -1, assignments };
-  const made = await side.quietly(createTopicsApi, 7, { topics: [topic], timeoutMs: 30_000 });
+  const made = await side.unrecorded(createTopicsApi, 7, { topics: [topic], timeoutMs: 30_000 });
   await side.untilServed(name, rows.length);
   await untilInSync(side, name);
   return made.topics[0]?.topicId ?? '';
 }
 
-async function untilInSync(side: Side, name: string): Promise<void> {
+async function untilInSync(side: ScenarioClient, name: string): Promise<void> {
   await side.until(`${name} in sync`, async () => {
-    const { topics } = await side.quietly(metadataApi, 12, { topics: [{ name }] });
+    const { topics } = await side.unrecorded(metadataApi, 12, { topics: [{ name }] });
     const isWhole = topics[0]?.partitions.every((each) => each.isrNodes.length === each.replicaNodes.length);
     return isWhole === true ? true : null;
   });
@@ -171,7 +171,7 @@ const coordinators: Scenario = {
   },
 };
 
-async function ofTransactions(side: Side): Promise<void> {
+async function ofTransactions(side: ScenarioClient): Promise<void> {
   const transactionalId = 'elsewhere';
   const at = { node: (await side.coordinator(transactionalId, 1)) === 1 ? 2 : 1 };
   const producer = { transactionalId, producerId: 5, producerEpoch: 0 };
@@ -217,8 +217,8 @@ const moves: Scenario = {
       });
     const settled = async (what: string, index: number, replicas: readonly number[]): Promise<void> => {
       await side.until('all moves to end', async () => {
-        const { topics } = await side.quietly(listPartitionReassignmentsApi, 0, { timeoutMs: 3000, topics: null });
-        const { topics: known } = await side.quietly(metadataApi, 6, { topics: [{ name: 'moving' }] });
+        const { topics } = await side.unrecorded(listPartitionReassignmentsApi, 0, { timeoutMs: 3000, topics: null });
+        const { topics: known } = await side.unrecorded(metadataApi, 6, { topics: [{ name: 'moving' }] });
         const found = known[0]?.partitions.find(({ partitionIndex }) => partitionIndex === index)?.replicaNodes;
         return topics.length === 0 && found?.join() === replicas.join() ? true : null;
       });

@@ -8,7 +8,7 @@ import { describeTopicPartitionsApi } from '../../../../main/wire/protocol/messa
 import { metadataApi } from '../../../../main/wire/protocol/messages/metadata.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
-import type { Scenario, Side } from '../side.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
 
 const unknownId = 'Zm9yZXZlci1ub3QtaGVyZQ';
 const oddNames = ['', '.', '..', 'a/b', 'a b', 'größe', 'x'.repeat(249), 'x'.repeat(250), '__cluster_metadata'];
@@ -62,7 +62,7 @@ const metadata: Scenario = {
   },
 };
 
-async function describeInPages(side: Side): Promise<void> {
+async function describeInPages(side: ScenarioClient): Promise<void> {
   const pages = (topics: readonly string[], more: object = {}) => ({
     topics: topics.map((name) => ({ name })),
     ...more,

@@ -14,24 +14,24 @@ import { offsetDeleteApi } from '../../../../main/wire/protocol/messages/offset-
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
-import type { Scenario, Side } from '../side.ts';
-import { stableGroup } from './classic-groups.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
+import { createStableGroup } from './classic-groups.ts';
 import { batch } from './records.ts';
-import { added, begin, notPreparing, type Producer } from './transactions.ts';
+import { addPartitionsRequest, initProducer, untilMarkersWritten, type Producer } from './transactions.ts';
 
 const name = 'seen';
 
-async function write(side: Side, producer: Producer, baseSequence: number): Promise<void> {
+async function write(side: ScenarioClient, producer: Producer, baseSequence: number): Promise<void> {
   const { transactionalId, producerId, producerEpoch } = producer;
-  await side.quietly(addPartitionsToTxnApi, 3, added(producer, name, [0]));
+  await side.unrecorded(addPartitionsToTxnApi, 3, addPartitionsRequest(producer, name, [0]));
   const records = batch({ producerId, producerEpoch, baseSequence, isTransactional: true }, 2);
   const topicData = [{ name, partitionData: [{ index: 0, records }] }];
-  await side.quietly(produceApi, 9, { transactionalId, acks: -1, timeoutMs: 3000, topicData });
+  await side.unrecorded(produceApi, 9, { transactionalId, acks: -1, timeoutMs: 3000, topicData });
 }
 
-async function end(side: Side, producer: Producer, committed: boolean): Promise<void> {
-  await side.quietly(endTxnApi, 3, { ...producer, committed });
-  await notPreparing(side, producer);
+async function end(side: ScenarioClient, producer: Producer, committed: boolean): Promise<void> {
+  await side.unrecorded(endTxnApi, 3, { ...producer, committed });
+  await untilMarkersWritten(side, producer);
 }
 
 const records: Scenario = {
@@ -40,8 +40,8 @@ const records: Scenario = {
     // The records have old timestamps and the markers current ones. A huge segment.ms keeps that gap from rolling a
     // segment.
     const topicId = await side.createTopic(name, 1, { 'segment.ms': '1000000000000' });
-    const first = await begin(side, 'seen-first');
-    const second = await begin(side, 'seen-second');
+    const first = await initProducer(side, 'seen-first');
+    const second = await initProducer(side, 'seen-second');
     const look = (what: string) => looked(side, what, topicId);
     await write(side, first, 0);
     await look('one open');
@@ -65,7 +65,7 @@ const records: Scenario = {
   },
 };
 
-async function looked(side: Side, what: string, topicId: string): Promise<void> {
+async function looked(side: ScenarioClient, what: string, topicId: string): Promise<void> {
   for (const isolationLevel of [0, 1]) {
     const who = `${what}, ${isolationLevel === 1 ? 'committed only' : 'all'}`;
     for (const fetchOffset of [0, 3]) {
@@ -91,8 +91,8 @@ const offsets: Scenario = {
   name: 'Transactions: offsets within',
   async run(side) {
     const topicId = await side.createTopic('offsets-seen', 2);
-    await stableGroup(side, 'warm-offsets-within');
-    const producer = await begin(side, 'offsets-within');
+    await createStableGroup(side, 'warm-offsets-within');
+    const producer = await initProducer(side, 'offsets-within');
     const rows = (partitionIndex: number, committedOffset: number) => [
       { name: 'offsets-seen', partitions: [{ partitionIndex, committedOffset }] },
     ];
@@ -109,14 +109,14 @@ const offsets: Scenario = {
       }
     };
     const send = async (offset: number): Promise<void> => {
-      await side.quietly(addOffsetsToTxnApi, 3, { ...producer, groupId });
-      await side.quietly(txnOffsetCommitApi, 3, { ...producer, groupId, topics: rows(0, offset) });
+      await side.unrecorded(addOffsetsToTxnApi, 3, { ...producer, groupId });
+      await side.unrecorded(txnOffsetCommitApi, 3, { ...producer, groupId, topics: rows(0, offset) });
     };
     await send(5);
     await look('sent, none before');
     await end(side, producer, false);
     await look('aborted');
-    await side.quietly(offsetCommitApi, 9, { groupId, topics: rows(0, 1) });
+    await side.unrecorded(offsetCommitApi, 9, { groupId, topics: rows(0, 1) });
     await send(6);
     await look('sent');
     await side.ask('one committed meanwhile', offsetCommitApi, 9, { groupId, topics: rows(0, 2) });

@@ -8,8 +8,8 @@ import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-
 import { listTransactionsApi } from '../../../../main/wire/protocol/messages/list-transactions.ts';
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
-import type { Scenario, Side } from '../side.ts';
-import { stableGroup } from './classic-groups.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
+import { createStableGroup } from './classic-groups.ts';
 import { batch } from './records.ts';
 
 export type Producer = {
@@ -18,11 +18,11 @@ export type Producer = {
   readonly producerEpoch: number;
 };
 
-export async function begin(side: Side, transactionalId: string, version = 4): Promise<Producer> {
+export async function initProducer(side: ScenarioClient, transactionalId: string, version = 4): Promise<Producer> {
   await side.coordinator(transactionalId, 1);
   return side.until(`a producer ${transactionalId}`, async () => {
     const body = { transactionalId, transactionTimeoutMs: 60_000 };
-    const { errorCode, producerId, producerEpoch } = await side.quietly(initProducerIdApi, version, body);
+    const { errorCode, producerId, producerEpoch } = await side.unrecorded(initProducerIdApi, version, body);
     return errorCode === 0 ? { transactionalId, producerId, producerEpoch } : null;
   });
 }
@@ -30,7 +30,7 @@ export async function begin(side: Side, transactionalId: string, version = 4): P
 const inits: Scenario = {
   name: 'Transactions: InitProducerId',
   async run(side) {
-    const { producerId, producerEpoch } = await begin(side, 'initiated');
+    const { producerId, producerEpoch } = await initProducer(side, 'initiated');
     const ask = (what: string, body: object) =>
       side.askEach(what, initProducerIdApi, () => ({
         transactionalId: 'initiated',
@@ -63,34 +63,35 @@ const states: Scenario = {
   name: 'Transactions: requests in every state',
   async run(side) {
     await side.createTopic('transacted', 2);
-    await stableGroup(side, 'warm-transactions');
+    await createStableGroup(side, 'warm-transactions');
     for (const state of ['empty', 'ongoing', 'committed', 'aborted'] as const) {
       for (const [name, request] of Object.entries(requests)) {
-        const producer = await begin(side, `${state}-${name}`);
-        if (state !== 'empty') await side.quietly(addPartitionsToTxnApi, 3, added(producer, 'transacted', [0]));
+        const producer = await initProducer(side, `${state}-${name}`);
+        if (state !== 'empty')
+          await side.unrecorded(addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'transacted', [0]));
         if (state === 'committed' || state === 'aborted') {
-          await side.quietly(endTxnApi, 3, { ...producer, committed: state === 'committed' });
-          await notPreparing(side, producer);
+          await side.unrecorded(endTxnApi, 3, { ...producer, committed: state === 'committed' });
+          await untilMarkersWritten(side, producer);
         }
         await request(side, `${state}: ${name}`, producer);
-        await notPreparing(side, producer);
+        await untilMarkersWritten(side, producer);
         await side.ask(`${state}: after ${name}`, describeTransactionsApi, 0, {
           transactionalIds: [producer.transactionalId],
         });
-        await side.quietly(endTxnApi, 3, { ...producer, committed: false });
+        await side.unrecorded(endTxnApi, 3, { ...producer, committed: false });
       }
     }
   },
 };
 
-export async function notPreparing(side: Side, { transactionalId }: Producer): Promise<void> {
+export async function untilMarkersWritten(side: ScenarioClient, { transactionalId }: Producer): Promise<void> {
   await side.until(`${transactionalId} to be settled`, async () => {
-    const found = await side.quietly(describeTransactionsApi, 0, { transactionalIds: [transactionalId] });
+    const found = await side.unrecorded(describeTransactionsApi, 0, { transactionalIds: [transactionalId] });
     return found.transactionStates[0]?.transactionState.startsWith('Prepare') === true ? null : true;
   });
 }
 
-export function added(
+export function addPartitionsRequest(
   { transactionalId, producerId, producerEpoch }: Producer,
   name: string,
   partitions: readonly number[],
@@ -103,37 +104,44 @@ export function added(
   };
 }
 
-type Request = (side: Side, what: string, producer: Producer) => Promise<unknown>;
+type Request = (side: ScenarioClient, what: string, producer: Producer) => Promise<unknown>;
 
 const offsets = [{ name: 'transacted', partitions: [{ partitionIndex: 0, committedOffset: 1 }] }];
 
 const requests: Readonly<Record<string, Request>> = {
-  add: (side, what, producer) => side.ask(what, addPartitionsToTxnApi, 3, added(producer, 'transacted', [0, 1])),
-  'add-nowhere': (side, what, producer) => side.ask(what, addPartitionsToTxnApi, 3, added(producer, 'nowhere', [0])),
+  add: (side, what, producer) =>
+    side.ask(what, addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'transacted', [0, 1])),
+  'add-nowhere': (side, what, producer) =>
+    side.ask(what, addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'nowhere', [0])),
   'add-wrong-partition': (side, what, producer) =>
-    side.ask(what, addPartitionsToTxnApi, 3, added(producer, 'transacted', [0, 9])),
+    side.ask(what, addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'transacted', [0, 9])),
   'add-old-epoch': (side, what, producer) =>
     side.ask(
       what,
       addPartitionsToTxnApi,
       3,
-      added({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
+      addPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
     ),
   'add-next-epoch': (side, what, producer) =>
     side.ask(
       what,
       addPartitionsToTxnApi,
       3,
-      added({ ...producer, producerEpoch: producer.producerEpoch + 1 }, 'transacted', [0]),
+      addPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch + 1 }, 'transacted', [0]),
     ),
   'add-other-id': (side, what, producer) =>
-    side.ask(what, addPartitionsToTxnApi, 3, added({ ...producer, producerId: 99_999 }, 'transacted', [0])),
+    side.ask(
+      what,
+      addPartitionsToTxnApi,
+      3,
+      addPartitionsRequest({ ...producer, producerId: 99_999 }, 'transacted', [0]),
+    ),
   'add-old-version': (side, what, producer) =>
     side.ask(
       what,
       addPartitionsToTxnApi,
       1,
-      added({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
+      addPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
     ),
   verify: (side, what, producer) =>
     side.askEach(
@@ -185,15 +193,20 @@ function written({ transactionalId, producerId, producerEpoch }: Producer) {
 const unknown: Scenario = {
   name: 'Transactions: of nobody, and lists',
   async run(side) {
-    const producer = await begin(side, 'listed-transaction');
+    const producer = await initProducer(side, 'listed-transaction');
     await side.createTopic('listed-in-transaction');
-    await side.quietly(addPartitionsToTxnApi, 3, added(producer, 'listed-in-transaction', [0]));
+    await side.unrecorded(addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'listed-in-transaction', [0]));
     for (const transactionalId of ['nobody', '']) {
       const nobody = { transactionalId, producerId: 5, producerEpoch: 0 };
       const name = transactionalId === '' ? 'an empty id' : transactionalId;
-      await side.askEach(`${name} adds`, addPartitionsToTxnApi, () => added(nobody, 'listed-in-transaction', [0]), {
-        to: 3,
-      });
+      await side.askEach(
+        `${name} adds`,
+        addPartitionsToTxnApi,
+        () => addPartitionsRequest(nobody, 'listed-in-transaction', [0]),
+        {
+          to: 3,
+        },
+      );
       await side.askEach(`${name} adds offsets`, addOffsetsToTxnApi, () => ({ ...nobody, groupId: 'g' }));
       await side.askEach(`${name} ends`, endTxnApi, () => ({ ...nobody, committed: true }));
       await side.askEach(`${name} commits offsets`, txnOffsetCommitApi, () => ({

@@ -11,7 +11,7 @@ import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { ErrorCode, errorName } from '../../../../main/wire/protocol/errors.ts';
-import { sequence, type Walk } from './walk.ts';
+import { sequence, type RandomWalk } from './walk.ts';
 
 type Member = {
   readonly name: string;
@@ -32,13 +32,13 @@ const subscription = (userData: string): Buffer =>
   ]);
 
 class Group {
-  readonly #walk: Walk;
+  readonly #walk: RandomWalk;
   readonly #topic: string;
   readonly #groupId: string;
   readonly #members: Member[] = [];
   #count = 0;
 
-  constructor(walk: Walk, topic: string) {
+  constructor(walk: RandomWalk, topic: string) {
     this.#walk = walk;
     this.#topic = topic;
     this.#groupId = walk.mark;
@@ -75,7 +75,7 @@ class Group {
     await this.#rebalance(member, `comes back with ${member.protocols.join(', ')}`);
     const { generationId, groupInstanceId } = member;
     const old = { groupId: this.#groupId, generationId, memberId: before, groupInstanceId };
-    await this.#walk.side.ask(this.#walk.say(`a beat of what ${member.name} was`), heartbeatApi, 4, old);
+    await this.#walk.side.ask(this.#walk.stepName(`a beat of what ${member.name} was`), heartbeatApi, 4, old);
     return true;
   }
 
@@ -92,7 +92,10 @@ class Group {
     const { memberId, groupInstanceId, name } = member;
     const isNamed = groupInstanceId !== null && this.#walk.chance(1, 2);
     const members = [{ memberId: isNamed ? '' : memberId, groupInstanceId }];
-    await this.#walk.side.ask(this.#walk.say(`${name} leaves`), leaveGroupApi, 5, { groupId: this.#groupId, members });
+    await this.#walk.side.ask(this.#walk.stepName(`${name} leaves`), leaveGroupApi, 5, {
+      groupId: this.#groupId,
+      members,
+    });
     await this.#gone(member);
     return true;
   }
@@ -118,7 +121,7 @@ class Group {
     const off = this.#walk.pick([0, 0, 0, -1, 1]);
     const rows = [{ partitionIndex: 0, committedOffset: this.#walk.random.below(50) }];
     await this.#walk.side.ask(
-      this.#walk.say(`${name} commits${off === 0 ? '' : `, generation ${off}`}`),
+      this.#walk.stepName(`${name} commits${off === 0 ? '' : `, generation ${off}`}`),
       offsetCommitApi,
       9,
       {
@@ -132,7 +135,7 @@ class Group {
     return true;
   }
 
-  async look(): Promise<void> {
+  async recordState(): Promise<void> {
     const { side } = this.#walk;
     const { groups } = await this.#described();
     const [group] = groups;
@@ -145,13 +148,13 @@ class Group {
       assignment: each.memberAssignment.toString(),
     }));
     const { groupState, protocolType, protocolData } = group ?? {};
-    side.note(this.#walk.say('what it is'), {
+    side.note(this.#walk.stepName('what it is'), {
       groupState,
       protocolType,
       protocolData,
       members: members?.sort((a, b) => a.name.localeCompare(b.name)),
     });
-    await side.ask(this.#walk.say('offsets'), offsetFetchApi, 9, {
+    await side.ask(this.#walk.stepName('offsets'), offsetFetchApi, 9, {
       groups: [{ groupId: this.#groupId, topics: null }],
     });
   }
@@ -163,7 +166,7 @@ class Group {
 
   /** Sends a member's JoinGroup. If that starts a rebalance, the other members rejoin, and all of them sync. */
   async #rebalance(member: Member, what: string): Promise<void> {
-    const step = this.#walk.say(`${member.name} ${what}`);
+    const step = this.#walk.stepName(`${member.name} ${what}`);
     let answer: JoinGroupResponse | null = null;
     const joining = this.#join(member).then((joined) => (answer = joined));
     // Wait until the join is answered or the group is waiting for the other members.
@@ -184,7 +187,7 @@ class Group {
     const heard = await this.#beats(this.#members);
     const rejoined = this.#members.filter((each) => heard.get(each.name) === 'REBALANCE_IN_PROGRESS');
     const joins = await Promise.all(rejoined.map((each) => this.#join(each)));
-    const step = this.#walk.say(`after ${what}`);
+    const step = this.#walk.stepName(`after ${what}`);
     this.#noteJoins(step, rejoined, joins, heard);
     await this.#sync(rejoined, joins, step);
   }
@@ -215,7 +218,7 @@ class Group {
     const { side } = this.#walk;
     const { groupInstanceId, protocols, sessionTimeoutMs } = member;
     const ask = () =>
-      side.quietly(
+      side.unrecorded(
         joinGroupApi,
         9,
         {
@@ -249,7 +252,7 @@ class Group {
         const assignments = leads
           ? this.#members.map((each) => ({ memberId: each.memberId, assignment: Buffer.from(`for ${each.name}`) }))
           : [];
-        const answer = await this.#walk.side.quietly(
+        const answer = await this.#walk.side.unrecorded(
           syncGroupApi,
           5,
           {
@@ -273,14 +276,14 @@ class Group {
     const heard = new Map<string, string>();
     for (const { name, memberId, generationId, groupInstanceId } of members) {
       const beat = { groupId: this.#groupId, memberId, generationId, groupInstanceId };
-      const { errorCode } = await this.#walk.side.quietly(heartbeatApi, 4, beat);
+      const { errorCode } = await this.#walk.side.unrecorded(heartbeatApi, 4, beat);
       heard.set(name, errorName(errorCode));
     }
     return heard;
   }
 
   #described() {
-    return this.#walk.side.quietly(describeGroupsApi, 5, { groups: [this.#groupId] });
+    return this.#walk.side.unrecorded(describeGroupsApi, 5, { groups: [this.#groupId] });
   }
 
   #any(): Member | undefined {
@@ -293,7 +296,7 @@ class Group {
   }
 }
 
-export const classicGroups = sequence('Classic groups', async (walk) => {
+export const classicGroupSequence = sequence('Classic groups', async (walk) => {
   await walk.side.createTopic(walk.mark);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, walk.mark);
@@ -305,7 +308,7 @@ export const classicGroups = sequence('Classic groups', async (walk) => {
     [3, () => group.leave()],
     [1, () => group.vanish()],
     [3, () => group.commit()],
-    [3, () => group.look()],
+    [3, () => group.recordState()],
   ]);
-  await group.look();
+  await group.recordState();
 });

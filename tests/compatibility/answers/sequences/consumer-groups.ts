@@ -14,7 +14,7 @@ import { createPartitionsApi } from '../../../../main/wire/protocol/messages/cre
 import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import { sequence, type Walk } from './walk.ts';
+import { sequence, type RandomWalk } from './walk.ts';
 
 type Member = {
   readonly name: string;
@@ -31,7 +31,7 @@ const evenly = 12;
 const idOf = (index: number): string => `bWVtYmVyLSR7aW5kZXg${String(index).padStart(3, '0')}`;
 
 class Group {
-  readonly #walk: Walk;
+  readonly #walk: RandomWalk;
   readonly #topic: string;
   readonly #topicId: string;
   #partitions = evenly;
@@ -40,7 +40,7 @@ class Group {
   readonly #away: Member[] = [];
   #count = 0;
 
-  constructor(walk: Walk, topicId: string) {
+  constructor(walk: RandomWalk, topicId: string) {
     this.#walk = walk;
     this.#topic = walk.mark;
     this.#topicId = topicId;
@@ -143,7 +143,7 @@ class Group {
     if (this.#partitions > evenly) return false;
     this.#partitions += evenly;
     const topics = [{ name: this.#topic, count: this.#partitions, assignments: null }];
-    await this.#walk.side.quietly(createPartitionsApi, 3, { topics, timeoutMs: 10_000, validateOnly: false });
+    await this.#walk.side.unrecorded(createPartitionsApi, 3, { topics, timeoutMs: 10_000, validateOnly: false });
     await this.#walk.side.untilServed(this.#topic, this.#partitions);
     return true;
   }
@@ -153,7 +153,7 @@ class Group {
     if (member === undefined) return false;
     const off = this.#walk.pick([0, 0, 0, -1, 1]);
     const rows = [{ partitionIndex: this.#walk.random.below(3), committedOffset: this.#walk.random.below(50) }];
-    const step = this.#walk.say(`${member.name} commits, epoch ${off}`);
+    const step = this.#walk.stepName(`${member.name} commits, epoch ${off}`);
     await this.#walk.side.ask(step, offsetCommitApi, 9, {
       groupId: this.#topic,
       memberId: member.memberId,
@@ -163,9 +163,9 @@ class Group {
     return true;
   }
 
-  async look(): Promise<void> {
+  async recordState(): Promise<void> {
     const { side } = this.#walk;
-    const { groups } = await side.quietly(consumerGroupDescribeApi, 1, { groupIds: [this.#topic] });
+    const { groups } = await side.unrecorded(consumerGroupDescribeApi, 1, { groupIds: [this.#topic] });
     const count = (rows: readonly { readonly partitions: readonly number[] }[]) =>
       rows.reduce((sum, { partitions }) => sum + partitions.length, 0);
     const told = groups.map(({ members, ...group }) => ({
@@ -177,8 +177,10 @@ class Group {
         target: count(targetAssignment.topicPartitions),
       })),
     }));
-    side.note(this.#walk.say('what it is'), told);
-    await side.ask(this.#walk.say('offsets'), offsetFetchApi, 9, { groups: [{ groupId: this.#topic, topics: null }] });
+    side.note(this.#walk.stepName('what it is'), told);
+    await side.ask(this.#walk.stepName('offsets'), offsetFetchApi, 9, {
+      groups: [{ groupId: this.#topic, topics: null }],
+    });
   }
 
   /** Sends a heartbeat, records the response, and resolves with whether it was accepted. */
@@ -188,7 +190,7 @@ class Group {
     body: Writable<ConsumerGroupHeartbeatRequest>,
     isFollowed = true,
   ): Promise<boolean> {
-    const answer = await this.#walk.side.quietly(consumerGroupHeartbeatApi, 1, {
+    const answer = await this.#walk.side.unrecorded(consumerGroupHeartbeatApi, 1, {
       groupId: this.#topic,
       memberId: member.memberId,
       memberEpoch: member.epoch,
@@ -197,7 +199,7 @@ class Group {
     });
     const { assignment, errorCode, ...others } = answer;
     const given = assignment?.topicPartitions.flatMap(({ partitions }) => partitions);
-    const step = this.#walk.say(`${member.name} ${what}`);
+    const step = this.#walk.stepName(`${member.name} ${what}`);
     this.#walk.side.note(step, { ...others, errorCode: errorName(errorCode) });
     if (errorCode !== 0) {
       // Drop a fenced member, since a real client would have to join again.
@@ -219,7 +221,7 @@ class Group {
   }
 }
 
-export const consumerGroups = sequence('Consumer groups', async (walk) => {
+export const consumerGroupSequence = sequence('Consumer groups', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark, evenly);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);
@@ -234,8 +236,8 @@ export const consumerGroups = sequence('Consumer groups', async (walk) => {
     [2, () => group.subscribe()],
     [1, () => group.grow()],
     [3, () => group.commit()],
-    [2, () => group.look()],
+    [2, () => group.recordState()],
   ]);
   await group.settle();
-  await group.look();
+  await group.recordState();
 });

@@ -10,14 +10,14 @@ import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
-import type { Side } from '../side.ts';
-import { sequence, type Walk } from './walk.ts';
+import type { ScenarioClient } from '../side.ts';
+import { sequence, type RandomWalk } from './walk.ts';
 
 const briefMs = 1000;
 /** The broker's retention of one minute, plus a margin. */
 const minuteMs = 64_000;
 
-export const expiry = sequence(
+export const offsetExpirySequence = sequence(
   'Expiring offsets',
   async (walk) => {
     const { side, mark } = walk;
@@ -31,7 +31,7 @@ export const expiry = sequence(
     const leaving = await joinClassic(side, left, read);
     const memberId = 'bWVtYmVyLW9uZS1mb3ItYQ';
     const subscribed = { rebalanceTimeoutMs: 60_000, subscribedTopicNames: [read], topicPartitions: [] };
-    const joined = await side.quietly(consumerGroupHeartbeatApi, 1, {
+    const joined = await side.unrecorded(consumerGroupHeartbeatApi, 1, {
       groupId: newer,
       memberId,
       memberEpoch: 0,
@@ -46,7 +46,7 @@ export const expiry = sequence(
       for (const [partitionIndex, retentionTimeMs] of [briefMs, -1].entries()) {
         for (const name of [read, unread]) {
           const topics = [{ name, partitions: [{ partitionIndex, committedOffset: 7 }] }];
-          const step = walk.say(`${groupId} commits ${name}, kept for ${retentionTimeMs} ms`);
+          const step = walk.stepName(`${groupId} commits ${name}, kept for ${retentionTimeMs} ms`);
           // KIP-848 members need OffsetCommit version 9, which has no retention time.
           await side.ask(step, offsetCommitApi, groupId === newer ? 9 : 4, {
             groupId,
@@ -57,11 +57,11 @@ export const expiry = sequence(
         }
       }
     }
-    await side.quietly(leaveGroupApi, 5, { groupId: left, members: [{ memberId: leaving }] });
+    await side.unrecorded(leaveGroupApi, 5, { groupId: left, members: [{ memberId: leaving }] });
     await look(walk, groups);
     await pause(3 * briefMs);
     await look(walk, groups);
-    await side.ask(walk.say('one commits again'), offsetCommitApi, 9, {
+    await side.ask(walk.stepName('one commits again'), offsetCommitApi, 9, {
       groupId: nobodys,
       topics: [{ name: read, partitions: [{ partitionIndex: 0, committedOffset: 8 }] }],
     });
@@ -71,7 +71,7 @@ export const expiry = sequence(
   'one node that forgets',
 );
 
-async function joinClassic(side: Side, groupId: string, topic: string): Promise<string> {
+async function joinClassic(side: ScenarioClient, groupId: string, topic: string): Promise<string> {
   const metadata = Buffer.concat([
     Buffer.from([0, 1]),
     consumerProtocolSubscription.encodeToBuffer(1, { topics: [topic] }),
@@ -83,9 +83,9 @@ async function joinClassic(side: Side, groupId: string, topic: string): Promise<
     protocolType: 'consumer',
     protocols: [{ name: 'range', metadata }],
   };
-  const { memberId } = await side.quietly(joinGroupApi, 5, body);
-  const { generationId } = await side.quietly(joinGroupApi, 5, { ...body, memberId });
-  await side.quietly(syncGroupApi, 3, {
+  const { memberId } = await side.unrecorded(joinGroupApi, 5, body);
+  const { generationId } = await side.unrecorded(joinGroupApi, 5, { ...body, memberId });
+  await side.unrecorded(syncGroupApi, 3, {
     groupId,
     memberId,
     generationId,
@@ -94,13 +94,13 @@ async function joinClassic(side: Side, groupId: string, topic: string): Promise<
   return memberId;
 }
 
-async function look(walk: Walk, groupIds: readonly string[]): Promise<void> {
+async function look(walk: RandomWalk, groupIds: readonly string[]): Promise<void> {
   const { side, mark } = walk;
   const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
-  await side.ask(walk.say('what is kept'), offsetFetchApi, 9, { groups });
-  const listed = await side.quietly(listGroupsApi, 5, {});
+  await side.ask(walk.stepName('what is kept'), offsetFetchApi, 9, { groups });
+  const listed = await side.unrecorded(listGroupsApi, 5, {});
   side.note(
-    walk.say('groups'),
+    walk.stepName('groups'),
     listed.groups.filter(({ groupId }) => groupId.startsWith(mark)),
   );
 }

@@ -16,11 +16,11 @@ import { buildBatch, type BatchOptions } from '../../../../main/wire/records/bat
 import { batchesIn } from '../../../../main/wire/records/record-batch.ts';
 import { prepareCompression } from '../../../../main/wire/records/compression/compression.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
-import { longAgoMs } from '../scenarios/records.ts';
-import { begin, notPreparing, type Producer } from '../scenarios/transactions.ts';
-import type { Side } from '../side.ts';
-import { contentsOf, linesOf, noteContents, noteProducers, type Place } from './reading.ts';
-import { sequence, type Walk } from './walk.ts';
+import { pastTimestampMs } from '../scenarios/records.ts';
+import { initProducer, untilMarkersWritten, type Producer } from '../scenarios/transactions.ts';
+import type { ScenarioClient } from '../side.ts';
+import { contentsOf, describeBatch, recordContents, recordProducers, type PartitionRef } from './reading.ts';
+import { sequence, type RandomWalk } from './walk.ts';
 
 const hourMs = 3_600_000;
 
@@ -40,19 +40,19 @@ const settings: Readonly<Record<string, readonly string[]>> = {
 const isStrict = (name: string): boolean => /^(max|min|message\.timestamp\.before)/.test(name);
 
 class Log {
-  readonly #walk: Walk;
-  readonly #place: Place;
+  readonly #walk: RandomWalk;
+  readonly #place: PartitionRef;
   readonly #transactional: Producer;
   #sequence = 0;
   readonly #idempotent: { readonly producerId: number; readonly producerEpoch: number };
   #idempotentSequence = 0;
   #end = 0;
   /** The simulated clock for record timestamps. */
-  #clockMs = longAgoMs;
+  #clockMs = pastTimestampMs;
 
   constructor(
-    walk: Walk,
-    place: Place,
+    walk: RandomWalk,
+    place: PartitionRef,
     transactional: Producer,
     idempotent: { producerId: number; producerEpoch: number },
   ) {
@@ -76,7 +76,7 @@ class Log {
     }));
     const kind = transactionalId !== null ? 'in a transaction' : options.producerId === undefined ? '' : 'once';
     const answer = await this.#walk.side.ask(
-      this.#walk.say(`${count} written ${kind} (${compression})`),
+      this.#walk.stepName(`${count} written ${kind} (${compression})`),
       produceApi,
       11,
       {
@@ -110,7 +110,7 @@ class Log {
   async transact(): Promise<void> {
     const { side } = this.#walk;
     const { transactionalId, producerId, producerEpoch } = this.#transactional;
-    await side.quietly(addPartitionsToTxnApi, 3, {
+    await side.unrecorded(addPartitionsToTxnApi, 3, {
       v3AndBelowTransactionalId: transactionalId,
       v3AndBelowProducerId: producerId,
       v3AndBelowProducerEpoch: producerEpoch,
@@ -122,11 +122,11 @@ class Log {
     }
     if (this.#walk.chance(1, 3)) await this.read();
     const committed = this.#walk.chance(1, 2);
-    await side.ask(this.#walk.say(committed ? 'committed' : 'aborted'), endTxnApi, 3, {
+    await side.ask(this.#walk.stepName(committed ? 'committed' : 'aborted'), endTxnApi, 3, {
       ...this.#transactional,
       committed,
     });
-    await notPreparing(side, this.#transactional);
+    await untilMarkersWritten(side, this.#transactional);
   }
 
   async set(): Promise<void> {
@@ -141,16 +141,16 @@ class Log {
   async #alter(values: Readonly<Record<string, string>>): Promise<void> {
     const configs = Object.entries(values).map(([name, value]) => ({ name, value }));
     const resources = [{ resourceType: 2, resourceName: this.#place.name, configs }];
-    const step = this.#walk.say(Object.entries(values).join(' and ').replaceAll(',', ' is '));
+    const step = this.#walk.stepName(Object.entries(values).join(' and ').replaceAll(',', ' is '));
     await this.#walk.side.ask(step, incrementalAlterConfigsApi, 1, { resources });
-    await untilTold(this.#walk.side, this.#place.name, values);
+    await untilConfigsApplied(this.#walk.side, this.#place.name, values);
   }
 
   async deleteRecords(): Promise<void> {
     const offset = this.#walk.pick([-1, 0, this.#walk.random.below(this.#end + 1), this.#end + 5]);
     // -1 deletes up to the high watermark, which also counts transaction markers and is the same in both clusters.
     const body = { topics: [{ name: this.#place.name, partitions: [{ partitionIndex: 0, offset }] }], timeoutMs: 5000 };
-    await this.#walk.side.ask(this.#walk.say(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
+    await this.#walk.side.ask(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
     await this.read();
   }
 
@@ -160,7 +160,7 @@ class Log {
     const isolationLevel = random.below(2);
     const partitionMaxBytes = this.#walk.pick([1, 150, 400, 100_000]);
     const step = `read from ${fetchOffset}, ${partitionMaxBytes} bytes${isolationLevel === 1 ? ', committed ones' : ''}`;
-    const { responses } = await side.quietly(fetchApi, 17, {
+    const { responses } = await side.unrecorded(fetchApi, 17, {
       maxWaitMs: 0,
       isolationLevel,
       topics: [{ topicId: this.#place.topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes }] }],
@@ -169,29 +169,36 @@ class Log {
     // Compare only the first batch. How many follow it depends on segment boundaries.
     const [first] = batchesIn(records ?? Buffer.alloc(0));
     const told = { errorCode, highWatermark, lastStableOffset, logStartOffset };
-    side.note(this.#walk.say(step), { ...told, first: first === undefined ? null : linesOf(first) });
+    side.note(this.#walk.stepName(step), { ...told, first: first === undefined ? null : describeBatch(first) });
   }
 
   async find(): Promise<void> {
     const { side, random } = this.#walk;
-    const timestamp = this.#walk.pick([-1, -2, -3, longAgoMs, this.#clockMs, this.#clockMs + random.below(5) * hourMs]);
+    const timestamp = this.#walk.pick([
+      -1,
+      -2,
+      -3,
+      pastTimestampMs,
+      this.#clockMs,
+      this.#clockMs + random.below(5) * hourMs,
+    ]);
     const partitions = [{ partitionIndex: 0, timestamp }];
-    const what = timestamp < 0 ? String(timestamp) : `the time ${timestamp - longAgoMs}`;
-    await side.ask(this.#walk.say(`where ${what} is`), listOffsetsApi, 7, {
+    const what = timestamp < 0 ? String(timestamp) : `the time ${timestamp - pastTimestampMs}`;
+    await side.ask(this.#walk.stepName(`where ${what} is`), listOffsetsApi, 7, {
       replicaId: -1,
       isolationLevel: random.below(2),
       topics: [{ name: this.#place.name, partitions }],
     });
     const leaderEpoch = random.below(2);
-    await side.ask(this.#walk.say(`where epoch ${leaderEpoch} ends`), offsetForLeaderEpochApi, 4, {
+    await side.ask(this.#walk.stepName(`where epoch ${leaderEpoch} ends`), offsetForLeaderEpochApi, 4, {
       topics: [{ topic: this.#place.name, partitions: [{ partition: 0, leaderEpoch }] }],
     });
   }
 
-  async look(): Promise<void> {
-    await noteContents(this.#walk.side, this.#walk.say('what it holds'), this.#place);
+  async recordState(): Promise<void> {
+    await recordContents(this.#walk.side, this.#walk.stepName('what it holds'), this.#place);
     const asked = { topics: [{ name: this.#place.name, partitionIndexes: [0] }] };
-    await noteProducers(this.#walk.side, this.#walk.say('who writes'), asked);
+    await recordProducers(this.#walk.side, this.#walk.stepName('who writes'), asked);
   }
 
   /** Compacts every segment except the active one, which holds only the last record. */
@@ -214,7 +221,7 @@ class Log {
       timestamp += hourMs / 5;
       const records = buildBatch({}, [{ key: Buffer.from(key), value: Buffer.from('end'), timestamp }]);
       const topicData = [{ name: this.#place.name, partitionData: [{ index: 0, records }] }];
-      await side.quietly(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData });
+      await side.unrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData });
     };
     // Write the same key twice. Once the first copy is gone, the cleaner has run.
     await last('last');
@@ -224,7 +231,7 @@ class Log {
       const contents = (await contentsOf(side, this.#place)).join('\n');
       return contents.split(' last=end').length === 2 ? true : null;
     });
-    await this.look();
+    await this.recordState();
   }
 }
 
@@ -232,23 +239,27 @@ class Log {
  * Waits until DescribeConfigs shows the values, and a little longer, because a broker applies them shortly after
  * reporting them.
  */
-async function untilTold(side: Side, topic: string, values: Readonly<Record<string, string>>): Promise<void> {
+async function untilConfigsApplied(
+  side: ScenarioClient,
+  topic: string,
+  values: Readonly<Record<string, string>>,
+): Promise<void> {
   await side.until('the settings', async () => {
     const resources = [{ resourceType: 2, resourceName: topic, configurationKeys: Object.keys(values) }];
-    const { results } = await side.quietly(describeConfigsApi, 4, { resources });
+    const { results } = await side.unrecorded(describeConfigsApi, 4, { resources });
     return results[0]?.configs.every(({ name, value }) => value === values[name]) === true ? true : null;
   });
   await pause(100);
 }
 
-export const logs = sequence('Logs', async (walk) => {
+export const logSequence = sequence('Logs', async (walk) => {
   const { side } = walk;
   await prepareCompression('zstd');
   // Prevent compaction until the end of the sequence.
   const topicId = await side.createTopic(walk.mark, 1, { 'min.compaction.lag.ms': String(2n ** 63n - 1n) });
-  const transactional = await begin(side, walk.mark);
+  const transactional = await initProducer(side, walk.mark);
   const idempotent = await side.until('an id', async () => {
-    const answer = await side.quietly(initProducerIdApi, 4, { transactionalId: null, transactionTimeoutMs: 1000 });
+    const answer = await side.unrecorded(initProducerIdApi, 4, { transactionalId: null, transactionTimeoutMs: 1000 });
     return answer.errorCode === ErrorCode.NONE ? answer : null;
   });
   const { producerId, producerEpoch } = idempotent;
@@ -261,8 +272,8 @@ export const logs = sequence('Logs', async (walk) => {
     [2, () => log.deleteRecords()],
     [6, () => log.read()],
     [3, () => log.find()],
-    [2, () => log.look()],
+    [2, () => log.recordState()],
   ]);
-  await log.look();
+  await log.recordState();
   await log.compact();
 });

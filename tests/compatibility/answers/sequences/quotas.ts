@@ -40,7 +40,7 @@ const rates = [1e12, 2000] as const;
 const valueBytes = 30_000;
 const keys = ['producer_byte_rate', 'consumer_byte_rate'] as const;
 
-export const quotas = sequence('Quotas', async (walk) => {
+export const quotaSequence = sequence('Quotas', async (walk) => {
   const { side, mark } = walk;
   const topicId = await side.createTopic(mark);
   const set = async (): Promise<void> => {
@@ -50,7 +50,7 @@ export const quotas = sequence('Quotas', async (walk) => {
     );
     const what = entity.map((each) => Object.values(each).join(' ')).join(', ');
     const told = ops.map(({ value, remove }) => (remove ? 'none' : value)).join(' and ');
-    await side.ask(walk.say(`${what}: ${told}`), alterClientQuotasApi, 1, {
+    await side.ask(walk.stepName(`${what}: ${told}`), alterClientQuotasApi, 1, {
       entries: [{ entity, ops }],
       validateOnly: false,
     });
@@ -59,14 +59,19 @@ export const quotas = sequence('Quotas', async (walk) => {
   /** Each request uses a new connection, because the broker mutes a throttled one for a while. */
   const write = async (): Promise<void> => {
     const topicData = [{ name: mark, partitionData: [{ index: 0, records: batch({}, 1, valueBytes) }] }];
-    const step = walk.say('written');
-    const answer = await side.quietly(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData }, { on: step });
+    const step = walk.stepName('written');
+    const answer = await side.unrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData }, { on: step });
     side.note(step, answer.throttleTimeMs > 0);
   };
   const read = async (): Promise<void> => {
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: valueBytes }];
-    const step = walk.say('read');
-    const answer = await side.quietly(fetchApi, 17, { maxWaitMs: 0, topics: [{ topicId, partitions }] }, { on: step });
+    const step = walk.stepName('read');
+    const answer = await side.unrecorded(
+      fetchApi,
+      17,
+      { maxWaitMs: 0, topics: [{ topicId, partitions }] },
+      { on: step },
+    );
     side.note(step, {
       isThrottled: answer.throttleTimeMs > 0,
       bytes: answer.responses[0]?.partitions[0]?.records?.length,
@@ -78,11 +83,11 @@ export const quotas = sequence('Quotas', async (walk) => {
     [3, write],
     [3, read],
   ]);
-  await side.ask(walk.say('quotas'), describeClientQuotasApi, 1, { components: [], strict: false });
+  await side.ask(walk.stepName('quotas'), describeClientQuotasApi, 1, { components: [], strict: false });
   // Remove the quotas so that they do not throttle later scenarios on this cluster.
   for (const entity of entities) {
     const ops = keys.map((key) => ({ key, value: 0, remove: true }));
     const named = entity.map(([entityType, entityName]) => ({ entityType, entityName }));
-    await side.quietly(alterClientQuotasApi, 1, { entries: [{ entity: named, ops }], validateOnly: false });
+    await side.unrecorded(alterClientQuotasApi, 1, { entries: [{ entity: named, ops }], validateOnly: false });
   }
 });

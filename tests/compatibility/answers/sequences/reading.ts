@@ -7,27 +7,27 @@ import { listOffsetsApi } from '../../../../main/wire/protocol/messages/list-off
 import { readControlRecord } from '../../../../main/wire/records/control-records.ts';
 import { recordsOf } from '../../../../main/wire/records/record.ts';
 import { batchesIn, type RecordBatch } from '../../../../main/wire/records/record-batch.ts';
-import type { Side } from '../side.ts';
+import type { ScenarioClient } from '../side.ts';
 
-export type Place = { readonly name: string; readonly topicId: string; readonly partition?: number };
+export type PartitionRef = { readonly name: string; readonly topicId: string; readonly partition?: number };
 
 const all = 0;
 const committedOnly = 1;
 
 /** Records the whole log, its start and end offsets, and what a read_committed consumer sees of it. */
-export async function noteContents(side: Side, step: string, place: Place): Promise<void> {
+export async function recordContents(side: ScenarioClient, step: string, place: PartitionRef): Promise<void> {
   const everything = await read(side, place, all);
   const { aborted, ...committed } = await read(side, place, committedOnly);
   side.note(step, { everything: everything.lines, ...committed, aborted: [...aborted].sort((a, b) => a - b) });
 }
 
 /** Records the active producers without their ids and timestamps, which differ between clusters. */
-export async function noteProducers(
-  side: Side,
+export async function recordProducers(
+  side: ScenarioClient,
   step: string,
   asked: { readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[] },
 ): Promise<void> {
-  const { topics } = await side.quietly(describeProducersApi, 0, asked);
+  const { topics } = await side.unrecorded(describeProducersApi, 0, asked);
   const told = topics.flatMap(({ partitions }) =>
     partitions.map(({ partitionIndex, activeProducers }) => {
       const rows = activeProducers.map(({ producerId: _, lastTimestamp: __, ...row }) => JSON.stringify(row));
@@ -37,18 +37,18 @@ export async function noteProducers(
   side.note(step, told.sort());
 }
 
-export async function contentsOf(side: Side, place: Place): Promise<readonly string[]> {
+export async function contentsOf(side: ScenarioClient, place: PartitionRef): Promise<readonly string[]> {
   return (await read(side, place, all)).lines;
 }
 
-async function read(side: Side, { name, topicId, partition = 0 }: Place, isolationLevel: number) {
+async function read(side: ScenarioClient, { name, topicId, partition = 0 }: PartitionRef, isolationLevel: number) {
   const partitions = [{ partitionIndex: partition, timestamp: -2 }];
-  const starts = await side.quietly(listOffsetsApi, 7, { replicaId: -1, topics: [{ name, partitions }] });
+  const starts = await side.unrecorded(listOffsetsApi, 7, { replicaId: -1, topics: [{ name, partitions }] });
   let fetchOffset = starts.topics[0]?.partitions[0]?.offset ?? 0;
   const lines: string[] = [];
   const aborted = new Set<number>();
   for (;;) {
-    const { responses } = await side.quietly(fetchApi, 17, {
+    const { responses } = await side.unrecorded(fetchApi, 17, {
       maxWaitMs: 0,
       isolationLevel,
       topics: [{ topicId, partitions: [{ partition, fetchOffset, partitionMaxBytes: 10_000_000 }] }],
@@ -57,7 +57,7 @@ async function read(side: Side, { name, topicId, partition = 0 }: Place, isolati
     const batches = [...batchesIn(found?.records ?? Buffer.alloc(0))].filter(
       ({ lastOffset }) => lastOffset >= fetchOffset,
     );
-    for (const batch of batches) lines.push(...linesOf(batch));
+    for (const batch of batches) lines.push(...describeBatch(batch));
     // Compare only the aborted transactions that start before the end of the fetched records. A consumer needs no
     // others.
     const end = batches.at(-1)?.nextOffset ?? fetchOffset;
@@ -70,7 +70,7 @@ async function read(side: Side, { name, topicId, partition = 0 }: Place, isolati
   }
 }
 
-export function linesOf(batch: RecordBatch): string[] {
+export function describeBatch(batch: RecordBatch): string[] {
   const { baseOffset, lastOffset, attributes, producerEpoch, baseSequence } = batch;
   const head = `${baseOffset}–${lastOffset} attributes ${attributes} epoch ${producerEpoch} sequence ${baseSequence}`;
   const records = [...recordsOf(batch)].map((record) => {

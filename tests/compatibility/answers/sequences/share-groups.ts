@@ -11,7 +11,7 @@ import { shareFetchApi } from '../../../../main/wire/protocol/messages/share-fet
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { batch } from '../scenarios/records.ts';
-import { sequence, type Walk } from './walk.ts';
+import { sequence, type RandomWalk } from './walk.ts';
 
 const accept = 1;
 const release = 2;
@@ -25,7 +25,7 @@ type Member = { readonly name: string; readonly memberId: string; session: numbe
 type Rows = readonly { firstOffset: number; lastOffset: number; acknowledgeTypes: readonly number[] }[];
 
 class Group {
-  readonly #walk: Walk;
+  readonly #walk: RandomWalk;
   readonly #topicId: string;
   readonly #groupId: string;
   readonly #members: readonly Member[] = [
@@ -33,7 +33,7 @@ class Group {
     { name: 'two', memberId: 'bWVtYmVyLXR3by1mb3ItYQ', session: 0, held: [] },
   ];
 
-  constructor(walk: Walk, topicId: string) {
+  constructor(walk: RandomWalk, topicId: string) {
     this.#walk = walk;
     this.#topicId = topicId;
     this.#groupId = walk.mark;
@@ -44,7 +44,7 @@ class Group {
     await this.#set({ 'share.auto.offset.reset': 'earliest' });
     for (const { memberId } of this.#members) {
       const body = { groupId: this.#groupId, memberId, memberEpoch: 0, subscribedTopicNames: [this.#walk.mark] };
-      await side.quietly(shareGroupHeartbeatApi, 1, body);
+      await side.unrecorded(shareGroupHeartbeatApi, 1, body);
     }
     await this.write();
     const [first] = this.#members;
@@ -56,13 +56,13 @@ class Group {
   async #set(values: Readonly<Record<string, string>>): Promise<void> {
     const configs = Object.entries(values).map(([name, value]) => ({ name, value }));
     const resources = [{ resourceType: 32, resourceName: this.#groupId, configs }];
-    await this.#walk.side.quietly(incrementalAlterConfigsApi, 1, { resources });
+    await this.#walk.side.unrecorded(incrementalAlterConfigsApi, 1, { resources });
   }
 
   async write(): Promise<void> {
     const count = 1 + this.#walk.random.below(6);
     const topicData = [{ name: this.#walk.mark, partitionData: [{ index: 0, records: batch({}, count) }] }];
-    await this.#walk.side.ask(this.#walk.say(`${count} written`), produceApi, 11, {
+    await this.#walk.side.ask(this.#walk.stepName(`${count} written`), produceApi, 11, {
       acks: -1,
       timeoutMs: 5000,
       topicData,
@@ -74,7 +74,7 @@ class Group {
     const records = this.#walk.pick([1, 2, 4, 10]);
     // Only accept records here. A record released in a ShareFetch may or may not be redelivered in the same response.
     const rows = this.#walk.chance(1, 3) ? this.#some(member, [accept]) : [];
-    await this.#fetch(member, records, rows, this.#walk.say(`${member.name} takes ${records}${told(rows)}`));
+    await this.#fetch(member, records, rows, this.#walk.stepName(`${member.name} takes ${records}${told(rows)}`));
   }
 
   /** Sends a ShareFetch and resolves with the number of acquired offset ranges. */
@@ -97,7 +97,7 @@ class Group {
     };
     const { side } = this.#walk;
     const answer =
-      step === null ? await side.quietly(shareFetchApi, 2, body) : await side.ask(step, shareFetchApi, 2, body);
+      step === null ? await side.unrecorded(shareFetchApi, 2, body) : await side.ask(step, shareFetchApi, 2, body);
     if (answer?.errorCode !== 0) {
       member.session = 0;
       return 0;
@@ -115,7 +115,7 @@ class Group {
     const rows = this.#some(member);
     if (rows.length === 0 || member.session === 0) return false;
     const isRenewAck = rows.some(({ acknowledgeTypes }) => acknowledgeTypes.includes(renew));
-    await this.#walk.side.ask(this.#walk.say(`${member.name}${told(rows)}`), shareAcknowledgeApi, 2, {
+    await this.#walk.side.ask(this.#walk.stepName(`${member.name}${told(rows)}`), shareAcknowledgeApi, 2, {
       groupId: this.#groupId,
       memberId: member.memberId,
       shareSessionEpoch: member.session,
@@ -150,10 +150,10 @@ class Group {
     const [one, two] = this.#members;
     if (one === undefined || two === undefined || one.session === 0) return false;
     await this.#lockFor(one, hastyMs);
-    await this.#fetch(one, 3, [], this.#walk.say('one takes some for a second'));
+    await this.#fetch(one, 3, [], this.#walk.stepName('one takes some for a second'));
     await pause(hastyMs + 300);
     await this.#lockFor(one, patientMs);
-    await this.#fetch(two, 10, [], this.#walk.say('two takes what ran out'));
+    await this.#fetch(two, 10, [], this.#walk.stepName('two takes what ran out'));
     return true;
   }
 
@@ -161,7 +161,7 @@ class Group {
   async #lockFor(member: Member, lockMs: number): Promise<void> {
     await this.#set({ 'share.record.lock.duration.ms': String(lockMs) });
     await this.#walk.side.until(`locks of ${lockMs} ms`, async () => {
-      const { errorCode, acquisitionLockTimeoutMs } = await this.#walk.side.quietly(shareAcknowledgeApi, 2, {
+      const { errorCode, acquisitionLockTimeoutMs } = await this.#walk.side.unrecorded(shareAcknowledgeApi, 2, {
         groupId: this.#groupId,
         memberId: member.memberId,
         shareSessionEpoch: member.session,
@@ -177,7 +177,7 @@ class Group {
   async endSession(): Promise<boolean> {
     const member = this.#walk.pick(this.#members);
     if (member.session === 0) return false;
-    await this.#walk.side.ask(this.#walk.say(`${member.name} ends its session`), shareAcknowledgeApi, 2, {
+    await this.#walk.side.ask(this.#walk.stepName(`${member.name} ends its session`), shareAcknowledgeApi, 2, {
       groupId: this.#groupId,
       memberId: member.memberId,
       shareSessionEpoch: -1,
@@ -196,19 +196,19 @@ class Group {
     const offset = held.length === 0 ? 1 : (held[random.below(held.length)] ?? 0) + random.below(2);
     const partitions = [{ partitionIndex: 0, offset }];
     const body = { topics: [{ name: this.#walk.mark, partitions }], timeoutMs: 5000 };
-    await side.ask(this.#walk.say(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
+    await side.ask(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
   }
 
-  async look(): Promise<void> {
+  async recordState(): Promise<void> {
     const groups = [{ groupId: this.#groupId, topics: null }];
-    await this.#walk.side.ask(this.#walk.say('offsets'), describeShareGroupOffsetsApi, 1, { groups });
+    await this.#walk.side.ask(this.#walk.stepName('offsets'), describeShareGroupOffsetsApi, 1, { groups });
   }
 }
 
 const told = (rows: Rows): string =>
   rows.map((row) => ` (${row.firstOffset}–${row.lastOffset}: ${row.acknowledgeTypes.join()})`).join('');
 
-export const shareGroups = sequence('Share groups', async (walk) => {
+export const shareGroupSequence = sequence('Share groups', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);
@@ -220,7 +220,7 @@ export const shareGroups = sequence('Share groups', async (walk) => {
     [1, () => group.expire()],
     [2, () => group.endSession()],
     [1, () => group.deleteRecords()],
-    [2, () => group.look()],
+    [2, () => group.recordState()],
   ]);
-  await group.look();
+  await group.recordState();
 });

@@ -10,7 +10,7 @@ import {
   type StreamsGroupHeartbeatRequest,
 } from '../../../../main/wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import { sequence, type Walk } from './walk.ts';
+import { sequence, type RandomWalk } from './walk.ts';
 
 type Tasks = readonly { readonly subtopologyId: string; readonly partitions: readonly number[] }[];
 type Member = {
@@ -28,12 +28,12 @@ const count = (tasks: Tasks | null): number | null =>
   tasks === null ? null : tasks.reduce((sum, { partitions }) => sum + partitions.length, 0);
 
 class Group {
-  readonly #walk: Walk;
+  readonly #walk: RandomWalk;
   readonly #groupId: string;
   readonly #members: Member[] = [];
   #count = 0;
 
-  constructor(walk: Walk) {
+  constructor(walk: RandomWalk) {
     this.#walk = walk;
     this.#groupId = walk.mark;
   }
@@ -112,14 +112,14 @@ class Group {
     const value = this.#walk.pick(['0', '1']);
     const configs = [{ name: 'streams.num.standby.replicas', value }];
     const resources = [{ resourceType: 32, resourceName: this.#groupId, configs }];
-    await this.#walk.side.ask(this.#walk.say(`${value} standbys`), incrementalAlterConfigsApi, 1, { resources });
+    await this.#walk.side.ask(this.#walk.stepName(`${value} standbys`), incrementalAlterConfigsApi, 1, { resources });
   }
 
   async commit(): Promise<boolean> {
     const member = this.#any();
     if (member === undefined) return false;
     const off = this.#walk.pick([0, 0, -1, 1]);
-    await this.#walk.side.ask(this.#walk.say(`${member.name} commits, epoch ${off}`), offsetCommitApi, 9, {
+    await this.#walk.side.ask(this.#walk.stepName(`${member.name} commits, epoch ${off}`), offsetCommitApi, 9, {
       groupId: this.#groupId,
       memberId: member.memberId,
       generationIdOrMemberEpoch: member.epoch + off,
@@ -128,8 +128,8 @@ class Group {
     return true;
   }
 
-  async look(): Promise<void> {
-    const { groups } = await this.#walk.side.quietly(streamsGroupDescribeApi, 0, { groupIds: [this.#groupId] });
+  async recordState(): Promise<void> {
+    const { groups } = await this.#walk.side.unrecorded(streamsGroupDescribeApi, 0, { groupIds: [this.#groupId] });
     const told = groups.map(({ members, topology, ...group }) => ({
       ...group,
       subtopologies: topology?.subtopologies?.map((each) => ({ ...each })),
@@ -139,11 +139,11 @@ class Group {
         target: [targetAssignment.activeTasks, targetAssignment.standbyTasks, targetAssignment.warmupTasks].map(count),
       })),
     }));
-    this.#walk.side.note(this.#walk.say('what it is'), told);
+    this.#walk.side.note(this.#walk.stepName('what it is'), told);
   }
 
   async #beat(member: Member, what: string, body: Writable<StreamsGroupHeartbeatRequest>): Promise<boolean> {
-    const answer = await this.#walk.side.quietly(streamsGroupHeartbeatApi, 0, {
+    const answer = await this.#walk.side.unrecorded(streamsGroupHeartbeatApi, 0, {
       groupId: this.#groupId,
       memberId: member.memberId,
       memberEpoch: member.epoch,
@@ -154,7 +154,7 @@ class Group {
     });
     const { activeTasks, standbyTasks, warmupTasks, errorCode, ...others } = answer;
     const given = [activeTasks, standbyTasks, warmupTasks].map(count);
-    this.#walk.side.note(this.#walk.say(`${member.name} ${what}`), {
+    this.#walk.side.note(this.#walk.stepName(`${member.name} ${what}`), {
       ...others,
       errorCode: errorName(errorCode),
       given,
@@ -175,7 +175,7 @@ class Group {
   }
 }
 
-export const streamsGroups = sequence('Streams groups', async (walk) => {
+export const streamsGroupSequence = sequence('Streams groups', async (walk) => {
   await walk.side.createTopic(walk.mark, 6);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk);
@@ -187,8 +187,8 @@ export const streamsGroups = sequence('Streams groups', async (walk) => {
     [3, () => group.leave()],
     [1, () => group.standbys()],
     [2, () => group.commit()],
-    [2, () => group.look()],
+    [2, () => group.recordState()],
   ]);
   await group.settle();
-  await group.look();
+  await group.recordState();
 });

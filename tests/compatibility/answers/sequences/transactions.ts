@@ -12,11 +12,11 @@ import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-f
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
 import { writeTxnMarkersApi } from '../../../../main/wire/protocol/messages/write-txn-markers.ts';
-import { stableGroup } from '../scenarios/classic-groups.ts';
+import { createStableGroup } from '../scenarios/classic-groups.ts';
 import { batch } from '../scenarios/records.ts';
-import { notPreparing } from '../scenarios/transactions.ts';
-import { noteContents, noteProducers } from './reading.ts';
-import { sequence, type Walk } from './walk.ts';
+import { untilMarkersWritten } from '../scenarios/transactions.ts';
+import { recordContents, recordProducers } from './reading.ts';
+import { sequence, type RandomWalk } from './walk.ts';
 
 type Producer = {
   readonly name: string;
@@ -40,14 +40,14 @@ const again: ReadonlySet<number> = new Set([
 ]);
 
 class Producers {
-  readonly #walk: Walk;
+  readonly #walk: RandomWalk;
   readonly #topic: string;
   readonly #topicId: string;
   readonly #group: string;
   readonly #ids: readonly string[];
   readonly #producers: Producer[] = [];
 
-  constructor(walk: Walk, topic: string, topicId: string) {
+  constructor(walk: RandomWalk, topic: string, topicId: string) {
     this.#walk = walk;
     this.#topic = topic;
     this.#topicId = topicId;
@@ -61,9 +61,9 @@ class Producers {
     const name = `${transactionalId.slice(-1)}${this.#producers.length}${isNew ? ' (new)' : ' (old)'}`;
     await this.settled();
     const body = { transactionalId, transactionTimeoutMs };
-    const answer = await this.#settling(() => side.quietly(initProducerIdApi, isNew ? 5 : 4, body));
+    const answer = await this.#settling(() => side.unrecorded(initProducerIdApi, isNew ? 5 : 4, body));
     const { errorCode, producerId, producerEpoch } = answer;
-    side.note(this.#walk.say(`${name} begins`), { errorCode, producerEpoch });
+    side.note(this.#walk.stepName(`${name} begins`), { errorCode, producerEpoch });
     const producer = { name, transactionalId, producerId, producerEpoch, isNew, sequences: new Map() };
     this.#producers.push(producer);
     return producer;
@@ -81,8 +81,8 @@ class Producers {
   async resume(producer: Producer): Promise<void> {
     const { transactionalId, producerId, producerEpoch } = producer;
     const body = { transactionalId, transactionTimeoutMs: patientMs, producerId, producerEpoch };
-    const step = this.#walk.say(`${producer.name} asks for its next epoch`);
-    const answer = await this.#settling(() => this.#walk.side.quietly(initProducerIdApi, 5, body));
+    const step = this.#walk.stepName(`${producer.name} asks for its next epoch`);
+    const answer = await this.#settling(() => this.#walk.side.unrecorded(initProducerIdApi, 5, body));
     this.#walk.side.note(step, { errorCode: answer.errorCode, producerEpoch: answer.producerEpoch });
     if (answer.errorCode === 0) this.#renew(producer, answer);
   }
@@ -98,7 +98,7 @@ class Producers {
     const partition = this.#walk.pick(partitions);
     const { transactionalId, producerId, producerEpoch, isNew, name } = producer;
     if (!isNew && random.below(8) > 0) {
-      await side.ask(this.#walk.say(`${name} adds ${partition}`), addPartitionsToTxnApi, 3, {
+      await side.ask(this.#walk.stepName(`${name} adds ${partition}`), addPartitionsToTxnApi, 3, {
         v3AndBelowTransactionalId: transactionalId,
         v3AndBelowProducerId: producerId,
         v3AndBelowProducerEpoch: producerEpoch,
@@ -109,7 +109,7 @@ class Producers {
     const count = 1 + random.below(3);
     const records = batch({ producerId, producerEpoch, baseSequence, isTransactional: true }, count);
     const answer = await side.ask(
-      this.#walk.say(`${name} writes ${count} to ${partition}${skipped === 0 ? '' : `, ${skipped} on`}`),
+      this.#walk.stepName(`${name} writes ${count} to ${partition}${skipped === 0 ? '' : `, ${skipped} on`}`),
       produceApi,
       isNew ? 12 : 11,
       {
@@ -127,10 +127,10 @@ class Producers {
     const { side, random } = this.#walk;
     const { transactionalId, producerId, producerEpoch, isNew, name } = producer;
     const identity = { transactionalId, producerId, producerEpoch, groupId: this.#group };
-    if (!isNew) await side.ask(this.#walk.say(`${name} adds its group`), addOffsetsToTxnApi, 4, identity);
+    if (!isNew) await side.ask(this.#walk.stepName(`${name} adds its group`), addOffsetsToTxnApi, 4, identity);
     const rows = [{ partitionIndex: this.#walk.pick(partitions), committedOffset: random.below(100) }];
     const body = { ...identity, topics: [{ name: this.#topic, partitions: rows }] };
-    await side.ask(this.#walk.say(`${name} sends offsets`), txnOffsetCommitApi, isNew ? 5 : 4, body);
+    await side.ask(this.#walk.stepName(`${name} sends offsets`), txnOffsetCommitApi, isNew ? 5 : 4, body);
   }
 
   async end(producer: Producer): Promise<void> {
@@ -139,7 +139,7 @@ class Producers {
     const body = { transactionalId, producerId, producerEpoch, committed };
     const times = this.#walk.chance(1, 5) ? 2 : 1;
     for (let time = 1; time <= times; time++) {
-      const step = this.#walk.say(`${name} ${committed ? 'commits' : 'aborts'}${time === 1 ? '' : ' again'}`);
+      const step = this.#walk.stepName(`${name} ${committed ? 'commits' : 'aborts'}${time === 1 ? '' : ' again'}`);
       const answer = await this.#walk.side.ask(step, endTxnApi, isNew ? 5 : 4, body);
       await this.settled();
       if (isNew && answer?.errorCode === 0) this.#renew(producer, answer);
@@ -151,7 +151,7 @@ class Producers {
     const { side } = this.#walk;
     const partition = this.#walk.pick(partitions);
     const asked = { topics: [{ name: this.#topic, partitionIndexes: [partition] }] };
-    const { topics } = await side.quietly(describeProducersApi, 0, asked);
+    const { topics } = await side.unrecorded(describeProducersApi, 0, asked);
     const open = topics[0]?.partitions[0]?.activeProducers.filter((each) => each.currentTxnStartOffset >= 0) ?? [];
     const [found] = open.sort((a, b) => a.currentTxnStartOffset - b.currentTxnStartOffset);
     if (found === undefined) return false;
@@ -162,7 +162,7 @@ class Producers {
       coordinatorEpoch: Math.max(coordinatorEpoch, 0),
       transactionResult: false,
     };
-    await side.ask(this.#walk.say(`an administrator aborts on ${partition}`), writeTxnMarkersApi, 1, {
+    await side.ask(this.#walk.stepName(`an administrator aborts on ${partition}`), writeTxnMarkersApi, 1, {
       markers: [{ ...marker, topics: [{ name: this.#topic, partitionIndexes: [partition] }] }],
     });
     return true;
@@ -175,7 +175,7 @@ class Producers {
     await this.write(producer);
     const transactionalIds = [producer.transactionalId];
     await side.askUntil(
-      this.#walk.say(`${producer.name} is too slow`),
+      this.#walk.stepName(`${producer.name} is too slow`),
       describeTransactionsApi,
       0,
       { transactionalIds },
@@ -190,25 +190,25 @@ class Producers {
     await this.begin(producer.transactionalId);
   }
 
-  async look(): Promise<void> {
+  async recordState(): Promise<void> {
     const { side } = this.#walk;
     await this.settled();
     for (const partition of partitions) {
       const place = { name: this.#topic, topicId: this.#topicId, partition };
-      await noteContents(side, this.#walk.say(`what ${partition} holds`), place);
+      await recordContents(side, this.#walk.stepName(`what ${partition} holds`), place);
     }
     const asked = { topics: [{ name: this.#topic, partitionIndexes: partitions }] };
-    await noteProducers(side, this.#walk.say('who writes'), asked);
-    await side.ask(this.#walk.say('transactions'), describeTransactionsApi, 0, { transactionalIds: this.#ids });
+    await recordProducers(side, this.#walk.stepName('who writes'), asked);
+    await side.ask(this.#walk.stepName('transactions'), describeTransactionsApi, 0, { transactionalIds: this.#ids });
     for (const requireStable of [false, true]) {
       const groups = [{ groupId: this.#group, topics: null }];
-      await side.ask(this.#walk.say('offsets'), offsetFetchApi, 9, { groups, requireStable });
+      await side.ask(this.#walk.stepName('offsets'), offsetFetchApi, 9, { groups, requireStable });
     }
   }
 
   async settled(): Promise<void> {
     for (const transactionalId of this.#ids) {
-      await notPreparing(this.#walk.side, { transactionalId, producerId: 0, producerEpoch: 0 });
+      await untilMarkersWritten(this.#walk.side, { transactionalId, producerId: 0, producerEpoch: 0 });
     }
   }
 
@@ -221,9 +221,9 @@ class Producers {
   }
 }
 
-export const transactions = sequence('Transactions', async (walk) => {
+export const transactionSequence = sequence('Transactions', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark, partitions.length);
-  await stableGroup(walk.side, `${walk.mark}-warm`);
+  await createStableGroup(walk.side, `${walk.mark}-warm`);
   await walk.side.coordinator(walk.mark, 1);
   const producers = new Producers(walk, walk.mark, topicId);
   await producers.begin();
@@ -242,7 +242,7 @@ export const transactions = sequence('Transactions', async (walk) => {
     [9, by((producer) => producers.end(producer))],
     [2, () => producers.abortByAdmin()],
     [1, () => producers.abandon()],
-    [2, () => producers.look()],
+    [2, () => producers.recordState()],
   ]);
-  await producers.look();
+  await producers.recordState();
 });

@@ -4,27 +4,27 @@
 import { oneOf } from '../../../fuzz/fuzz-target.ts';
 import type { Random } from '../../../../main/runtime/runtime.ts';
 import { seededRandom } from '../../../../main/runtime/simulated/seeded-random.ts';
-import type { Place } from '../settings.ts';
-import type { Scenario, Side } from '../side.ts';
+import type { ClusterSetup } from '../settings.ts';
+import type { Scenario, ScenarioClient } from '../side.ts';
 
 /** One action of a sequence. It resolves with false if it is not possible now, in which case another is chosen. */
-export type Move = () => Promise<boolean | void>;
+export type SequenceAction = () => Promise<boolean | void>;
 
-export class Walk {
-  readonly side: Side;
+export class RandomWalk {
+  readonly side: ScenarioClient;
   readonly random: Random;
   /** A prefix that makes topic and group names unique to this sequence and seed. */
   readonly mark: string;
   #steps = 0;
 
-  constructor(side: Side, name: string, seed: number) {
+  constructor(side: ScenarioClient, name: string, seed: number) {
     this.side = side;
     this.random = seededRandom(name, seed);
     this.mark = `${name}-${seed}`;
   }
 
   /** Returns a unique, numbered name for the next step. */
-  say(what: string): string {
+  stepName(what: string): string {
     this.#steps += 1;
     return `${this.#steps}. ${what}`;
   }
@@ -39,7 +39,7 @@ export class Walk {
   }
 
   /** Performs `count` actions, each chosen at random from `moves` according to its weight. */
-  async take(count: number, moves: readonly (readonly [often: number, move: Move])[]): Promise<void> {
+  async take(count: number, moves: readonly (readonly [often: number, move: SequenceAction])[]): Promise<void> {
     const bag = moves.flatMap(([often, move]) => Array.from({ length: often }, () => move));
     for (let taken = 0; taken < count;) if ((await this.pick(bag)()) !== false) taken += 1;
   }
@@ -50,12 +50,12 @@ export type Sequence = (seed: number) => Scenario;
 /** Defines a sequence. By default it runs on a cluster with short timeouts (see settings.ts). */
 export function sequence(
   name: string,
-  run: (walk: Walk) => Promise<void>,
-  place: Place = 'one node in a hurry',
+  run: (walk: RandomWalk) => Promise<void>,
+  place: ClusterSetup = 'one node in a hurry',
 ): Sequence {
   return (seed) => ({
     name: `${name}, seed ${seed}`,
     place,
-    run: (side) => run(new Walk(side, name.toLowerCase().replaceAll(/\W+/g, '-'), seed)),
+    run: (side) => run(new RandomWalk(side, name.toLowerCase().replaceAll(/\W+/g, '-'), seed)),
   });
 }

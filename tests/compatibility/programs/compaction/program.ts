@@ -5,10 +5,10 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../../../benchmarks/clusters/cluster.ts';
-import { pinned, type Setting } from '../../clients.ts';
-import { compile, kafkaJars, needJava, runJava } from '../jvm.ts';
-import { only } from '../normal.ts';
-import { expectEqual, expectMatch, expectThat, type Around, type Case, type Program } from '../program.ts';
+import { pinnedVersions, type InstallOptions } from '../../clients.ts';
+import { compile, kafkaJars, requireJava, runJava } from '../jvm.ts';
+import { matchingLines } from '../normal.ts';
+import { expectEqual, expectMatch, expectThat, type CaseContext, type Case, type Program } from '../program.ts';
 import { Tools } from '../tools/kafka-tools.ts';
 
 const topic = 'updates';
@@ -17,20 +17,20 @@ const updateCount = 1_000_000;
 const patienceMs = 180_000;
 const broker = 1;
 
-export const compaction: Program = {
+export const compactionProgram: Program = {
   name: 'compaction',
-  prepare: async (setting: Setting) => {
-    await needJava();
+  prepare: async (setting: InstallOptions) => {
+    await requireJava();
     const jars = await kafkaJars(setting);
     const classPath = await compile(['Updates'], jars, setting);
     return {
-      version: pinned.java,
+      version: pinnedVersions.java,
       cases: (around) => [crashOfTheCleaner(classPath, around, new Tools(`${jars}/*`, around))],
     };
   },
 };
 
-function crashOfTheCleaner(classPath: string, around: Around, tools: Tools): Case {
+function crashOfTheCleaner(classPath: string, around: CaseContext, tools: Tools): Case {
   return {
     name: 'a million updates of 10,000 keys, the broker killed while its cleaner works',
     run: async () => {
@@ -96,7 +96,7 @@ type LogDirs = {
 async function logDirs(tools: Tools): Promise<LogDirs> {
   const args = ['--bootstrap-server', tools.around.bootstrap, '--describe', '--topic-list', topic];
   const { out } = await tools.bare('log-dirs', args);
-  return JSON.parse(only(out, /^\{/)) as LogDirs;
+  return JSON.parse(matchingLines(out, /^\{/)) as LogDirs;
 }
 
 async function directoryOf(tools: Tools): Promise<string> {

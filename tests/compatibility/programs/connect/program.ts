@@ -4,23 +4,23 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts, until } from '../../../benchmarks/clusters/cluster.ts';
-import { pinned, type Setting } from '../../clients.ts';
-import { Jvm, kafkaJars, needJava } from '../jvm.ts';
-import { expectEqual, expectThat, observing, type Around, type Case, type Program } from '../program.ts';
+import { pinnedVersions, type InstallOptions } from '../../clients.ts';
+import { Jvm, kafkaJars, requireJava } from '../jvm.ts';
+import { expectEqual, expectThat, withObserver, type CaseContext, type Case, type Program } from '../program.ts';
 
 const linesEach = 500;
 const patienceMs = 120_000;
 
-export const connect: Program = {
+export const connectProgram: Program = {
   name: 'connect',
-  prepare: async (setting: Setting) => {
-    await needJava();
+  prepare: async (setting: InstallOptions) => {
+    await requireJava();
     const jars = await kafkaJars(setting);
-    return { version: pinned.java, cases: (around) => [fileToFile(`${jars}/*`, around)] };
+    return { version: pinnedVersions.java, cases: (around) => [fileToFile(`${jars}/*`, around)] };
   },
 };
 
-function fileToFile(classPath: string, around: Around): Case {
+function fileToFile(classPath: string, around: CaseContext): Case {
   return {
     name: 'file source, file sink, stopped and started again',
     run: async () => {
@@ -29,7 +29,7 @@ function fileToFile(classPath: string, around: Around): Case {
       const [from, to] = [join(directory, 'from.txt'), join(directory, 'to.txt')];
       const restPort = (await freePorts(1))[0] ?? 0;
       const files = propertyFiles(directory, { bootstrap: around.bootstrap, from, to, restPort });
-      await observing(around, (observer) => observer.createTopic('lines', 1));
+      await withObserver(around, (observer) => observer.createTopic('lines', 1));
 
       writeFileSync(from, lines(0));
       const first = new Jvm(classPath, 'org.apache.kafka.connect.cli.ConnectStandalone', files);
@@ -40,7 +40,7 @@ function fileToFile(classPath: string, around: Around): Case {
       await untilFileHas(to, 2 * linesEach, second);
       await second.end('SIGTERM');
       expectEqual(readFileSync(to, 'utf8'), readFileSync(from, 'utf8'), 'the same lines in both files');
-      const end = await observing(around, async (observer) => (await observer.endOffsets('lines')).get(0));
+      const end = await withObserver(around, async (observer) => (await observer.endOffsets('lines')).get(0));
       expectThat(end === 2 * linesEach, `${2 * linesEach} records`, String(end));
       return `${end} lines through the topic, in order`;
     },

@@ -1,8 +1,8 @@
 // Runs more than 80 calls of Kafka's Java Admin client (clients/java/AdminWalk.java) and checks each result or error.
 
 import { runJava } from '../jvm.ts';
-import { normal } from '../normal.ts';
-import { expectThat, type Around, type Case } from '../program.ts';
+import { normalizeOutput } from '../normal.ts';
+import { expectThat, type CaseContext, type Case } from '../program.ts';
 
 /** The pattern that each call's output must match. Calls that are not listed must succeed. */
 const expected: Readonly<Record<string, RegExp>> = {
@@ -78,7 +78,7 @@ const mayFail = new Set([
   'clientInstanceId',
 ]);
 
-export function adminCase(classPath: string, around: Around): Case {
+export function adminCase(classPath: string, around: CaseContext): Case {
   return {
     name: 'Admin, call by call',
     run: async () => {
@@ -100,7 +100,10 @@ export function adminCase(classPath: string, around: Around): Case {
         return isRight ? [] : [`${call}: ${answer}`];
       });
       expectThat(wrong.length === 0, 'every call to be answered right', wrong.join('\n'));
-      return normal([...answers].map(([call, answer]) => answer.replaceAll(/^/gm, `${call}: `)).join('\n'), around);
+      return normalizeOutput(
+        [...answers].map(([call, answer]) => answer.replaceAll(/^/gm, `${call}: `)).join('\n'),
+        around,
+      );
     },
   };
 }

@@ -4,22 +4,22 @@
 import { until } from '../../../benchmarks/clusters/cluster.ts';
 import type { Observer } from '../../../benchmarks/observer.ts';
 import { Jvm, runJava } from '../jvm.ts';
-import { expectThat, observing, type Around, type Case } from '../program.ts';
+import { expectThat, withObserver, type CaseContext, type Case } from '../program.ts';
 
 const recordsPerKill = 4000;
 const patienceMs = 180_000;
 const internalTopics = ['__consumer_offsets', '__transaction_state'];
 
-export function copyingCases(classPath: string, around: Around): readonly Case[] {
+export function copyingCases(classPath: string, around: CaseContext): readonly Case[] {
   return (['classic', 'consumer'] as const).map((protocol) => ({
     name: `read, write and commit exactly once while all brokers are killed, protocol ${protocol}`,
-    run: () => observing(around, (observer) => copyUnderKills(classPath, around, observer, protocol)),
+    run: () => withObserver(around, (observer) => copyUnderKills(classPath, around, observer, protocol)),
   }));
 }
 
 async function copyUnderKills(
   classPath: string,
-  { bootstrap, cluster }: Around,
+  { bootstrap, cluster }: CaseContext,
   observer: Observer,
   protocol: 'classic' | 'consumer',
 ): Promise<string> {

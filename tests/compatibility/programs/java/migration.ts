@@ -4,7 +4,7 @@
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { until } from '../../../benchmarks/clusters/cluster.ts';
 import { Member } from '../../member.ts';
-import { expectThat, observing, type Around, type Case } from '../program.ts';
+import { expectThat, withObserver, type CaseContext, type Case } from '../program.ts';
 
 const topic = 'moving';
 const group = 'movers';
@@ -12,11 +12,11 @@ const partitionCount = 4;
 const patienceMs = 60_000;
 const everyMs = 10;
 
-export function migrationCase(classPath: string, around: Around): Case {
+export function migrationCase(classPath: string, around: CaseContext): Case {
   return {
     name: 'a group moves between protocols and back while it reads',
     run: async () => {
-      await observing(around, (observer) => observer.createTopic(topic, partitionCount));
+      await withObserver(around, (observer) => observer.createTopic(topic, partitionCount));
       const kafka = new Kafka({ brokers: around.bootstrap.split(','), logLevel: logLevel.NOTHING });
       const admin = kafka.admin();
       const stream = new Stream(kafka);

@@ -1,8 +1,8 @@
 // Java client tests beyond the matrix: the Admin API, share consumers, a killed Streams application, group protocol
 // migration, and exactly-once copying while brokers are killed.
 
-import { compile, kafkaJars, needJava } from '../jvm.ts';
-import { pinned, type Setting } from '../../clients.ts';
+import { compile, kafkaJars, requireJava } from '../jvm.ts';
+import { pinnedVersions, type InstallOptions } from '../../clients.ts';
 import type { Program } from '../program.ts';
 import { adminCase } from './admin.ts';
 import { copyingCases } from './copying.ts';
@@ -12,12 +12,12 @@ import { streamsCases } from './streams.ts';
 
 export const javaPrograms: Program = {
   name: 'java-programs',
-  prepare: async (setting: Setting) => {
-    await needJava();
+  prepare: async (setting: InstallOptions) => {
+    await requireJava();
     const jars = await kafkaJars(setting);
     const classPath = await compile(['AdminWalk', 'Client', 'Copier', 'ShareWalk', 'WordCount'], jars, setting);
     return {
-      version: pinned.java,
+      version: pinnedVersions.java,
       cases: (around) => [
         adminCase(classPath, around),
         shareCase(classPath, around),

@@ -4,23 +4,23 @@
 import { join } from 'node:path';
 import { until } from '../../../benchmarks/clusters/cluster.ts';
 import { Jvm, runJava } from '../jvm.ts';
-import { expectEqual, expectThat, observing, type Around, type Case } from '../program.ts';
+import { expectEqual, expectThat, withObserver, type CaseContext, type Case } from '../program.ts';
 
 const linesBefore = 4000;
 const linesAfter = 2000;
 const wordCount = (linesBefore + linesAfter) * 5;
 const patienceMs = 180_000;
 
-export function streamsCases(classPath: string, around: Around): readonly Case[] {
+export function streamsCases(classPath: string, around: CaseContext): readonly Case[] {
   return (['classic', 'streams'] as const).map((protocol) => ({
     name: `Streams: exactly_once_v2, killed half-way, protocol ${protocol}`,
     run: () => countKilled(classPath, around, protocol),
   }));
 }
 
-async function countKilled(classPath: string, around: Around, protocol: 'classic' | 'streams'): Promise<string> {
+async function countKilled(classPath: string, around: CaseContext, protocol: 'classic' | 'streams'): Promise<string> {
   const [input, output, application] = [`lines-${protocol}`, `counts-${protocol}`, `word-count-${protocol}`];
-  await observing(around, async (observer) => {
+  await withObserver(around, async (observer) => {
     await observer.createTopic(input, 4);
     await observer.createTopic(output, 4);
   });
@@ -29,7 +29,7 @@ async function countKilled(classPath: string, around: Around, protocol: 'classic
   const directory = join(around.directory, application);
   const args = ['count', around.bootstrap, application, input, output, directory, protocol];
   const written = (): Promise<number> =>
-    observing(around, async (observer) => {
+    withObserver(around, async (observer) => {
       const ends = await observer.endOffsets(output);
       return [...ends.values()].reduce((sum, end) => sum + end, 0);
     });
@@ -57,7 +57,7 @@ async function countKilled(classPath: string, around: Around, protocol: 'classic
   return `${wordCount} words counted once each`;
 }
 
-async function counts(classPath: string, { bootstrap }: Around, output: string): Promise<string[]> {
+async function counts(classPath: string, { bootstrap }: CaseContext, output: string): Promise<string[]> {
   const out = await wordCounter(classPath, ['read', bootstrap, output]);
   return out.split('\n').filter(Boolean);
 }

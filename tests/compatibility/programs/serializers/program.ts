@@ -8,7 +8,7 @@ import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../../../benchmarks/clusters/cluster.ts';
 import { TestCluster } from '../../../support/cluster.ts';
-import { need, run, type Program as Command, type Setting } from '../../clients.ts';
+import { requireCommand, run, type Program as Command, type InstallOptions } from '../../clients.ts';
 import { expectEqual, type Case, type Program } from '../program.ts';
 
 const formats = ['avro', 'json', 'protobuf'] as const;
@@ -26,7 +26,7 @@ const versions = {
  */
 type Serializer = { readonly name: string; readonly formats: readonly string[] } & Command;
 
-export const serializers: Program = {
+export const serializersProgram: Program = {
   name: 'serializers',
   prepare: async (setting) => {
     const all = [await preparePython(setting), await prepareNode(setting, 'confluent')];
@@ -73,18 +73,18 @@ async function ask({ command, args }: Serializer, url: string, ...request: strin
 
 const source = (file: string): string => join(projectRoot(), 'tests/compatibility/programs/serializers/clients', file);
 
-function place({ cache }: Setting, name: string, files: readonly string[]): string {
+function place({ cache }: InstallOptions, name: string, files: readonly string[]): string {
   const directory = join(cache, `serializers-${name}`);
   mkdirSync(directory, { recursive: true });
   for (const file of [...files, 'schemas.json']) copyFileSync(source(file), join(directory, file));
   return directory;
 }
 
-async function preparePython(setting: Setting): Promise<Serializer> {
+async function preparePython(setting: InstallOptions): Promise<Serializer> {
   const directory = place(setting, 'python', ['python.py']);
   const python = join(directory, 'bin/python');
   if (!existsSync(join(directory, 'installed'))) {
-    await need('python3', ['-m', 'venv', '--help'], 'apt-get install python3-venv');
+    await requireCommand('python3', ['-m', 'venv', '--help'], 'apt-get install python3-venv');
     await run('python3', ['-m', 'venv', directory]);
     await run(python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', versions.python]);
     writeFileSync(join(directory, 'installed'), '');
@@ -92,7 +92,7 @@ async function preparePython(setting: Setting): Promise<Serializer> {
   return { name: 'confluent-kafka', formats, command: python, args: [join(directory, 'python.py')] };
 }
 
-async function prepareNode(setting: Setting, name: 'confluent' | 'kafkajs'): Promise<Serializer> {
+async function prepareNode(setting: InstallOptions, name: 'confluent' | 'kafkajs'): Promise<Serializer> {
   const directory = place(setting, name, [`${name}.mjs`]);
   if (!existsSync(join(directory, 'installed'))) {
     writeFileSync(join(directory, 'package.json'), '{"private":true,"type":"module"}\n');
@@ -104,8 +104,8 @@ async function prepareNode(setting: Setting, name: 'confluent' | 'kafkajs'): Pro
   return { name: `${name} for JavaScript`, formats: known, command: process.execPath, args };
 }
 
-async function prepareGo(setting: Setting): Promise<Serializer> {
-  await need('go', ['version'], 'install Go (go.dev)');
+async function prepareGo(setting: InstallOptions): Promise<Serializer> {
+  await requireCommand('go', ['version'], 'install Go (go.dev)');
   const directory = place(setting, 'go', ['main.go', 'go.mod', 'go.sum']);
   await run('go', ['build', '-o', 'serializers', '.'], directory);
   return { name: 'franz-go', formats, command: join(directory, 'serializers'), args: [] };

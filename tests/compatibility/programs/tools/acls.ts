@@ -1,6 +1,6 @@
 // kafka-acls against a cluster with the StandardAuthorizer.
 
-import { sorted } from '../normal.ts';
+import { sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
 import type { Tools } from './kafka-tools.ts';
 
@@ -21,10 +21,10 @@ export function aclCases(tools: Tools): readonly Case[] {
         );
         await ok('acls', '--add --allow-principal User:carol --producer --topic orders --idempotent');
         await ok('acls', '--add --allow-principal User:carol --consumer --topic orders --group readers');
-        const all = sorted(await ok('acls', '--list'));
-        const matching = sorted(await ok('acls', '--list --topic orders --resource-pattern-type match'));
+        const all = sortLines(await ok('acls', '--list'));
+        const matching = sortLines(await ok('acls', '--list --topic orders --resource-pattern-type match'));
         expectMatch(matching, /name=ord, patternType=PREFIXED/);
-        const byPrincipal = sorted(await ok('acls', '--list --principal User:alice'));
+        const byPrincipal = sortLines(await ok('acls', '--list --principal User:alice'));
         const removed = await ok(
           'acls',
           '--remove --force --allow-principal User:alice --operation Read --topic orders',
@@ -35,7 +35,7 @@ export function aclCases(tools: Tools): readonly Case[] {
         await ok('acls', '--remove --force --cluster');
         const left = await ok('acls', '--list');
         expectThat(!/principal=/.test(left), 'no acls', left);
-        return [sorted(added), all, matching, byPrincipal, sorted(removed), left].join('\n');
+        return [sortLines(added), all, matching, byPrincipal, sortLines(removed), left].join('\n');
       },
     },
   ];

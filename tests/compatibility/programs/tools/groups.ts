@@ -4,7 +4,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../../../benchmarks/clusters/cluster.ts';
-import { only, sorted } from '../normal.ts';
+import { matchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
 import type { Tools } from './kafka-tools.ts';
 
@@ -25,7 +25,7 @@ export function groupCases(tools: Tools): readonly Case[] {
         );
         expectMatch(out, /"name":"tool_data","sent":100,"acked":100/);
         const ends = await ok('get-offsets', '--topic timed');
-        return `${ends}\n${only(out, /tool_data/).replaceAll(/"avg_throughput":[\d.]+/g, '"avg_throughput":N')}`;
+        return `${ends}\n${matchingLines(out, /tool_data/).replaceAll(/"avg_throughput":[\d.]+/g, '"avg_throughput":N')}`;
       },
     },
     {
@@ -42,8 +42,8 @@ export function groupCases(tools: Tools): readonly Case[] {
         );
         const state = await ok('consumer-groups', '--describe --group readers --state --verbose');
         const members = await ok('consumer-groups', '--describe --group readers --members --verbose');
-        const list = only(await ok('consumer-groups', '--list --state --type'), /^(?:GROUP|readers )/);
-        const all = only(await ok('groups', '--list'), /^(?:GROUP|readers )/);
+        const list = matchingLines(await ok('consumer-groups', '--list --state --type'), /^(?:GROUP|readers )/);
+        const all = matchingLines(await ok('groups', '--list'), /^(?:GROUP|readers )/);
         return [sortedRows(described), withoutCoordinator(state), members, list, all].join('\n');
       },
     },
@@ -110,7 +110,7 @@ async function resets(tools: Tools): Promise<string> {
     );
     expectThat(dry === done, `${how} to do what it said it would, ${dry}`, done);
     const now = sortedRows(
-      only(await tools.ok('consumer-groups', '--describe --group readers --offsets'), /^readers /),
+      matchingLines(await tools.ok('consumer-groups', '--describe --group readers --offsets'), /^readers /),
     );
     const said = [...done.matchAll(/^readers timed (\d) (\d+)$/gm)].map(
       ([, partition, offset]) => `${partition}:${offset}`,
@@ -146,7 +146,7 @@ async function resetFromFile(tools: Tools): Promise<string> {
     'consumer-groups',
     '--reset-offsets --group readers --topic timed --to-latest --dry-run --export',
   );
-  const lines = sorted(only(exported, /^"?timed/));
+  const lines = sortLines(matchingLines(exported, /^"?timed/));
   expectMatch(lines, /^"?timed"?,0,\d+$/m, /^"?timed"?,1,\d+$/m);
   writeFileSync(file, 'timed,0,1\ntimed,1,2\n');
   const done = sortedRows(
@@ -186,7 +186,7 @@ async function activeMembers(tools: Tools, protocol: 'classic' | 'consumer'): Pr
     const deleteOffsets = await tools.any('consumer-groups', `--delete-offsets --group ${group} --topic timed`);
     expectMatch(deleteOffsets, /GroupSubscribedToTopicException|subscribed/i);
     const state = withoutCoordinator(await describe('--state --verbose'));
-    const list = only(await tools.ok('consumer-groups', '--list --state stable'), new RegExp(`^${group} `));
+    const list = matchingLines(await tools.ok('consumer-groups', '--list --state stable'), new RegExp(`^${group} `));
     return [members, withoutProgress(offsets), reset, remove, deleteOffsets, state, list].join('\n');
   } finally {
     await consumer.end('SIGTERM');
@@ -202,7 +202,7 @@ async function shareGroups(tools: Tools): Promise<string> {
   );
   const values = new Set(read.split('\n').filter((line) => /^\d+$/.test(line)));
   expectThat(values.size === 100, '100 values', `${values.size}: ${read}`);
-  const list = only(await tools.ok('share-groups', '--list --state'), /^(?:GROUP|sharers)/);
+  const list = matchingLines(await tools.ok('share-groups', '--list --state'), /^(?:GROUP|sharers)/);
   const offsets = await until('no lag', 30_000, async () => {
     const described = await tools.ok('share-groups', '--describe --group sharers --offsets');
     return [...described.matchAll(/^sharers timed \d \d+ 0$/gm)].length === 2 ? described : null;
@@ -223,7 +223,7 @@ async function shareGroups(tools: Tools): Promise<string> {
 function sortedRows(table: string): string {
   const lines = table.split('\n');
   const head = lines.findIndex((line) => line.startsWith('GROUP '));
-  return head < 0 ? sorted(table) : [...lines.slice(0, head + 1), ...lines.slice(head + 1).sort()].join('\n');
+  return head < 0 ? sortLines(table) : [...lines.slice(0, head + 1), ...lines.slice(head + 1).sort()].join('\n');
 }
 
 /** Hides the coordinator, which depends on the random placement of the __consumer_offsets partitions. */

@@ -1,8 +1,8 @@
 // Runs Kafka's command-line tools as the scripts in its bin/ folder do. The table maps each script to its main class.
 
-import { Jvm, runJava, type Ended, type JavaOptions } from '../jvm.ts';
-import { normal } from '../normal.ts';
-import { expectThat, type Around } from '../program.ts';
+import { Jvm, runJava, type JvmExit, type JavaOptions } from '../jvm.ts';
+import { normalizeOutput } from '../normal.ts';
+import { expectThat, type CaseContext } from '../program.ts';
 
 const classes = {
   acls: 'org.apache.kafka.tools.AclCommand',
@@ -46,10 +46,10 @@ type Typed = string | readonly string[];
 const listOf = (args: Typed): readonly string[] => (typeof args === 'string' ? args.split(' ').filter(Boolean) : args);
 
 export class Tools {
-  readonly around: Around;
+  readonly around: CaseContext;
   readonly #classPath: string;
 
-  constructor(classPath: string, around: Around) {
+  constructor(classPath: string, around: CaseContext) {
     this.#classPath = classPath;
     this.around = around;
   }
@@ -62,7 +62,7 @@ export class Tools {
       options,
     );
     expectThat(code === 0, `kafka-${name} to end with 0`, `${code}: ${out}`);
-    return normal(out, this.around);
+    return normalizeOutput(out, this.around);
   }
 
   /** Runs a tool and returns its normalized output followed by its exit code, whether or not it succeeded. */
@@ -72,11 +72,11 @@ export class Tools {
       ['--bootstrap-server', this.around.bootstrap, ...listOf(args)],
       options,
     );
-    return `${normal(out, this.around)}\nexit code ${code}`;
+    return `${normalizeOutput(out, this.around)}\nexit code ${code}`;
   }
 
   /** Runs a tool without adding --bootstrap-server or normalizing the output. */
-  bare(name: ToolName, args: Typed, options?: JavaOptions): Promise<Ended> {
+  bare(name: ToolName, args: Typed, options?: JavaOptions): Promise<JvmExit> {
     return runJava(this.#classPath, classes[name], listOf(args), options);
   }
 

@@ -1,7 +1,7 @@
 // Cases for kafka-transactions and the load tools: performance tests, end-to-end latency, and the verifiable producer
 // and consumer.
 
-import { only, sorted } from '../normal.ts';
+import { matchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
 import { withoutCoordinator } from './groups.ts';
 import type { Tools } from './kafka-tools.ts';
@@ -77,7 +77,7 @@ export function loadCases(tools: Tools): readonly Case[] {
     {
       name: 'transactions: list, describe, producers, hanging',
       run: async () => {
-        const list = only(await ok('transactions', 'list'), /^(?:TransactionalId|perf )/);
+        const list = matchingLines(await ok('transactions', 'list'), /^(?:TransactionalId|perf )/);
         expectMatch(list, /^perf \d \d+ CompleteCommit$/m);
         const described = await ok('transactions', 'describe --transactional-id perf');
         const missing = await any('transactions', 'describe --transactional-id missing');
@@ -85,7 +85,7 @@ export function loadCases(tools: Tools): readonly Case[] {
         const hanging = await any('transactions', 'find-hanging --broker-id 1 --max-transaction-timeout 1');
         const forced = await any('transactions', 'forceTerminateTransaction --transactionalId perf');
         const anonymous = (text: string): string => text.replaceAll(/\b\d+\b/g, 'N');
-        const heads = (text: string): string => sorted(only(text, /^[A-Z]/));
+        const heads = (text: string): string => sortLines(matchingLines(text, /^[A-Z]/));
         return [
           anonymous(list),
           anonymous(withoutCoordinator(described)),

@@ -1,7 +1,7 @@
 // Combines the cases for Kafka's command-line tools into one program.
 
-import { pinned, type Setting } from '../../clients.ts';
-import { kafkaJars, needJava } from '../jvm.ts';
+import { pinnedVersions, type InstallOptions } from '../../clients.ts';
+import { kafkaJars, requireJava } from '../jvm.ts';
 import type { Program } from '../program.ts';
 import { aclCases } from './acls.ts';
 import { groupCases } from './groups.ts';
@@ -13,11 +13,11 @@ import { topicCases } from './topics.ts';
 
 export const kafkaTools: Program = {
   name: 'kafka-tools',
-  prepare: async (setting: Setting) => {
-    await needJava();
+  prepare: async (setting: InstallOptions) => {
+    await requireJava();
     const jars = await kafkaJars(setting);
     return {
-      version: pinned.java,
+      version: pinnedVersions.java,
       cases: (around) => {
         const tools = new Tools(`${jars}/*`, around);
         return [topicCases, groupCases, partitionCases, loadCases, aclCases, quorumCases].flatMap((cases) =>

@@ -1,8 +1,8 @@
 // Cases for dynamic voters (KIP-853) in kafka-features and kafka-metadata-quorum: upgrading kraft.version, and refused
 // changes. They must run last, because kraft.version cannot be downgraded.
 
-import { persist } from '../../kafka-opens/wire.ts';
-import { only, sorted } from '../normal.ts';
+import { retry } from '../../kafka-opens/wire.ts';
+import { matchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
 import type { Tools } from './kafka-tools.ts';
 
@@ -27,7 +27,7 @@ export function quorumCases(tools: Tools): readonly Case[] {
       name: 'features: kraft.version 1, and what then is refused',
       run: async () => {
         // Retry, because voters report their supported versions to a new leader only after a fetch timeout.
-        const dry = await persist('an upgrade that could be', async () => {
+        const dry = await retry('an upgrade that could be', async () => {
           const out = await any('features', 'upgrade --feature kraft.version=1 --dry-run');
           expectMatch(out, /exit code 0/);
           return out;
@@ -35,7 +35,10 @@ export function quorumCases(tools: Tools): readonly Case[] {
         const raised = await any('features', 'upgrade --feature kraft.version=1');
         expectMatch(raised, /kraft\.version was upgraded to 1/);
         const again = await any('features', 'upgrade --feature kraft.version=1');
-        const described = only(await any('features', 'describe'), /kraft/).replaceAll(/Epoch: \d+/g, 'Epoch: N');
+        const described = matchingLines(await any('features', 'describe'), /kraft/).replaceAll(
+          /Epoch: \d+/g,
+          'Epoch: N',
+        );
         expectMatch(described, /FinalizedVersionLevel: 1/);
         const back = await any('features', 'downgrade --feature kraft.version=0');
         const status = await any('metadata-quorum', 'describe --status');
@@ -50,7 +53,7 @@ export function quorumCases(tools: Tools): readonly Case[] {
 
 /** Removes the Java stack trace from a tool's output and sorts the remaining lines. */
 function firstOfTrace(out: string): string {
-  return sorted(
+  return sortLines(
     out
       .split('\n')
       .filter((line) => !/^(\s+at |Caused by|java\.|\s*\.\.\. )/.test(line))

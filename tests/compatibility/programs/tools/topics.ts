@@ -3,7 +3,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { only, sorted } from '../normal.ts';
+import { matchingLines, sortLines } from '../normal.ts';
 import { expectEqual, expectMatch, expectThat, type Case } from '../program.ts';
 import type { Tools } from './kafka-tools.ts';
 
@@ -33,9 +33,9 @@ export function topicCases(tools: Tools): readonly Case[] {
         await ok('topics', '--create --topic one --partitions 1 --replication-factor 3');
         await ok('topics', '--create --topic by.default');
         const described = await ok('topics', '--describe --topic by.default');
-        const out = sorted(await ok('topics', '--list --exclude-internal'));
+        const out = sortLines(await ok('topics', '--list --exclude-internal'));
         expectMatch(out, /^by\.default$/m, /^one$/m, /^orders$/m);
-        return `${out}\n${only(described, /^Topic: .*PartitionCount/)}`;
+        return `${out}\n${matchingLines(described, /^Topic: .*PartitionCount/)}`;
       },
     },
     { name: 'topics: what can’t be created', run: () => impossibleTopics(tools) },
@@ -80,7 +80,7 @@ export function topicCases(tools: Tools): readonly Case[] {
           `--topic one --from-beginning --max-messages 1 ${print.join(' ')}`,
         );
         expectMatch(withHeaders, /h1:v1,h2:v2 null value/);
-        return `${sorted(read)}\n${withHeaders.replaceAll(/Partition:\d/g, 'Partition:ANY')}`;
+        return `${sortLines(read)}\n${withHeaders.replaceAll(/Partition:\d/g, 'Partition:ANY')}`;
       },
     },
     {
@@ -143,7 +143,7 @@ async function impossibleTopics(tools: Tools): Promise<string> {
     '--topic nobody --replica-assignment 7',
   ])
     answers.push(
-      `${args}\n${only(await tools.any('topics', `--create ${args}`), /^(?:Error|org\.|\(|exit|WARN|Created)/)}`,
+      `${args}\n${matchingLines(await tools.any('topics', `--create ${args}`), /^(?:Error|org\.|\(|exit|WARN|Created)/)}`,
     );
   return answers.join('\n');
 }
@@ -158,7 +158,7 @@ async function topicConfigs(tools: Tools): Promise<string> {
   const described = await tools.ok('configs', `--describe ${of}`);
   expectMatch(described, /cleanup\.policy=compact,delete/, /segment\.bytes=1048576/);
   expectThat(!/retention\.ms=86400000/.test(described), 'no retention.ms', described);
-  const all = sorted(await tools.ok('configs', `--describe --all ${of}`));
+  const all = sortLines(await tools.ok('configs', `--describe --all ${of}`));
   const wrong = await tools.any('configs', `--alter ${of} --add-config segment.bytes=-1`);
   expectMatch(wrong, /Invalid value -1 for configuration segment\.bytes/);
   const unknown = await tools.any(
@@ -195,7 +195,7 @@ async function groupConfigs(tools: Tools): Promise<string> {
   const described = await tools.ok('configs', `--describe ${group}`);
   expectMatch(described, /share\.auto\.offset\.reset=earliest/);
   const wrong = await tools.any('configs', `--alter ${group} --add-config consumer.session.timeout.ms=1`);
-  const all = sorted(await tools.ok('configs', `--describe --all ${group}`));
+  const all = sortLines(await tools.ok('configs', `--describe --all ${group}`));
   await tools.ok(
     'client-metrics',
     '--alter --name slow --metrics org.apache.kafka. --interval 10000 --match client_id=x',
@@ -204,7 +204,7 @@ async function groupConfigs(tools: Tools): Promise<string> {
   const list = await tools.ok('client-metrics', '--list');
   await tools.ok('client-metrics', '--delete --name slow');
   expectMatch(metrics, /interval\.ms=10000/);
-  return [described, wrong, all, sorted(metrics), list].join('\n');
+  return [described, wrong, all, sortLines(metrics), list].join('\n');
 }
 
 async function quotas(tools: Tools): Promise<string> {
@@ -219,7 +219,7 @@ async function quotas(tools: Tools): Promise<string> {
   await alter('--add-config connection_creation_rate=100 --entity-type ips --entity-name 127.0.0.2');
   const described = [];
   for (const of of ['users', 'clients', 'ips', 'users --entity-type clients'])
-    described.push(sorted(await tools.ok('configs', `--describe --entity-type ${of}`)));
+    described.push(sortLines(await tools.ok('configs', `--describe --entity-type ${of}`)));
   expectMatch(described.join('\n'), /user-principal 'alice' are .*producer_byte_rate=1048576/);
   const wrong = await tools.any(
     'configs',
