@@ -1,5 +1,5 @@
-// Tests the Groups, Quorum, Brokers, Events, Producers, Access and Settings screens on a real cluster. What the page
-// shows is compared with what kafkajs, an independent client, receives.
+// Tests the Groups, Quorum, Brokers, Events, Producers, Access and Settings screens on a real cluster. The page's data
+// is cross-checked with kafkajs, an independent client.
 
 import { expect, test as base, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';

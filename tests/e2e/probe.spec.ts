@@ -36,7 +36,7 @@ test('finds the moment that breaks a program, replays it, and saves it as a dril
   await download.saveAs(drill);
   expect(readFileSync(drill, 'utf8')).toContain('commits-first');
 
-  // A finding links to the replay of what the brokers and the program did.
+  // A finding links to a replay of the brokers' and the program's actions.
   await page
     .getByRole('link', { name: /killed after/ })
     .first()

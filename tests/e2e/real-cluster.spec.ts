@@ -1,5 +1,5 @@
 // Kills a partition leader through the page on real brokers, and follows the election, the ISR change and the recovery
-// without reloading. What the page shows is compared with what kafkajs, an independent client, receives.
+// without reloading. The page's data is cross-checked with kafkajs, an independent client.
 
 import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';

@@ -1,5 +1,5 @@
-// Tests topics, configs, messages and segments on real brokers. What the page shows is compared with what kafkajs, an
-// independent client, receives.
+// Tests topics, configs, messages and segments on real brokers. The page's data is cross-checked with kafkajs, an
+// independent client.
 
 import { expect, test as base } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';

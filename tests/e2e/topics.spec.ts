@@ -207,10 +207,7 @@ test('the compaction forecast, which scans the log, is requested only once acros
   expect(asked).toBe(1);
 });
 
-test('the partition forecast shows what retention will delete and what compaction would keep', async ({
-  page,
-  open,
-}) => {
+test('the partition forecast shows the effects of retention and compaction', async ({ page, open }) => {
   await open('#/topics/orders/0?tab=forecast');
   const segments = page.getByRole('grid', { name: 'Segments and retention' });
   await expect(segments.getByRole('row', { name: /in \d.*|at the next check/ }).first()).toBeVisible();

@@ -58,7 +58,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-test('the view matches that of a local cluster, except for what Kafka does not expose to clients', async () => {
+test('the view matches that of a local cluster, except for data that Kafka does not expose to clients', async () => {
   const seen = await view();
   expect(seen).toMatchObject({ clusterId: theirs.ready.clusterId, state: 'ready', dataDir: null, profile: null });
   expect(seen.external?.gaps).toEqual([]);

@@ -1,5 +1,6 @@
 // Sends about a thousand admin requests through the brokers of a real cluster while the controller's responses are
-// delayed or dropped. Each client must receive either the true outcome or an error that says the outcome is unknown.
+// delayed or dropped. Each client must receive either the true outcome or an error indicating that the outcome is
+// unknown.
 
 import { afterEach, expect, test } from 'vitest';
 import { requestRunningCluster, runningClusterView } from '../../app/cli/running.ts';

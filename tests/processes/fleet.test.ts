@@ -154,7 +154,7 @@ test('a broker promoted to voter must leave the quorum before it can be removed'
   await quorum('remove-controller', '5');
 });
 
-test('of two concurrent broker additions, exactly one succeeds', async () => {
+test('exactly one of two concurrent broker additions succeeds', async () => {
   const codes = (await Promise.all([brokerCommand('add', '--empty'), brokerCommand('add', '--empty')])).map(
     ({ code }) => code,
   );

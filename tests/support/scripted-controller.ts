@@ -1,6 +1,6 @@
 // A controller for replication tests. The test decides elections and fencing. The controller validates AlterPartition
 // as Kafka does, and delivers changes to each node in order after a random delay. It has no quorum or metadata log,
-// which brokers cannot tell.
+// which makes no difference to the brokers.
 
 import {
   toBrokerId,

@@ -65,7 +65,7 @@ export async function runCases(
   return results;
 }
 
-/** Fails the case unless `isSo` is true, reporting what was expected and what was found. */
+/** Fails the case unless `isSo` is true. The error includes the expectation and the actual value. */
 export function expectThat(isSo: boolean, what: string, found: string): void {
   if (!isSo) throw new Error(`expected ${what}; found: ${found}`);
 }

@@ -1,4 +1,4 @@
-// All scenarios in running order. Those that list all topics or groups must run before those that create more.
+// All scenarios in running order. Scenarios that list all topics or groups must run before others create more.
 
 import type { Scenario } from '../side.ts';
 import { accessScenarios } from './access.ts';

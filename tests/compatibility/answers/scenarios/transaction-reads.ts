@@ -1,5 +1,5 @@
-// Scenarios for what consumers see of a transaction while it is open and after it commits or aborts: records, end
-// offsets, producers and committed offsets.
+// Scenarios for the visibility of a transaction while it is open and after it commits or aborts: records, end offsets,
+// producers and committed offsets.
 
 import { addOffsetsToTxnApi } from '../../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
 import { addPartitionsToTxnApi } from '../../../../main/wire/protocol/messages/add-partitions-to-txn.ts';

@@ -14,7 +14,7 @@ export type PartitionRef = { readonly name: string; readonly topicId: string; re
 const all = 0;
 const committedOnly = 1;
 
-/** Records the whole log, its start and end offsets, and what a read_committed consumer sees of it. */
+/** Records the whole log, its start and end offsets, and the read_committed view of it. */
 export async function recordContents(side: ScenarioClient, step: string, place: PartitionRef): Promise<void> {
   const everything = await read(side, place, all);
   const { aborted, ...committed } = await read(side, place, committedOnly);
