@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Bridge } from '../../main/contract/contract.ts';
-import { ResponseCache } from './recent-cache.ts';
+import { ResponseCache } from './response-cache.ts';
 
 /** Creates a cache whose bridge responds with the request's sequence number. */
 function createCache(): ResponseCache {

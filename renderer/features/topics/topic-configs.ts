@@ -1,4 +1,5 @@
-// Units and suggested values of topic configs. The broker validates the values, and main/api has their descriptions.
+// Units and suggested values of topic configs. The broker validates the values, and main/core/setting-texts describes
+// them.
 
 import { formatBytes, formatPeriod } from '../../text/format.ts';
 
