@@ -12,7 +12,7 @@ import {
 } from './window-bounds.ts';
 
 /**
- * A second crash within this interval suggests a crash loop, so the user is asked before the page is reloaded again.
+ * A second crash within this interval suggests a crash loop, so the app prompts the user before reloading again.
  */
 const crashIntervalMs = 30_000;
 

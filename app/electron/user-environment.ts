@@ -28,7 +28,7 @@ export function loadUserEnvironment(): () => Promise<void> {
   };
 }
 
-/** Returns `api` with the endpoints that depend on environment variables delayed until `waitForEnvironment` resolves. */
+/** Wraps `api` so that the endpoints that depend on environment variables first await `waitForEnvironment`. */
 export function withUserEnvironment(api: AppApi, waitForEnvironment: () => Promise<void>): AppApi {
   const delayed =
     <Input, Output>(handle: (input: Input) => Promise<Output> | Output) =>

@@ -65,20 +65,21 @@ async function launchElectron(options: LaunchOptions): Promise<ShellApp> {
     process: child,
     exited: exitOf(child),
     output,
-    async evaluate(run, argument) {
-      // Node's inspector holds only a weak reference to a pending result, which is occasionally collected during a busy
-      // start. Retrying is safe because the functions that specs evaluate are idempotent.
-      for (;;) {
-        try {
-          return (await app.evaluate(run as never, argument as never)) as never;
-        } catch (error) {
-          if (!String(error).includes('promise was garbage collected')) throw error;
-        }
-      }
-    },
+    evaluate: (run, argument) => app.evaluate(evaluateDeferred, [run.toString(), argument] as const) as Promise<never>,
     window: () => app.firstWindow(),
     dispose: () => end(child),
   };
+}
+
+/**
+ * Runs in Electron's main process. Node's inspector can interrupt the app's code at any point, and a result that is
+ * produced during such an interrupt may be lost with "Promise was collected". Deferring the call to the event loop
+ * keeps its promise referenced, and means that a spec never observes the app in the middle of a function.
+ */
+async function evaluateDeferred(electron: unknown, [source, argument]: readonly [string, unknown]): Promise<unknown> {
+  await new Promise((resolve) => setImmediate(resolve));
+  const run = (0, eval)(`(${source})`) as (module: unknown, argument: unknown) => unknown;
+  return run(electron, argument);
 }
 
 export async function launchDouble(options: LaunchOptions): Promise<ShellApp> {
