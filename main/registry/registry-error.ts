@@ -1,5 +1,7 @@
 // Registry errors with the numeric codes that clients rely on. The first three digits are the HTTP status. Pure.
 
+import { InvalidSchema } from '../serde/schemas/invalid-schema.ts';
+
 export const errorCodes = {
   badRequest: 400,
   unauthorized: 401,
@@ -44,4 +46,11 @@ export class RegistryError extends Error {
   get status(): number {
     return Number(String(this.code).slice(0, 3));
   }
+}
+
+/** Returns null for an unexpected error. A schema that parses can still be refused when it is compared or printed. */
+export function registryErrorOf(error: unknown): RegistryError | null {
+  if (error instanceof RegistryError) return error;
+  if (!(error instanceof InvalidSchema)) return null;
+  return new RegistryError('invalidSchema', `this schema can’t be used: ${error.message}`, error);
 }

@@ -1,14 +1,14 @@
 // `highwater generate`: fills a topic with generated messages, using the same plan and pacing as the app's dialog.
 
-import { readFileSync } from 'node:fs';
+import { closeSync, openSync, readSync } from 'node:fs';
 import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
-import { savedKindOf } from '../../../main/serde/decoders/schema-decoders.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
 import { runGeneration } from '../../../main/serde/generator/generation-run.ts';
 import { keySkews } from '../../../main/serde/generator/key-skews.ts';
 import { templateExample } from '../../../main/serde/generator/text-template.ts';
+import { savedKindOf, schemaFileBytesMax, schemaFileLimit } from '../../../main/serde/schemas/schema-files.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { endSignal } from '../end-signal.ts';
 import { openCluster, type OpenedCluster } from '../open-cluster.ts';
@@ -82,10 +82,26 @@ function contentOf(parsed: Parsed, name: string): string | null {
   const file = text(parsed, name);
   if (file === undefined) return null;
   try {
-    return textOfFile(readFileSync(file));
+    return textOfFile(readWithinLimit(file));
   } catch (error) {
     throw new UsageError(`--${name}: ${errorMessage(error)}`);
   }
+}
+
+/** Stops reading at the limit instead of checking the size first, because a pipe has no size. */
+function readWithinLimit(file: string): Uint8Array {
+  const bytes = Buffer.alloc(schemaFileBytesMax + 1);
+  const descriptor = openSync(file, 'r');
+  try {
+    for (let length = 0; length < bytes.length;) {
+      const count = readSync(descriptor, bytes, length, bytes.length - length, null);
+      if (count === 0) return bytes.subarray(0, length);
+      length += count;
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+  throw new Error(`${file} is too large: ${schemaFileLimit}`);
 }
 
 /**

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { batchSizeMax } from '../../serde/generator/generation-run.ts';
 import { keySkews } from '../../serde/generator/key-skews.ts';
+import { schemaFileBytesMax, schemaFileLimit } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
@@ -23,7 +24,8 @@ const timestamp = v.union([
 ]);
 const isolation = v.picklist(['read_uncommitted', 'read_committed']);
 
-export const schemaTextMax = 262_144;
+/** The limit of a saved schema. It is lower than that of a schema file, because browsers store only 5 MB per page. */
+export const schemaTextMax = 1024 * 1024;
 const decoderChoice = v.object({
   id: v.pipe(v.string(), v.maxLength(300)),
   schema: v.nullable(
@@ -46,6 +48,7 @@ const registeredSchema = v.object({
   guid: v.optional(v.nullable(v.string())),
 });
 
+const schemaFileText = v.pipe(v.string(), v.maxLength(schemaFileBytesMax, schemaFileLimit));
 const partPlan = [
   v.object({
     kind: v.literal('schema'),
@@ -53,12 +56,12 @@ const partPlan = [
       /** The registry's schema id. Null for a schema from a file, whose messages carry no id. */
       id: v.nullable(v.number()),
       kind: v.picklist(['AVRO', 'PROTOBUF', 'JSON']),
-      text: v.string(),
+      text: schemaFileText,
       isMainFirst: v.exactOptional(v.boolean()),
     }),
     message: v.nullable(v.string()),
   }),
-  v.object({ kind: v.literal('template'), template: v.string() }),
+  v.object({ kind: v.literal('template'), template: schemaFileText }),
 ] as const;
 /** See main/serde/generator/message-generator.ts. */
 const messagePlan = v.object({

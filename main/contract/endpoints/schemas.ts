@@ -22,7 +22,7 @@ const reference = v.object({ name: v.string(), subject, version });
 const sentSchema = v.object({
   subject,
   kind: v.picklist(schemaKinds),
-  text: v.pipe(v.string(), v.maxLength(1_000_000)),
+  text: v.pipe(v.string(), v.maxLength(1_000_000, 'a schema can have at most 1,000,000 characters')),
   references: v.array(reference),
 });
 

@@ -12,6 +12,40 @@ export type OutlinePart = {
   readonly unit: string | null;
 };
 
+const depthMax = 50;
+const expansionsMax = 2000;
+
+/**
+ * Decides which types an outline expands. A type appears at every path that leads to it, and the number of paths can
+ * grow exponentially. So after `expansionsMax` expansions, each remaining type is expanded only once.
+ */
+export class OutlineWalk<Type> {
+  readonly #enclosing = new Set<Type>();
+  readonly #expanded = new Set<Type>();
+  #expansions = 0;
+
+  expand(type: Type, partsOf: () => readonly OutlinePart[]): readonly OutlinePart[] {
+    if (this.#enclosing.has(type) || this.#enclosing.size >= depthMax) return [];
+    if (this.#expansions++ >= expansionsMax && this.#expanded.has(type)) return [];
+    this.#enclosing.add(type);
+    this.#expanded.add(type);
+    const parts = partsOf();
+    this.#enclosing.delete(type);
+    return parts;
+  }
+}
+
+/** Merges parts with the same key. They arise where several alternatives have a field of the same name. */
+export function distinctParts(parts: readonly OutlinePart[]): readonly OutlinePart[] {
+  const byKey = new Map<string, { readonly first: OutlinePart; readonly texts: Set<string> }>();
+  for (const part of parts) {
+    const known = byKey.get(part.key) ?? { first: part, texts: new Set<string>() };
+    byKey.set(part.key, known);
+    known.texts.add(part.text);
+  }
+  return Array.from(byKey.values(), ({ first, texts }) => ({ ...first, text: [...texts].join('; or ') }));
+}
+
 /** Lists a schema's fields for display in the produce form. */
 export function fieldsOf(schema: {
   outline(): readonly OutlinePart[];

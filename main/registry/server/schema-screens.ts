@@ -11,7 +11,7 @@ import type { SchemaHandlers } from '../schema-handlers.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { changesBetween, fieldsOf } from '../formats/outline.ts';
 import type { LoggedRegistry } from './logged-registry.ts';
-import { RegistryError } from '../registry-error.ts';
+import { registryErrorOf } from '../registry-error.ts';
 import { reasonText } from '../formats/incompatibilities.ts';
 import { deleteSubject } from './operations/deletion.ts';
 import type { SubmittedSchema } from './operations/registration.ts';
@@ -54,8 +54,9 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
           changes: changesTo(live.at(-1), sentOf(input), input.subject),
         };
       } catch (error) {
-        if (!(error instanceof RegistryError)) throw error;
-        return { problem: error.message, known: null, conflict: null, changes: [] };
+        const refused = registryErrorOf(error);
+        if (refused === null) throw error;
+        return { problem: refused.message, known: null, conflict: null, changes: [] };
       }
     },
     'schemas.register': async (input) => {
@@ -135,8 +136,9 @@ function withClusterErrors(handlers: SchemaHandlers): SchemaHandlers {
       try {
         return await handler(input);
       } catch (error) {
-        if (!(error instanceof RegistryError)) throw error;
-        throw new ClusterError(`REGISTRY_${error.code}`, error.message, null, error);
+        const refused = registryErrorOf(error);
+        if (refused === null) throw error;
+        throw new ClusterError(`REGISTRY_${refused.code}`, refused.message, null, error);
       }
     },
   ]);

@@ -3,13 +3,13 @@
 // Pure.
 
 import { hexOf } from '../../core/bytes.ts';
-import { errorMessage } from '../../core/error-message.ts';
-import { isObject, parseJson } from '../json/json-tree.ts';
 import { decode, type Decoded, decoderLabels, decoderNames, framingBytes } from './decoders.ts';
 import { avroDocument } from '../schemas/avro/avro-document.ts';
 import { avroReader, avroTypedReader } from '../schemas/avro/avro-reader.ts';
+import { withLength } from '../schemas/avro/raw-bytes.ts';
 import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
-import { InvalidSchema } from '../schemas/invalid-schema.ts';
+import { InvalidSchema, withinStack } from '../schemas/invalid-schema.ts';
+import { jsonDocument } from '../schemas/json/json-document.ts';
 import { MessageTypes } from '../schemas/protobuf/message-types.ts';
 import { readWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
 import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
@@ -76,12 +76,6 @@ export function toDecoderChoice(decoder: Decoder, schemas: readonly SavedSchema[
   return { id: decoder.id, schema: schemas.find((schema) => decoder.id === `${schemaPrefix}${schema.name}`) ?? null };
 }
 
-/** Infers the schema format from a file's name and content, including the `schemaType` of a registry response. */
-export function savedKindOf(fileName: string, text: string): SavedSchema['kind'] {
-  if (/\.proto$/i.test(fileName) || /"schemaType"\s*:\s*"PROTOBUF"/.test(text)) return 'protobuf';
-  return /"schemaType"\s*:\s*"JSON"|"\$schema"\s*:|"properties"\s*:/.test(text) ? 'json' : 'avro';
-}
-
 /** Validates a schema and, for Protobuf, lists its message types. */
 export function checkSchema(
   kind: SavedSchema['kind'],
@@ -89,23 +83,13 @@ export function checkSchema(
 ): { problem: string | null; messages: readonly string[] } {
   try {
     if (kind === 'protobuf') return { problem: null, messages: new MessageTypes(text).names };
-    if (kind === 'json') checkJsonSchema(text);
+    if (kind === 'json') jsonDocument(text);
     else avroDocument(text);
     return { problem: null, messages: [] };
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
     return { problem: error.message, messages: [] };
   }
-}
-
-function checkJsonSchema(text: string): void {
-  try {
-    const schema = parseJson(text);
-    if (isObject(schema) || typeof schema === 'boolean') return;
-  } catch (error) {
-    throw new InvalidSchema(`this is not JSON: ${errorMessage(error)}`, { cause: error });
-  }
-  throw new InvalidSchema('a JSON Schema is an object in braces, true or false');
 }
 
 const compiled = new WeakMap<SavedSchema, Decoder>();
@@ -138,7 +122,7 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
 
 function framedAvroReader(text: string): (bytes: Uint8Array) => DecodedValue {
   const type = avroDocument(text);
-  const [read, readTyped] = [avroReader(type), avroTypedReader(type)];
+  const [read, readTyped] = withinStack(() => [avroReader(type), avroTypedReader(type)] as const);
   const reading = (bytes: Uint8Array, from: number, note: string | null): DecodedValue => ({
     value: read(bytes, from),
     note,
@@ -148,7 +132,9 @@ function framedAvroReader(text: string): (bytes: Uint8Array) => DecodedValue {
     if (bytes[0] !== 0 || bytes.length < framingBytes) return reading(bytes, 0, null);
     // An unframed value can also start with a zero byte. Try the framed form first, since it is more common.
     try {
-      return reading(bytes, framingBytes, `schema id ${schemaId(bytes)}`);
+      const note = `schema id ${schemaId(bytes)}`;
+      if (type.kind === 'bytes') return reading(withLength(bytes.subarray(framingBytes)), 0, note);
+      return reading(bytes, framingBytes, note);
     } catch (framed) {
       if (!(framed instanceof SchemaProblem)) throw framed;
       try {
@@ -164,8 +150,8 @@ function framedAvroReader(text: string): (bytes: Uint8Array) => DecodedValue {
 function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValue {
   const types = new MessageTypes(schema.text, { isMainFirst: schema.isMainFirst === true });
   const reader = new ProtoReader(types);
-  const readFramed = (bytes: Uint8Array): DecodedValue => {
-    const { from, places } = parseProtobufFraming(bytes);
+  return (bytes) => {
+    const { from, places } = parseProtobufFraming(bytes, (indexes) => types.nameAt(indexes));
     const named = places === null ? null : types.nameAt(places);
     // Only registry schemas must match: a pasted schema may order its messages differently from the writer's.
     if (places !== null && named === null && schema.isMainFirst === true) {
@@ -174,34 +160,36 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     const message = types.find(schema.message ?? named);
     return { value: reader.read(bytes, from, message), note: places === null ? null : `schema id ${schemaId(bytes)}` };
   };
-  return (bytes) => {
-    try {
-      return readFramed(bytes);
-    } catch (framed) {
-      if (!(framed instanceof SchemaProblem || framed instanceof InvalidSchema) || bytes[0] !== 0) throw framed;
-      try {
-        // The kafkajs registry client omits the message indexes. Use the selected or first message type.
-        const value = reader.read(bytes, framingBytes, types.find(schema.message));
-        return { value, note: `schema id ${schemaId(bytes)}` };
-      } catch {
-        throw framed;
-      }
-    }
-  };
 }
 
+/** Field 1 has the lowest tag. As a count of message indexes, the same byte means a message nested four deep. */
+const lowestTag = 8;
+
 /**
- * Parses the framing, if any. No Protobuf message starts with a zero byte, so that byte identifies the framing. An
- * empty message may have no message indexes, because the kafkajs registry client omits them.
+ * Parses the framing, if any. No Protobuf message starts with a zero byte, so that byte identifies the framing.
+ *
+ * The kafkajs registry client omits the message indexes, and its messages have the first type. Bytes that could be
+ * either a field or indexes count as indexes only if `nameAt` finds a message for them.
  */
-export function parseProtobufFraming(bytes: Uint8Array): { from: number; places: readonly number[] | null } {
+export function parseProtobufFraming(
+  bytes: Uint8Array,
+  nameAt: (places: readonly number[]) => string | null = () => null,
+): { from: number; places: readonly number[] | null } {
   if (bytes[0] !== 0 || bytes.length < framingBytes) return { from: 0, places: null };
-  if (bytes.length === framingBytes) return { from: framingBytes, places: [0] };
-  const reader = new ByteReader(bytes, framingBytes);
-  const count = Number(reader.zigzag('the message index'));
-  if (count < 0 || count > reader.left) reader.fail(`a message can’t be nested ${count} deep`);
-  const places = Array.from({ length: count }, () => Number(reader.zigzag('the message index')));
-  return { from: reader.at, places: count === 0 ? [0] : places };
+  const withoutIndexes = { from: framingBytes, places: [0] };
+  const first = bytes[framingBytes];
+  if (first === undefined) return withoutIndexes;
+  try {
+    const reader = new ByteReader(bytes, framingBytes);
+    const count = Number(reader.zigzag('the message index'));
+    if (count < 0 || count > reader.left) reader.fail(`a message can’t be nested ${count} deep`);
+    const places = Array.from({ length: count }, () => Number(reader.zigzag('the message index')));
+    if (first >= lowestTag && nameAt(places) === null) return withoutIndexes;
+    return { from: reader.at, places: count === 0 ? [0] : places };
+  } catch (error) {
+    if (error instanceof SchemaProblem && first >= lowestTag) return withoutIndexes;
+    throw error;
+  }
 }
 
 function schemaId(bytes: Uint8Array): number {

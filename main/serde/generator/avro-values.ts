@@ -6,38 +6,40 @@ import { valueOfBranch } from '../schemas/avro/chosen-branch.ts';
 import { logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
 import { hexText } from '../schemas/byte-reader.ts';
 import { isoOfNanoseconds } from '../schemas/date-times.ts';
+import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import type { FieldValues } from './field-values.ts';
+import type { SizeBudget } from './size-budget.ts';
 
-/** Beyond this depth, arrays and maps are empty and nullable values are null. */
-const depthMax = 4;
 const nullShare = 0.1;
 const integerLimits = { int: 2 ** 31 - 1, long: Number.MAX_SAFE_INTEGER } as const;
 
-export function avroValue(type: AvroType, values: FieldValues, name = '', depth = 0): Json {
+export function avroValue(type: AvroType, values: FieldValues, budget: SizeBudget, name = '', depth = 0): Json {
+  budget.spend(type, depth);
+  const isDeep = budget.isDeep(depth);
   const own = typeOf(type);
-  const inner = (item: AvroType, itemName: string): Json => avroValue(item, values, itemName, depth + 1);
+  const inner = (item: AvroType, itemName: string): Json => avroValue(item, values, budget, itemName, depth + 1);
   const logical = logicalTypeOf(own);
+  budget.spendBytes((own.kind === 'fixed' ? own.size : 0) + (logical?.kind === 'decimal' ? logical.scale : 0));
   if (logical !== null) return logicalValue(logical, values, name);
   switch (own.kind) {
     case 'record':
       return new Map(own.fields.map((field) => [field.name, inner(field.type, field.name)]));
     case 'array':
-      return Array.from({ length: depth > depthMax ? 0 : 1 + values.random.below(3) }, () =>
-        inner(own.items, singular(name)),
-      );
+      return Array.from({ length: isDeep ? 0 : 1 + values.random.below(3) }, () => inner(own.items, singular(name)));
     case 'map': {
-      const keys = depth > depthMax ? [] : [values.text('word'), values.text('word')];
+      const keys = isDeep ? [] : [values.text('word'), values.text('word')];
       return new Map(keys.map((key) => [key, inner(own.items, name)]));
     }
     case 'union': {
       const filled = own.branches.filter((branch) => typeOf(branch).kind !== 'null');
       const hasNull = filled.length < own.branches.length;
-      if (hasNull && (filled.length === 0 || depth > depthMax || values.random.next() < nullShare)) return null;
-      const branch = values.pick(filled);
-      const value = avroValue(branch, values, name, depth);
+      if (hasNull && (filled.length === 0 || isDeep || values.random.next() < nullShare)) return null;
+      const branch = values.pick(budget.prefersLeaves(depth) ? shallowest(filled) : filled);
+      const value = avroValue(branch, values, budget, name, depth);
       return filled.length === 1 ? value : valueOfBranch(own.branches, own.branches.indexOf(branch), value);
     }
     case 'enum':
+      if (own.symbols.length === 0) throw new InvalidSchema(`enum ${own.name.name} has no symbols`);
       return values.pick(own.symbols);
     case 'fixed':
       return hexText(values.random.bytes(own.size));
@@ -58,6 +60,21 @@ export function avroValue(type: AvroType, values: FieldValues, name = '', depth 
     case 'string':
       return values.text(name);
   }
+}
+
+/** Prefers the branches that are not records, and then the records that need no further record. */
+function shallowest(branches: readonly AvroType[]): readonly AvroType[] {
+  const plain = branches.filter((branch) => !needsRecord(branch));
+  const flat = branches.filter((branch) => {
+    const own = typeOf(branch);
+    return own.kind === 'record' && !own.fields.some((field) => needsRecord(field.type));
+  });
+  return [plain, flat].find((each) => each.length > 0) ?? branches;
+}
+
+function needsRecord(type: AvroType): boolean {
+  const own = typeOf(type);
+  return own.kind === 'record' || (own.kind === 'union' && own.branches.every(needsRecord));
 }
 
 /** Derives an item name from a collection name, such as `itemId` from `itemIds`. */

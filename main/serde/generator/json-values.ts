@@ -1,40 +1,51 @@
 // Generates a candidate value for a JSON Schema. Combinations of keywords are not fully solved, so the caller validates
 // the value and retries. Pure.
 
-import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../json/json-tree.ts';
+import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../json/json-tree.ts';
 import { mergeSchemas, resolveReference } from '../schemas/json/json-parts.ts';
 import { isoOfNanoseconds } from '../schemas/date-times.ts';
 import { singular } from './avro-values.ts';
 import type { FieldValues } from './field-values.ts';
-import { textMatching } from './pattern-text.ts';
+import { matchesPattern, textMatching } from './pattern-text.ts';
+import type { SizeBudget } from './size-budget.ts';
 
-/** Beyond this depth, only required properties and items are generated. */
-const depthMax = 4;
 const nullShare = 0.1;
+/** How often a duplicate item or property name is drawn again. */
+const redrawsMax = 20;
+const partsMax = 1000;
 
+/** Generates one value. */
 export class JsonValues {
   readonly #root: Json;
+  readonly #values: FieldValues;
+  readonly #budget: SizeBudget;
+  readonly #usesExamples: boolean;
 
-  constructor(root: Json) {
+  constructor(root: Json, values: FieldValues, budget: SizeBudget, usesExamples: boolean) {
     this.#root = root;
+    this.#values = values;
+    this.#budget = budget;
+    this.#usesExamples = usesExamples;
   }
 
-  value(values: FieldValues, name = ''): Json {
-    return this.#value(this.#root, values, name, 0);
+  value(name: string): Json {
+    return this.#value(this.#root, name, 0);
   }
 
-  #value(schema: Json, values: FieldValues, name: string, depth: number): Json {
-    const whole = this.#resolved(schema, values, depth);
+  #value(schema: Json, name: string, depth: number): Json {
+    const values = this.#values;
+    this.#budget.spend(schema, depth);
+    const whole = this.#resolved(schema, depth);
     if (whole.has('const')) return whole.get('const') ?? null;
-    for (const keyword of ['enum', 'examples']) {
+    for (const keyword of this.#usesExamples ? ['enum', 'examples'] : ['enum']) {
       const choices = whole.get(keyword);
       if (isArray(choices) && choices.length > 0) return values.pick(choices);
     }
     switch (typeFor(whole, values)) {
       case 'object':
-        return this.#object(whole, values, depth);
+        return this.#object(whole, depth);
       case 'array':
-        return this.#array(whole, values, name, depth);
+        return this.#array(whole, name, depth);
       case 'integer':
         return numberFor(whole, values, name, true);
       case 'number':
@@ -44,58 +55,122 @@ export class JsonValues {
       case 'null':
         return null;
       default:
-        return textFor(whole, values, name);
+        return this.#text(whole, name);
     }
+  }
+
+  #text(schema: JsonObject, name: string): string {
+    this.#budget.spendBytes(limitOf(schema, 'minLength') ?? 0);
+    const text = textFor(schema, this.#values, name);
+    if (schema.has('pattern')) this.#budget.spendBytes(text.length);
+    return text;
   }
 
   /** Merges the schema with its `$ref`, its `allOf` parts and one randomly chosen branch of `anyOf` and `oneOf`. */
-  #resolved(schema: Json, values: FieldValues, depth: number, steps = 0): JsonObject {
-    if (!isObject(schema) || steps > 50) return new Map();
-    const { allOf, anyOf, oneOf, $ref } = Object.fromEntries(schema) as Readonly<Record<string, Json | undefined>>;
-    const parts: Json[] = isArray(allOf) ? [...allOf] : [];
-    if (typeof $ref === 'string') parts.push(resolveReference(this.#root, $ref));
-    for (const choices of [anyOf, oneOf]) {
-      if (!isArray(choices) || choices.length === 0) continue;
-      const filled = choices.filter((each) => !(isObject(each) && each.get('type') === 'null'));
-      const hasNull = filled.length < choices.length;
-      const isNull = hasNull && (filled.length === 0 || depth > depthMax || values.random.next() < nullShare);
-      parts.push(isNull ? new Map([['type', 'null']]) : values.pick(filled));
+  #resolved(schema: Json, depth: number, seen = new Set<Json>()): JsonObject {
+    if (!isObject(schema) || seen.has(schema) || seen.size > partsMax) return new Map();
+    seen.add(schema);
+    const [all, reference] = [schema.get('allOf'), schema.get('$ref')];
+    const parts: Json[] = isArray(all) ? [...all] : [];
+    if (typeof reference === 'string') parts.push(resolveReference(this.#root, reference));
+    for (const choices of [schema.get('anyOf'), schema.get('oneOf')]) {
+      if (isArray(choices) && choices.length > 0) parts.push(this.#alternative(choices, depth));
     }
-    return parts.reduce<JsonObject>(
-      (whole, part) => mergeSchemas(whole, this.#resolved(part, values, depth, steps + 1)),
-      schema,
+    return parts.reduce<JsonObject>((whole, part) => mergeSchemas(whole, this.#resolved(part, depth, seen)), schema);
+  }
+
+  #alternative(choices: readonly Json[], depth: number): Json {
+    const filled = choices.filter((each) => !(isObject(each) && each.get('type') === 'null'));
+    const hasNull = filled.length < choices.length;
+    if (hasNull && (filled.length === 0 || this.#budget.isDeep(depth) || this.#values.random.next() < nullShare)) {
+      return new Map([['type', 'null']]);
+    }
+    const leaves = this.#budget.prefersLeaves(depth) ? filled.filter((each) => this.#isLeaf(each)) : [];
+    return this.#values.pick(leaves.length > 0 ? leaves : filled);
+  }
+
+  /** Whether no required property refers to another schema, which could be a recursive one. */
+  #isLeaf(choice: Json): boolean {
+    const reference = isObject(choice) ? choice.get('$ref') : undefined;
+    const schema = typeof reference === 'string' ? resolveReference(this.#root, reference) : choice;
+    if (!isObject(schema)) return true;
+    const required = requiredNames(schema);
+    return !entriesOf(schema, 'properties').some(
+      ([name, each]) => required.has(name) && printJson(each).includes('"$ref"'),
     );
   }
 
-  #object(schema: JsonObject, values: FieldValues, depth: number): Json {
-    const properties = schema.get('properties');
-    const required = schema.get('required');
-    const isNeeded = (name: string): boolean => isArray(required) && required.includes(name);
-    const members = isObject(properties) ? [...properties] : [];
+  #object(schema: JsonObject, depth: number): Json {
+    const required = requiredNames(schema);
+    const members = entriesOf(schema, 'properties').filter(([, each]) => each !== false);
+    const least = limitOf(schema, 'minProperties') ?? 0;
+    const most = limitOf(schema, 'maxProperties') ?? Infinity;
+    let optional = (this.#budget.isDeep(depth) ? least : most) - required.size;
     const made = new Map<string, Json>();
     for (const [name, each] of members) {
-      if (each === false || (depth > depthMax && !isNeeded(name))) continue;
-      made.set(name, this.#value(each, values, name, depth + 1));
+      if (required.has(name) || optional-- > 0) made.set(name, this.#value(each, name, depth + 1));
     }
-    const rest = schema.get('additionalProperties') ?? true;
-    for (const name of isArray(required) ? required : []) {
-      if (typeof name === 'string' && !made.has(name)) made.set(name, this.#value(rest, values, name, depth + 1));
+    for (const name of required) {
+      if (!made.has(name)) made.set(name, this.#value(undeclaredSchema(schema, name), name, depth + 1));
     }
-    if (members.length === 0 && isObject(rest)) made.set(values.text('word'), this.#value(rest, values, '', depth + 1));
+    const isMap = isObject(schema.get('additionalProperties')) || schema.has('patternProperties');
+    const extra = members.length === 0 && isMap && !this.#budget.prefersLeaves(depth) ? 1 : 0;
+    const wanted = Math.min(most, Math.max(least, made.size + extra));
+    for (let redraws = 0; made.size < wanted && redraws < redrawsMax;) {
+      const name = this.#propertyName(schema, redraws === 0 ? '' : String(made.size), depth);
+      const each = undeclaredSchema(schema, name);
+      redraws = made.has(name) || each === false ? redraws + 1 : 0;
+      if (redraws === 0) made.set(name, this.#value(each, '', depth + 1));
+    }
     return made;
   }
 
-  #array(schema: JsonObject, values: FieldValues, name: string, depth: number): Json {
-    const [items, prefix] = [schema.get('items'), schema.get('prefixItems')];
+  /** Draws a name for a property that the schema does not declare. */
+  #propertyName(schema: JsonObject, suffix: string, depth: number): string {
+    const [names, patterns] = [schema.get('propertyNames'), entriesOf(schema, 'patternProperties')];
+    const name = isObject(names) ? this.#value(new Map([...names, ['type', 'string']]), 'word', depth) : null;
+    if (typeof name === 'string') return name;
+    const matching = patterns.length > 0 ? textMatching(this.#values.pick(patterns)[0], this.#values.random) : null;
+    return matching ?? `${this.#values.text('word')}${suffix}`;
+  }
+
+  #array(schema: JsonObject, name: string, depth: number): Json {
+    const [items, prefix, contains] = [schema.get('items'), schema.get('prefixItems'), schema.get('contains')];
     const first = isArray(prefix) ? prefix : isArray(items) ? items : [];
     const rest = isArray(items) ? (schema.get('additionalItems') ?? true) : (items ?? true);
-    const least = Math.max(limitOf(schema, 'minItems') ?? 0, first.length);
-    const most = limitOf(schema, 'maxItems') ?? Infinity;
-    const wanted = depth > depthMax ? least : Math.max(least, first.length > 0 ? 0 : 1 + values.random.below(3));
-    return Array.from({ length: Math.min(most, wanted) }, (_, index) =>
-      this.#value(first[index] ?? rest, values, singular(name), depth + 1),
-    );
+    const contained = contains === undefined ? 0 : (limitOf(schema, 'minContains') ?? 1);
+    const least = Math.max(limitOf(schema, 'minItems') ?? 0, first.length + contained);
+    const isShort = this.#budget.isDeep(depth) || first.length > 0;
+    const usual = isShort ? 0 : 1 + this.#values.random.below(3);
+    const wanted = Math.min(limitOf(schema, 'maxItems') ?? Infinity, Math.max(least, rest === false ? 0 : usual));
+    const containing: Json = new Map([['allOf', [rest, contains ?? true]]]);
+    const seen = schema.get('uniqueItems') === true ? new Set<string>() : null;
+    const made: Json[] = [];
+    for (let redraws = 0; made.length < wanted && redraws < redrawsMax;) {
+      const each = first[made.length] ?? (made.length < first.length + contained ? containing : rest);
+      // Some names always give the same value within a message, such as "email". A duplicate is drawn without its name.
+      const item = this.#value(each, redraws < 2 ? singular(name) : 'item number', depth + 1);
+      redraws = seen !== null && seen.size === seen.add(printJson(item)).size ? redraws + 1 : 0;
+      if (redraws === 0) made.push(item);
+    }
+    return made;
   }
+}
+
+function entriesOf(schema: JsonObject, keyword: string): readonly (readonly [string, Json])[] {
+  const map = schema.get(keyword);
+  return isObject(map) ? [...map] : [];
+}
+
+function requiredNames(schema: JsonObject): ReadonlySet<string> {
+  const required = schema.get('required');
+  return new Set(isArray(required) ? required.filter((name) => typeof name === 'string') : []);
+}
+
+/** Returns the schema of a property that `properties` does not list. */
+function undeclaredSchema(schema: JsonObject, name: string): Json {
+  const matching = entriesOf(schema, 'patternProperties').find(([pattern]) => matchesPattern(pattern, name));
+  return matching?.[1] ?? schema.get('additionalProperties') ?? true;
 }
 
 function typeFor(schema: JsonObject, values: FieldValues): string {
@@ -107,7 +182,8 @@ function typeFor(schema: JsonObject, values: FieldValues): string {
       ? 'null'
       : String(values.pick(filled));
   }
-  if (schema.has('properties') || schema.has('required') || schema.has('additionalProperties')) return 'object';
+  const objectKeywords = ['properties', 'required', 'additionalProperties', 'patternProperties', 'minProperties'];
+  if (objectKeywords.some((keyword) => schema.has(keyword))) return 'object';
   if (schema.has('items') || schema.has('prefixItems') || schema.has('minItems')) return 'array';
   return schema.has('minimum') || schema.has('maximum') || schema.has('multipleOf') ? 'number' : 'string';
 }

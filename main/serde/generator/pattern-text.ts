@@ -5,14 +5,25 @@ import type { Random } from './field-values.ts';
 
 /** The maximum number of repetitions for `*` and `+`. */
 const repeatsMax = 5;
+/** Limits the repetitions in one text, because nested counts like `(a{1000}){1000}` multiply. */
+const totalRepeatsMax = 100_000;
 
 /** Returns null if the pattern uses unsupported syntax, such as a lookahead, or the result does not match. */
 export function textMatching(pattern: string, random: Random): string | null {
   try {
     const text = new PatternReader(pattern, random).text();
-    return new RegExp(pattern, 'u').test(text) ? text : null;
+    return matchesPattern(pattern, text) ? text : null;
   } catch {
     return null;
+  }
+}
+
+/** Returns false for an invalid pattern, which the validator then reports. */
+export function matchesPattern(pattern: string, text: string): boolean {
+  try {
+    return new RegExp(pattern, 'u').test(text);
+  } catch {
+    return false;
   }
 }
 
@@ -33,6 +44,7 @@ class PatternReader {
   readonly #pattern: string;
   readonly #random: Random;
   #at = 0;
+  #repeats = 0;
 
   constructor(pattern: string, random: Random) {
     this.#pattern = pattern;
@@ -89,7 +101,13 @@ class PatternReader {
     // Skip the lazy modifier, which does not change the set of matching strings.
     this.#takes('?');
     const [min, max] = range;
-    return () => Array.from({ length: min + this.#random.below(max - min + 1) }, make).join('');
+    return () => {
+      const drawn = min + this.#random.below(max - min + 1);
+      const length = this.#repeats + drawn > totalRepeatsMax ? min : drawn;
+      this.#repeats += length;
+      if (this.#repeats > 2 * totalRepeatsMax) this.#fail();
+      return Array.from({ length }, make).join('');
+    };
   }
 
   #atom(): Make {

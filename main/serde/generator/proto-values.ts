@@ -7,11 +7,9 @@ import type { MessageField, MessageType, ScalarName, ValueType } from '../schema
 import { wrappedScalar } from '../schemas/protobuf/proto-reader.ts';
 import { singular } from './avro-values.ts';
 import type { FieldValues } from './field-values.ts';
+import type { SizeBudget } from './size-budget.ts';
 
-/** Beyond this depth, nested messages are generated only if they are required. */
-const depthMax = 4;
-
-export function protoValue(type: MessageType, values: FieldValues, name = '', depth = 0): Json {
+export function protoValue(type: MessageType, values: FieldValues, budget: SizeBudget, name = '', depth = 0): Json {
   const plain = wellKnownValue(type.fullName, values, name);
   if (plain !== undefined) return plain;
   const fields = [...type.fields.values()];
@@ -23,24 +21,30 @@ export function protoValue(type: MessageType, values: FieldValues, name = '', de
   const isThere = (field: MessageField): boolean =>
     field.isRequired ||
     ((field.oneof === null || oneofs.get(field.oneof) === field) &&
-      (depth <= depthMax || field.type.kind !== 'message') &&
+      (!budget.isDeep(depth) || field.type.kind !== 'message') &&
       !(field.type.kind === 'message' && field.type.fullName === 'google.protobuf.Any'));
-  return new Map(fields.filter(isThere).map((field) => [field.name, fieldValue(field, values, depth + 1)]));
+  return new Map(fields.filter(isThere).map((field) => [field.name, fieldValue(field, values, budget, depth + 1)]));
 }
 
-function fieldValue({ name, type, mapKey, isRepeated }: MessageField, values: FieldValues, depth: number): Json {
+function fieldValue(field: MessageField, values: FieldValues, budget: SizeBudget, depth: number): Json {
+  const { name, type, mapKey, isRepeated } = field;
+  const one = (itemName: string): Json => {
+    budget.spend(field, depth);
+    return type.kind === 'message'
+      ? protoValue(type, values, budget, itemName, depth)
+      : plainValue(type, values, itemName);
+  };
   if (mapKey !== null) {
     const keys = [0, 1].map(() =>
       mapKey === 'string' ? values.text('word') : printJson(scalarValue(mapKey, values, 'id')),
     );
-    return new Map(keys.map((key) => [key, oneValue(type, values, name, depth)]));
+    return new Map(keys.map((key) => [key, one(name)]));
   }
-  if (!isRepeated) return oneValue(type, values, name, depth);
-  return Array.from({ length: 1 + values.random.below(3) }, () => oneValue(type, values, singular(name), depth));
+  if (!isRepeated) return one(name);
+  return Array.from({ length: 1 + values.random.below(3) }, () => one(singular(name)));
 }
 
-function oneValue(type: ValueType, values: FieldValues, name: string, depth: number): Json {
-  if (type.kind === 'message') return protoValue(type, values, name, depth);
+function plainValue(type: Exclude<ValueType, MessageType>, values: FieldValues, name: string): Json {
   if (type.kind === 'scalar') return scalarValue(type.name, values, name);
   // Skip enum value 0, which by convention means "unspecified".
   const names = [...type.names].filter(([number]) => number !== 0).map(([, each]) => each);

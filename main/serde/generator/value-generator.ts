@@ -1,21 +1,25 @@
 // Generates values that conform to a schema and suit its field names. The same random sequence produces the same
 // values. Pure.
 
-import { parseJson, type Json } from '../json/json-tree.ts';
+import type { Json } from '../json/json-tree.ts';
 import { avroDocument } from '../schemas/avro/avro-document.ts';
-import { InvalidSchema } from '../schemas/invalid-schema.ts';
+import { InvalidSchema, withinStack } from '../schemas/invalid-schema.ts';
 import { jsonChecker } from '../schemas/json/json-checker.ts';
+import { jsonDocument } from '../schemas/json/json-document.ts';
 import { protoTypes, type WritingSchema } from '../schemas/message-writer.ts';
 import { ValueProblem } from '../schemas/value-problem.ts';
 import { avroValue } from './avro-values.ts';
 import { FieldValues, type Random } from './field-values.ts';
 import { JsonValues } from './json-values.ts';
 import { protoValue } from './proto-values.ts';
+import { withinBudget } from './size-budget.ts';
 
 export type GenerateValue = (random: Random) => Json;
 
 /** Candidates for a JSON Schema can violate combinations of keywords, so generation is retried. */
-const attemptsMax = 20;
+const attemptsMax = 30;
+/** Some schemas have examples that they do not allow, and some allow only one of their optional properties. */
+const [withoutExamplesFrom, minimalFrom] = [20, 25];
 
 /**
  * `message` is the Protobuf message type, or null for the first one. `name` serves as the field name of a top-level
@@ -26,24 +30,29 @@ export function valueGenerator(schema: WritingSchema, message: string | null, na
   switch (kind) {
     case 'AVRO': {
       const type = avroDocument(text);
-      return (random) => avroValue(type, new FieldValues(random), name);
+      return (random) => withinBudget((budget) => avroValue(type, new FieldValues(random), budget, name));
     }
     case 'PROTOBUF': {
       const type = protoTypes(schema).find(message);
-      return (random) => protoValue(type, new FieldValues(random));
+      return (random) => withinBudget((budget) => protoValue(type, new FieldValues(random), budget));
     }
     case 'JSON': {
-      const values = new JsonValues(parseJson(text));
+      const root = jsonDocument(text);
       const check = jsonChecker(text);
-      return (random) => checked(() => values.value(new FieldValues(random), name), check);
+      const candidate = (random: Random, attempt: number): Json =>
+        withinBudget(
+          (budget) => new JsonValues(root, new FieldValues(random), budget, attempt < withoutExamplesFrom).value(name),
+          attempt >= minimalFrom,
+        );
+      return (random) => withinStack(() => checked((attempt) => candidate(random, attempt), check));
     }
   }
 }
 
-function checked(make: () => Json, check: (value: Json) => void): Json {
+function checked(make: (attempt: number) => Json, check: (value: Json) => void): Json {
   let problem: ValueProblem | null = null;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const value = make();
+    const value = make(attempt);
     try {
       check(value);
       return value;

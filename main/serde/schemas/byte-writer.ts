@@ -18,6 +18,11 @@ export class ByteWriter {
     return this.#bytes.slice(0, this.#length);
   }
 
+  /** Returns a copy of the bytes written since the length was `start`. */
+  writtenFrom(start: number): Uint8Array<ArrayBuffer> {
+    return this.#bytes.slice(start, this.#length);
+  }
+
   /** Discards everything after `length`. */
   cutTo(length: number): void {
     this.#length = length;

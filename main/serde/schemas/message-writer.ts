@@ -5,6 +5,8 @@ import { parseJson, printJson, type Json } from '../json/json-tree.ts';
 import { avroDocument } from './avro/avro-document.ts';
 import { avroToEditableJson } from './avro/avro-editing.ts';
 import { avroWriter } from './avro/avro-writer.ts';
+import { withoutLength } from './avro/raw-bytes.ts';
+import { withinStack } from './invalid-schema.ts';
 import { jsonChecker } from './json/json-checker.ts';
 import { MessageTypes } from './protobuf/message-types.ts';
 import { protoWriter } from './protobuf/proto-writer.ts';
@@ -13,6 +15,8 @@ export type WritingSchema = {
   readonly kind: 'AVRO' | 'PROTOBUF' | 'JSON';
   /** The schema text, including all referenced schemas. */
   readonly text: string;
+  /** The registry's schema id. Null or absent if messages are written without framing. */
+  readonly id?: number | null;
   /**
    * Protobuf only. If true (the default), the first file is the main one, as in a registry. If false, the main file is
    * the one that no other file uses.
@@ -55,7 +59,11 @@ export function messageWriter(schema: WritingSchema): MessageWriter {
     case 'AVRO': {
       const type = avroDocument(text);
       const write = avroWriter(type);
-      return { ...withoutMessages, writing: () => ({ write, places: null }), toEdit: avroToEditableJson(type) };
+      if (type.kind === 'bytes' && typeof schema.id === 'number') {
+        return { ...withoutMessages, writing: () => ({ write: (value) => withoutLength(write(value)), places: null }) };
+      }
+      const toEdit = withinStack(() => avroToEditableJson(type));
+      return { ...withoutMessages, writing: () => ({ write, places: null }), toEdit };
     }
     case 'PROTOBUF': {
       const types = protoTypes(schema);

@@ -16,7 +16,7 @@ const registryTypes: Readonly<Record<string, string>> = { AVRO: 'Avro', PROTOBUF
  * Splits the text into schemas and unwraps registry responses. Throws InvalidSchema for a response in another schema
  * format.
  */
-export function schemaTexts(text: string, language: 'Avro' | 'Protobuf'): readonly SchemaText[] {
+export function schemaTexts(text: string, language: 'Avro' | 'Protobuf' | 'JSON Schema'): readonly SchemaText[] {
   const documents = /^\s*["{[]/.test(text) ? documentsOf(text) : [text];
   return documents.map((document) => {
     const { schema, references, language: own } = unwrapped(document);
@@ -52,7 +52,7 @@ function unwrapped(document: string): Unwrapped {
   if (typeof value === 'string') return /[{[\s]/.test(value) ? { ...plain, schema: value } : plain;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return plain;
   const { schema, schemaType, references } = value as Readonly<Record<string, unknown>>;
-  if (typeof schema !== 'string') return plain;
+  if (typeof schema !== 'string' || 'type' in value || 'properties' in value) return plain;
   const names = Array.isArray(references) ? references.map((each) => String((each as { name?: unknown }).name)) : [];
   return { schema, references: names, language: registryTypes[String(schemaType ?? 'AVRO')] ?? null };
 }

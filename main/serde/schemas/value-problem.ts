@@ -30,8 +30,12 @@ export function pathText(path: ValuePath): string {
 export class PathTracker {
   #path: (string | number)[] = [];
 
+  get path(): ValuePath {
+    return [...this.#path];
+  }
+
   fail(reason: string): never {
-    throw new ValueProblem([...this.#path], reason);
+    throw new ValueProblem(this.path, reason);
   }
 
   within<Result>(part: string | number, write: () => Result): Result {

@@ -10,12 +10,8 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import { schemaTextMax } from '../../../main/contract/endpoints/messages.ts';
-  import {
-    checkSchema,
-    savedKindOf,
-    type SavedSchema,
-    savedKindLabels,
-  } from '../../../main/serde/decoders/schema-decoders.ts';
+  import { checkSchema, type SavedSchema, savedKindLabels } from '../../../main/serde/decoders/schema-decoders.ts';
+  import { savedKindOf } from '../../../main/serde/schemas/schema-files.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: (name: string) => void } = $props();
   const { schemas } = getPage();
@@ -25,14 +21,19 @@
   let text = $state('');
   let message = $state<string | null>(null);
   const empty = $derived(text.trim() === '');
-  const checked = $derived(empty ? { problem: null, messages: [] } : checkSchema(kind, text));
+  const tooLong = $derived(text.length > schemaTextMax);
+  const checked = $derived(empty || tooLong ? { problem: null, messages: [] } : checkSchema(kind, text));
   const nameProblem = $derived(
     name !== '' && !/^[\w.-]{1,80}$/.test(name) ? 'Letters, digits, dots, dashes and underscores; at most 80.' : null,
   );
-  const tooLong = $derived(text.length > schemaTextMax);
+  const limit = `A saved schema can have at most ${schemaTextMax / 1024 / 1024} MB.`;
+  /** The name of the chosen file if it was too large to read. */
+  let refusedFile = $state<string | null>(null);
 
   async function load(file: File | undefined): Promise<void> {
     if (!file) return;
+    refusedFile = file.size > schemaTextMax ? file.name : null;
+    if (refusedFile !== null) return;
     text = await readText(file);
     kind = savedKindOf(file.name, text);
     if (name === '') name = file.name.replace(/\.(avsc|proto|json|txt)$/i, '').replaceAll(/[^\w.-]/g, '-');
@@ -104,13 +105,14 @@
       <label class="file"
         >From a file: <input
           type="file"
-          accept=".avsc,.json,.proto,.txt"
+          accept=".avsc,.avdl,.json,.proto,.txt"
           onchange={(event) => void load(event.currentTarget.files?.[0])}
         /></label
       >
     </div>
     <CodeEditor bind:text language="json" label="Schema" height={220} />
-    {#if tooLong}<p class="problem" role="alert">A schema has at most {schemaTextMax / 1024} KB.</p>
+    {#if refusedFile !== null}<p class="problem" role="alert">{refusedFile} is too large. {limit}</p>{/if}
+    {#if tooLong}<p class="problem" role="alert">{limit}</p>
     {:else if checked.problem}<p class="problem" role="alert">It can’t be used: {checked.problem}.</p>{/if}
   </DialogForm>
 </Dialog>

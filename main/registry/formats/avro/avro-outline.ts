@@ -1,7 +1,7 @@
 // Flattens an Avro schema into a list of fields, for describing changes. Pure.
 
 import { JsonNumber, printJson } from '../../../serde/json/json-tree.ts';
-import type { OutlinePart } from '../outline.ts';
+import { distinctParts, OutlineWalk, type OutlinePart } from '../outline.ts';
 import {
   fullName,
   typeOf,
@@ -13,27 +13,26 @@ import {
 
 export function avroOutline(root: AvroType): readonly OutlinePart[] {
   const own = typeOf(root);
-  const parts = fieldsOf(own, '', new Set());
+  const parts = distinctParts(fieldsOf(own, '', new OutlineWalk()));
   return own.kind === 'record' ? parts : [part('the schema', own, null), ...parts];
 }
 
-/** `inside` holds the enclosing records, to stop at recursive types. */
-function fieldsOf(type: AvroType, path: string, inside: ReadonlySet<Named>): readonly OutlinePart[] {
+function fieldsOf(type: AvroType, path: string, walk: OutlineWalk<Named>): readonly OutlinePart[] {
   const own = typeOf(type);
+  const below = (name: string): string => (path === '' ? name : `${path}.${name}`);
   switch (own.kind) {
     case 'array':
     case 'map':
-      return fieldsOf(own.items, path, inside);
+      return fieldsOf(own.items, path, walk);
     case 'union':
-      return own.branches.flatMap((branch) => fieldsOf(branch, path, inside));
-    case 'record': {
-      if (inside.has(own)) return [];
-      const around = new Set([...inside, own]);
-      return own.fields.flatMap((field) => {
-        const name = path === '' ? field.name : `${path}.${field.name}`;
-        return [part(name, field.type, field), ...fieldsOf(field.type, name, around)];
-      });
-    }
+      return own.branches.flatMap((branch) => fieldsOf(branch, path, walk));
+    case 'record':
+      return walk.expand(own, () =>
+        own.fields.flatMap((field) => [
+          part(below(field.name), field.type, field),
+          ...fieldsOf(field.type, below(field.name), walk),
+        ]),
+      );
     default:
       return [];
   }

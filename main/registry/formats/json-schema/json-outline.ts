@@ -1,25 +1,24 @@
 // Flattens a JSON Schema into a list of properties, for describing changes. Pure.
 
-import type { OutlinePart } from '../outline.ts';
+import { distinctParts, OutlineWalk, type OutlinePart } from '../outline.ts';
 import type { SchemaNode, Subschema } from './schema-node.ts';
 
 export function jsonOutline(root: Subschema): readonly OutlinePart[] {
   const node = root.node();
   const itself = { key: '', name: 'the schema', text: nodeText(node), unit: null };
-  return [itself, ...propertiesOf(node, '', new Set())];
+  return distinctParts([itself, ...propertiesOf(node, '', new OutlineWalk())]);
 }
 
-/** `inside` holds the enclosing schemas, to stop at recursive ones. */
-function propertiesOf(node: SchemaNode, path: string, inside: ReadonlySet<SchemaNode>): readonly OutlinePart[] {
-  if (inside.has(node)) return [];
-  const around = new Set([...inside, node]);
-  if (node.kind === 'combined') return node.parts.flatMap((part) => propertiesOf(part.node(), path, around));
-  if (node.kind === 'array') return node.items === null ? [] : propertiesOf(node.items.node(), path, around);
-  if (node.kind !== 'object') return [];
-  return [...node.properties].flatMap(([key, schema]) => {
-    const name = path === '' ? key : `${path}.${key}`;
-    const text = `${nodeText(schema.node())}${node.required.has(key) ? ', required' : ''}`;
-    return [{ key: name, name, text, unit: null }, ...propertiesOf(schema.node(), name, around)];
+function propertiesOf(node: SchemaNode, path: string, walk: OutlineWalk<SchemaNode>): readonly OutlinePart[] {
+  if (node.kind !== 'combined' && node.kind !== 'array' && node.kind !== 'object') return [];
+  return walk.expand(node, () => {
+    if (node.kind === 'combined') return node.parts.flatMap((part) => propertiesOf(part.node(), path, walk));
+    if (node.kind === 'array') return node.items === null ? [] : propertiesOf(node.items.node(), path, walk);
+    return [...node.properties].flatMap(([key, schema]) => {
+      const name = path === '' ? key : `${path}.${key}`;
+      const text = `${nodeText(schema.node())}${node.required.has(key) ? ', required' : ''}`;
+      return [{ key: name, name, text, unit: null }, ...propertiesOf(schema.node(), name, walk)];
+    });
   });
 }
 

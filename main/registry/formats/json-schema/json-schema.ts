@@ -2,6 +2,7 @@
 
 import { isArray, isObject, JsonNumber, parseJson, printJson, type Json } from '../../../serde/json/json-tree.ts';
 import { asBigDecimal } from '../../../serde/schemas/java-numbers.ts';
+import { bundledSchema } from '../../../serde/schemas/json/json-bundle.ts';
 import { InvalidSchema, type ParsedSchema, type ParseOptions, type ResolvedReference } from '../parsed-schema.ts';
 import { jsonIncompatibilities } from './json-compatibility.ts';
 import { jsonOutline } from './json-outline.ts';
@@ -31,10 +32,8 @@ class JsonSchema implements ParsedSchema {
   }
 
   standalone(): string {
-    if (this.#references.length === 0 || !isObject(this.#document)) return this.canonical;
-    const own = this.#document.get('$defs');
-    const all = new Map([...(isObject(own) ? own : []), ...this.#references.map(withAddress)]);
-    return printJson(new Map([...this.#document, ['$defs', all]]));
+    if (this.#references.length === 0) return this.canonical;
+    return printJson(bundledSchema(this.#document, this.#references));
   }
 
   meaning(): string {
@@ -54,23 +53,6 @@ class JsonSchema implements ParsedSchema {
 /** Throws InvalidSchema, or JsonProblem if the text is not JSON. */
 export function parseJsonSchema(text: string, options: ParseOptions): ParsedSchema {
   return new JsonSchema(text, options);
-}
-
-/**
- * Gives a reference the `$id` that `$ref` uses for it. A schema with a different `$id` is wrapped, so that both
- * resolve.
- */
-function withAddress({ name, schema }: ResolvedReference): readonly [string, Json] {
-  const json = parseJson(schema);
-  const own = isObject(json) ? (json.get('$id') ?? json.get('id')) : undefined;
-  if (isObject(json) && (own === undefined || own === name)) return [name, new Map([['$id', name], ...json])];
-  return [
-    name,
-    new Map<string, Json>([
-      ['$id', name],
-      ['allOf', [json]],
-    ]),
-  ];
 }
 
 function withNumbers(value: Json): Json {

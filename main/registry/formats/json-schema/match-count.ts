@@ -1,21 +1,55 @@
 // Pairs the alternatives of two schemas. Pure.
 
-/** Returns the size of a maximum bipartite matching (Kuhn's algorithm). */
-export function matchCount<Item>(
+/**
+ * Returns the size of a maximum bipartite matching. Most alternatives do not change between versions, so each is first
+ * paired with the one that has the same text, or else the same position. Only the rest is compared with every other.
+ */
+export function matchCount<Item extends { readonly text: string }>(
   was: readonly Item[],
   is: readonly Item[],
   fits: (a: Item, b: Item) => boolean,
 ): number {
-  const partners = was.map((one) => is.flatMap((other, index) => (fits(one, other) ? [index] : [])));
-  const takenBy = new Map<number, number>();
-  const place = (one: number, tried: Set<number>): boolean =>
-    (partners[one] ?? []).some((other) => {
-      if (tried.has(other)) return false;
-      tried.add(other);
-      const holder = takenBy.get(other);
-      if (holder !== undefined && !place(holder, tried)) return false;
-      takenBy.set(other, one);
-      return true;
-    });
-  return was.filter((_, index) => place(index, new Set())).length;
+  const holders = new Map<Item, Item>();
+  const byText = new Map(is.map((other) => [other.text, other]));
+  const pair = (one: Item, other: Item | undefined): boolean => {
+    if (other === undefined || holders.has(other) || !fits(one, other)) return false;
+    holders.set(other, one);
+    return true;
+  };
+  const changed = [...was.entries()].filter(([, one]) => !pair(one, byText.get(one.text)));
+  const unpaired = changed.filter(([index, one]) => !pair(one, is[index]));
+  for (const [, one] of unpaired) if (holders.size < is.length) augment(one, is, holders, fits);
+  return holders.size;
+}
+
+/** A candidate for a new partner. It was reached because `from` can take over its current partner. */
+type Step<Item> = { readonly one: Item; readonly current: Item | null; readonly from: Step<Item> | null };
+
+/** Searches breadth-first for a chain of changes of partner that frees one for `start`, and applies it. */
+function augment<Item>(
+  start: Item,
+  is: readonly Item[],
+  holders: Map<Item, Item>,
+  fits: (a: Item, b: Item) => boolean,
+): void {
+  const steps: Step<Item>[] = [{ one: start, current: null, from: null }];
+  const reached = new Set<Item>();
+  for (const step of steps) {
+    // Query the whole row. `fits` is optimistic about a new pair, so stopping at the first would refute one per round.
+    const partners = is.filter((other) => !reached.has(other) && fits(step.one, other));
+    for (const other of partners) {
+      const holder = holders.get(other);
+      if (holder === undefined) return reassign(step, other, holders);
+      reached.add(other);
+      steps.push({ one: holder, current: other, from: step });
+    }
+  }
+}
+
+function reassign<Item>(last: Step<Item>, free: Item, holders: Map<Item, Item>): void {
+  let partner: Item | null = free;
+  for (let step: Step<Item> | null = last; step !== null && partner !== null; step = step.from) {
+    holders.set(partner, step.one);
+    partner = step.current;
+  }
 }

@@ -3,7 +3,7 @@
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
-import { JsonDocuments, type JsonLocation } from './json-documents.ts';
+import { JsonDocuments, type JsonLocation } from '../../../serde/schemas/json/json-documents.ts';
 import { validateKeywords, draftOf, type Draft } from './keyword-forms.ts';
 import {
   limitKeywords,

@@ -87,6 +87,7 @@ const shapes = {
     php_namespace: [41, 'text?'],
     php_metadata_namespace: [44, 'text?'],
     ruby_package: [45, 'text?'],
+    features: [50, 'features?'],
   },
   messageOptions: {
     message_set_wire_format: [1, 'flag?'],
@@ -105,6 +106,15 @@ const shapes = {
     weak: [10, 'flag?'],
     debug_redact: [16, 'flag?'],
     retention: [17, 'number?'],
+    features: [21, 'features?'],
+  },
+  features: {
+    field_presence: [1, 'number?'],
+    enum_type: [2, 'number?'],
+    repeated_field_encoding: [3, 'number?'],
+    utf8_validation: [4, 'number?'],
+    message_encoding: [5, 'number?'],
+    json_format: [6, 'number?'],
   },
   enumOptions: {
     allow_alias: [2, 'flag?'],
@@ -195,7 +205,7 @@ function fieldsOf(shape: ShapeName): readonly Field[] {
   return fields;
 }
 
-export function optionsOf(kind: OptionsName): readonly Pick<Field, 'name' | 'type'>[] {
+export function optionsOf(kind: OptionsName | 'features'): readonly Pick<Field, 'name' | 'type'>[] {
   return fieldsOf(kind);
 }
 

@@ -2,6 +2,7 @@
 // not their names. Pure.
 
 import { optionsOf, type NewDescriptor, type OptionsName } from './descriptor-codec.ts';
+import { featureOf } from '../../../serde/schemas/protobuf/proto-features.ts';
 import { optionText, type OptionValue, type ProtoOption } from '../../../serde/schemas/protobuf/proto-file.ts';
 
 /** These options do not affect consumers, and Confluent's registry drops them too. */
@@ -14,9 +15,16 @@ const words: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   jstype: { JS_NORMAL: 0, JS_STRING: 1, JS_NUMBER: 2 },
   retention: { RETENTION_UNKNOWN: 0, RETENTION_RUNTIME: 1, RETENTION_SOURCE: 2 },
   idempotency_level: { IDEMPOTENCY_UNKNOWN: 0, NO_SIDE_EFFECTS: 1, IDEMPOTENT: 2 },
+  field_presence: { EXPLICIT: 1, IMPLICIT: 2, LEGACY_REQUIRED: 3 },
+  enum_type: { OPEN: 1, CLOSED: 2 },
+  repeated_field_encoding: { PACKED: 1, EXPANDED: 2 },
+  utf8_validation: { VERIFY: 2, NONE: 3 },
+  message_encoding: { LENGTH_PREFIXED: 1, DELIMITED: 2 },
+  json_format: { ALLOW: 1, LEGACY_BEST_EFFORT: 2 },
 };
 
-type Values = Readonly<Record<string, string | number | boolean | undefined>>;
+type Values = { readonly [name: string]: Value | undefined };
+type Value = string | number | boolean | Values;
 
 export function readOptions(options: Values | undefined): ProtoOption[] {
   return Object.entries(options ?? {}).flatMap(([name, value]) => {
@@ -25,11 +33,24 @@ export function readOptions(options: Values | undefined): ProtoOption[] {
   });
 }
 
-function readValue(name: string, value: string | number | boolean): OptionValue | null {
+function readValue(name: string, value: Value): OptionValue | null {
+  if (typeof value === 'object') {
+    return { kind: 'fields', fields: readOptions(value).map((option) => [option.name, option.value]) };
+  }
   if (typeof value === 'string') return { kind: 'text', text: value };
   if (typeof value === 'boolean') return { kind: 'word', word: String(value) };
   const word = Object.entries(words[name] ?? {}).find(([, number]) => number === value)?.[0];
   return word === undefined ? null : { kind: 'word', word };
+}
+
+type Entry = readonly [name: string, value: Value];
+
+function writeFeatures(options: readonly ProtoOption[]): readonly Entry[] {
+  const features = optionsOf('features').flatMap(({ name }): readonly Entry[] => {
+    const number = words[name]?.[featureOf(options, name) ?? ''];
+    return number === undefined ? [] : [[name, number]];
+  });
+  return features.length === 0 ? [] : [['features', Object.fromEntries(features)]];
 }
 
 /** Returns undefined if none of the options is a standard one. */
@@ -37,7 +58,8 @@ export function writeOptions<Name extends OptionsName>(
   kind: Name,
   options: readonly ProtoOption[],
 ): NewDescriptor<Name> | undefined {
-  const known = optionsOf(kind).flatMap(({ name, type }) => {
+  const known = optionsOf(kind).flatMap(({ name, type }): readonly Entry[] => {
+    if (type === 'features') return writeFeatures(options);
     const text = optionText(options, name);
     if (text === null) return [];
     const value = type === 'text' ? text : type === 'flag' ? text === 'true' : words[name]?.[text];

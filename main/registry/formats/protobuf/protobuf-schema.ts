@@ -38,7 +38,9 @@ class ProtobufSchema implements ParsedSchema {
 
   /** The main file comes first, because message indexes refer to it. */
   standalone(): string {
-    return [this.#file, ...this.#references].map(protoText).join('\n');
+    // The syntax line marks the start of a file. Without it, a reference would become part of the previous file.
+    const references = this.#references.map((file) => ({ ...file, syntax: file.syntax ?? 'proto2' }));
+    return [this.#file, ...references].map(protoText).join('\n');
   }
 
   meaning(): string {

@@ -8,14 +8,19 @@ import { typeOf, type AvroType, type Named } from './avro-types.ts';
 
 /** Throws InvalidSchema. */
 export function avroDocument(text: string): AvroType {
+  if (isIdl(text)) throw new InvalidSchema('this is Avro IDL: convert it to .avsc with "avro-tools idl2schemata"');
   const texts = schemaTexts(text, 'Avro');
   const types = withReferenceHint(texts, () => parsed(texts.map((each) => each.text)));
-  const used = types.map((type) => typesIn(type));
+  const used = types.length === 1 ? [] : types.map((type) => typesIn(type));
   // The main schema is the one that no other schema references.
   const isUsed = (type: AvroType): boolean => types.some((other, index) => other !== type && used[index]?.has(type));
   const main = types.findLast((type) => !isUsed(type)) ?? types.at(-1);
   if (main === undefined) throw new InvalidSchema('there is no schema in this text');
   return main;
+}
+
+function isIdl(text: string): boolean {
+  return !/^\s*["{[]/.test(text) && /^[ \t]*(?:protocol|record|namespace|schema)\s+[\w.`<>]+\s*[{;]/m.test(text);
 }
 
 function parsed(texts: readonly string[]): readonly AvroType[] {
@@ -30,15 +35,15 @@ function parsed(texts: readonly string[]): readonly AvroType[] {
 /** Collects the named types that a schema uses, including itself. */
 function typesIn(root: AvroType): ReadonlySet<AvroType> {
   const found = new Set<Named>();
-  const add = (type: AvroType): void => {
+  const waiting = [root];
+  for (let type = waiting.pop(); type !== undefined; type = waiting.pop()) {
     const own = typeOf(type);
-    if (own.kind === 'array' || own.kind === 'map') add(own.items);
-    else if (own.kind === 'union') own.branches.forEach(add);
+    if (own.kind === 'array' || own.kind === 'map') waiting.push(own.items);
+    else if (own.kind === 'union') for (const branch of own.branches) waiting.push(branch);
     else if ('name' in own && !found.has(own)) {
       found.add(own);
-      if (own.kind === 'record') for (const field of own.fields) add(field.type);
+      if (own.kind === 'record') for (const field of own.fields) waiting.push(field.type);
     }
-  };
-  add(root);
+  }
   return found;
 }

@@ -99,6 +99,9 @@ export class AvroParser {
     if (isArray(schema)) return this.#union(schema, space);
     if (!isObject(schema)) throw new InvalidSchema(`${shortened(schema)} is not an Avro type`);
     const type = schema.get('type');
+    if (type === undefined && schema.has('protocol')) {
+      throw new InvalidSchema('this is an Avro protocol: use the list in its "types" as the schema');
+    }
     if (type === undefined) throw new InvalidSchema(`"type" is missing in ${shortened(schema)}`);
     // {"type": {"type": "long"}} and {"type": ["null", "long"]} are equivalent to the inner type.
     if (typeof type !== 'string') return this.#type(type, space);
@@ -184,7 +187,8 @@ export class AvroParser {
     const symbols = schema.get('symbols');
     if (!isArray(symbols)) throw new InvalidSchema(`enum ${fullName(name)} has no symbols`);
     const checked = symbols.map((symbol) => this.#checked(symbol, `a symbol of enum ${fullName(name)}`));
-    const twice = checked.find((symbol, index) => checked.indexOf(symbol) !== index);
+    const seen = new Set<string>();
+    const twice = checked.find((symbol) => seen.size === seen.add(symbol).size);
     if (twice !== undefined) throw new InvalidSchema(`enum ${fullName(name)} has the symbol ${twice} twice`);
     const chosen = textOf(schema, 'default');
     if (chosen !== null && !checked.includes(chosen)) {

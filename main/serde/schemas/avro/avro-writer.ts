@@ -6,19 +6,28 @@ import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.t
 import { ByteWriter } from '../byte-writer.ts';
 import { avroBytes, bytesOfCharacters } from '../byte-text.ts';
 import { bytesOfInteger, bytesOfLength, decimalOf, parseInteger, withScale } from '../decimals.ts';
+import { withinStack } from '../invalid-schema.ts';
 import { dayNanoseconds, parseDateTime, timeOfDay } from '../date-times.ts';
-import { valuePreview, PathTracker, type ValueProblem } from '../value-problem.ts';
+import { valuePreview, PathTracker, ValueProblem, type ValuePath } from '../value-problem.ts';
 import { fullName, typeOf, type AvroType, type FixedType, type Primitive, type RecordType } from './avro-types.ts';
 import { logicalTypeOf, type LogicalType } from './logical-types.ts';
-import { candidateBranches, branchName, branchNamed } from './union-branches.ts';
+import { bestBranches, candidateBranches, branchName, branchNamed } from './union-branches.ts';
 
 /** The returned function throws ValueProblem if a value does not match the schema. */
 export function avroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => {
     const writer = new AvroWriter();
-    writer.write(type, value);
+    withinStack(() => writer.write(type, value));
     return writer.out.written();
   };
+}
+
+/** Consumers treat each record of a union as a different event, so the writer does not guess between them. */
+class AmbiguousBranch extends ValueProblem {
+  constructor(path: ValuePath, names: readonly string[]) {
+    const listed = names.length > 3 ? `${names.length} types` : names.join(' and ');
+    super(path, `the value fits ${listed}. Which one is it? Name it: {"${names[0]}": {…}}`);
+  }
 }
 
 class AvroWriter {
@@ -91,12 +100,24 @@ class AvroWriter {
     const start = this.out.length;
     const fitting = candidateBranches(branches, value);
     const problems: ValueProblem[] = [];
-    for (const index of fitting) {
+    const written = new Map<number, Uint8Array>();
+    for (const [position, index] of fitting.entries()) {
       const problem = this.#place.attempt(() => this.#branch(branches, index, value));
-      if (problem === null) return;
+      if (problem instanceof AmbiguousBranch) throw problem;
+      // Only records can be ambiguous, and they come first. A default belongs to the first branch that it matches.
+      const hasRival = !this.#isDefault && isRecord(branches[fitting[position + 1] ?? -1]);
+      if (problem === null && written.size === 0 && !hasRival) return;
+      if (problem === null) written.set(index, this.out.writtenFrom(start));
+      else problems.push(problem);
       this.out.cutTo(start);
-      problems.push(problem);
     }
+    const best = bestBranches(branches, [...written.keys()], value);
+    if (best.length > 1) {
+      const names = branches.filter((_, index) => best.includes(index)).map(branchName);
+      throw new AmbiguousBranch(this.#place.path, names);
+    }
+    const bytes = written.get(best[0] ?? -1);
+    if (bytes !== undefined) return this.out.bytes(bytes);
     const named = branchNamed(branches, value);
     if (named !== null) {
       return this.#place.within(named.name, () => this.#branch(branches, named.index, named.value));
@@ -239,6 +260,10 @@ function wordsFor(logical: LogicalType | null): string {
     default:
       return 'a whole number';
   }
+}
+
+function isRecord(type: AvroType | undefined): boolean {
+  return type !== undefined && typeOf(type).kind === 'record';
 }
 
 function isNullable(type: AvroType): boolean {

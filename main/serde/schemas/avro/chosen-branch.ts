@@ -4,24 +4,33 @@ import type { Json } from '../../json/json-tree.ts';
 import { ValueProblem } from '../value-problem.ts';
 import type { AvroType } from './avro-types.ts';
 import { avroWriter } from './avro-writer.ts';
-import { candidateBranches, branchName, branchNamed } from './union-branches.ts';
+import { bestBranches, candidateBranches, branchName, branchNamed } from './union-branches.ts';
 
-/** Returns the bare value, or wraps it in the branch name if the writer would otherwise choose another branch. */
+type Chosen = { readonly index: number; readonly value: Json };
+
+/** Returns the bare value, or wraps it in the branch name if the writer would not choose this branch for it. */
 export function valueOfBranch(branches: readonly AvroType[], index: number, value: Json): Json {
   const branch = branches[index];
-  if (branch === undefined || chosenBranch(branches, value)?.index === index) return value;
-  return new Map([[branchName(branch), value]]);
+  if (branch === undefined) return value;
+  const best = writableBranches(branches, value);
+  const chosen = best.length > 0 ? best : [unwritableBranch(branches, value)?.index];
+  return chosen.length === 1 && chosen[0] === index ? value : new Map([[branchName(branch), value]]);
 }
 
 /** Returns the branch that the writer would choose and the unwrapped value, or null if no branch matches. */
-export function chosenBranch(
-  branches: readonly AvroType[],
-  value: Json,
-): { readonly index: number; readonly value: Json } | null {
-  const fitting = candidateBranches(branches, value);
-  const index = fitting.find((one) => canWrite(branches[one], value));
-  if (index !== undefined) return { index, value };
-  const [first] = fitting;
+export function chosenBranch(branches: readonly AvroType[], value: Json): Chosen | null {
+  const [index] = writableBranches(branches, value);
+  return index === undefined ? unwritableBranch(branches, value) : { index, value };
+}
+
+function writableBranches(branches: readonly AvroType[], value: Json): readonly number[] {
+  const writable = candidateBranches(branches, value).filter((index) => canWrite(branches[index], value));
+  return bestBranches(branches, writable, value);
+}
+
+/** Finds the branch of a value that is wrapped in its branch name, or is still incomplete. */
+function unwritableBranch(branches: readonly AvroType[], value: Json): Chosen | null {
+  const [first] = candidateBranches(branches, value);
   return branchNamed(branches, value) ?? (first === undefined ? null : { index: first, value });
 }
 

@@ -14,6 +14,25 @@ export function candidateBranches(branches: readonly AvroType[], value: Json): r
     .map(({ index }) => index);
 }
 
+/**
+ * Returns the records among `writable` that the value matches equally well, or the one branch to use. A record whose
+ * fields are all given is a better match than one that needs defaults.
+ */
+export function bestBranches(
+  branches: readonly AvroType[],
+  writable: readonly number[],
+  value: Json,
+): readonly number[] {
+  const records = writable.flatMap((index) => {
+    const branch = branches[index];
+    const own = branch && typeOf(branch);
+    return own?.kind === 'record' ? [{ index, isComplete: isObject(value) && value.size === own.fields.length }] : [];
+  });
+  if (records.length < 2) return writable.slice(0, 1);
+  const complete = records.filter(({ isComplete }) => isComplete);
+  return (complete.length > 0 ? complete : records).map(({ index }) => index);
+}
+
 /** Unwraps a value like {"shop.Order": …} or {"string": …}. Returns null if no branch has that name. */
 export function branchNamed(
   branches: readonly AvroType[],

@@ -7,13 +7,18 @@ import { mayMatchType, type FormField, type FormType } from './form-type.ts';
 
 /** Bounds the recursion for a schema that references itself directly. */
 const stepsMax = 20;
+/** Bounds nested alternatives, which multiply. A part with more of them is edited as JSON. */
+const optionsMax = 2000;
+
+/** `steps` counts the enclosing choices, and `options` all alternatives that were built for one part. */
+type Effort = { readonly steps: number; readonly options: { count: number } };
 
 export function jsonForm(root: Json): FormType {
   return formOf(root, root);
 }
 
-function formOf(schema: Json, root: Json, steps = 0): FormType {
-  if (steps > stepsMax) return { kind: 'any', words: 'any JSON' };
+function formOf(schema: Json, root: Json, effort: Effort = { steps: 0, options: { count: 0 } }): FormType {
+  if (effort.steps > stepsMax || effort.options.count++ > optionsMax) return { kind: 'any', words: 'any JSON' };
   const whole = resolved(schema, root);
   const symbols = whole.has('const') ? [whole.get('const') ?? null] : whole.get('enum');
   if (isArray(symbols)) return { kind: 'enum', words: 'one of these', symbols };
@@ -23,7 +28,7 @@ function formOf(schema: Json, root: Json, steps = 0): FormType {
     return choiceOf(
       alternatives.map((each) => mergeSchemas(common, resolved(each, root))),
       root,
-      steps,
+      effort,
     );
   }
   const type = whole.get('type') ?? typeByKeywords(whole);
@@ -31,7 +36,7 @@ function formOf(schema: Json, root: Json, steps = 0): FormType {
     return choiceOf(
       type.map((each) => new Map([...whole, ['type', each]])),
       root,
-      steps,
+      effort,
     );
   }
   switch (type) {
@@ -58,15 +63,16 @@ function formOf(schema: Json, root: Json, steps = 0): FormType {
 }
 
 /** Merges the schema with its `$ref` and `allOf` parts. */
-function resolved(schema: Json, root: Json, steps = 0): JsonObject {
-  if (!isObject(schema) || steps > stepsMax) return new Map();
+function resolved(schema: Json, root: Json, steps = 0, seen = new Set<Json>()): JsonObject {
+  if (!isObject(schema) || steps > stepsMax || seen.has(schema)) return new Map();
+  seen.add(schema);
   const [reference, all] = [schema.get('$ref'), schema.get('allOf')];
   const parts = [
     ...(typeof reference === 'string' ? [resolveReference(root, reference)] : []),
     ...(isArray(all) ? all : []),
   ];
   // The schema's own keywords override those of its parts.
-  const around = parts.map((part) => resolved(part, root, steps + 1));
+  const around = parts.map((part) => resolved(part, root, steps + 1, seen));
   const own = [...schema].filter(([keyword]) => keyword !== '$ref' && keyword !== 'allOf');
   return [...around, new Map(own)].reduce<JsonObject>(mergeSchemas, new Map());
 }
@@ -77,9 +83,9 @@ function typeByKeywords(schema: JsonObject): Json | undefined {
   return schema.has('items') || schema.has('prefixItems') ? 'array' : undefined;
 }
 
-function choiceOf(options: readonly JsonObject[], root: Json, steps: number): FormType {
+function choiceOf(options: readonly JsonObject[], root: Json, effort: Effort): FormType {
   const forms = options.map((option): FormType => {
-    const form = formOf(option, root, steps + 1);
+    const form = formOf(option, root, { ...effort, steps: effort.steps + 1 });
     const title = option.get('title');
     return typeof title === 'string' ? { ...form, words: title } : form;
   });

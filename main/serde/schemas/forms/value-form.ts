@@ -1,7 +1,7 @@
 // Builds the input form description for an Avro, Protobuf or JSON schema. Pure.
 
-import { parseJson } from '../../json/json-tree.ts';
 import { avroDocument } from '../avro/avro-document.ts';
+import { jsonDocument } from '../json/json-document.ts';
 import { protoTypes, type WritingSchema } from '../message-writer.ts';
 import { avroForm } from './avro-form.ts';
 import type { FormType } from './form-type.ts';
@@ -17,6 +17,6 @@ export function valueForm(schema: WritingSchema, message: string | null): FormTy
     case 'PROTOBUF':
       return protoForm(protoTypes(schema).find(message));
     case 'JSON':
-      return jsonForm(parseJson(text));
+      return jsonForm(jsonDocument(text));
   }
 }

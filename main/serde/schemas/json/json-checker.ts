@@ -3,31 +3,20 @@
 import { Validator, type OutputUnit, type Schema, type SchemaDraft } from '@cfworker/json-schema';
 import { errorMessage } from '../../../core/error-message.ts';
 import { printJson, type Json } from '../../json/json-tree.ts';
-import { InvalidSchema } from '../invalid-schema.ts';
+import { InvalidSchema, withinStack } from '../invalid-schema.ts';
 import { ValueProblem, type ValuePath } from '../value-problem.ts';
+import { jsonDocument } from './json-document.ts';
 
 /** Throws InvalidSchema. The returned function throws ValueProblem for an invalid value. */
 export function jsonChecker(text: string): (value: Json) => void {
-  const schema = schemaOf(text);
-  const validator = new Validator(schema, draftOf(schema), false);
+  const schema = JSON.parse(printJson(jsonDocument(text))) as Schema | boolean;
+  const validator = asInvalidSchema(() => new Validator(schema, draftOf(schema), false));
   return (value) => {
-    const { valid, errors } = validate(validator, value);
+    const { valid, errors } = asInvalidSchema(() => validator.validate(JSON.parse(printJson(value))));
     if (valid) return;
     const worst = mostSpecificError(errors);
     throw new ValueProblem(pathOf(worst?.instanceLocation ?? '#'), wordsOf(worst));
   };
-}
-
-function schemaOf(text: string): Schema | boolean {
-  try {
-    const schema = JSON.parse(text) as unknown;
-    if (typeof schema === 'boolean' || (typeof schema === 'object' && schema !== null && !Array.isArray(schema))) {
-      return schema;
-    }
-  } catch (error) {
-    throw new InvalidSchema(`this is not JSON: ${errorMessage(error)}`, { cause: error });
-  }
-  throw new InvalidSchema('a JSON Schema is an object in braces, true or false');
 }
 
 function draftOf(schema: Schema | boolean): SchemaDraft {
@@ -37,12 +26,13 @@ function draftOf(schema: Schema | boolean): SchemaDraft {
   return name.includes('2020-12') ? '2020-12' : '7';
 }
 
-function validate(validator: Validator, value: Json): ReturnType<Validator['validate']> {
+/** The validator throws on a malformed or unresolved reference, and on an invalid pattern. */
+function asInvalidSchema<Result>(run: () => Result): Result {
   try {
-    return validator.validate(JSON.parse(printJson(value)));
+    return withinStack(run);
   } catch (error) {
-    // The validator throws on an unresolved reference.
-    throw new InvalidSchema(errorMessage(error).split('\n')[0] ?? '', { cause: error });
+    const [cause = ''] = errorMessage(error).split(/\n|  Absolute URI/);
+    throw new InvalidSchema(cause, { cause: error });
   }
 }
 

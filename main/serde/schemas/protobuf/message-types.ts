@@ -4,6 +4,7 @@ import { InvalidSchema } from '../invalid-schema.ts';
 import { schemaTexts, withReferenceHint } from '../schema-text.ts';
 import {
   fieldOfGroup,
+  messagesOfGroups,
   optionText,
   scalarTypes,
   type Field,
@@ -11,6 +12,7 @@ import {
   type ProtoEnum,
   type ProtoFile,
 } from './proto-file.ts';
+import { fileFeatures, withFeatures, type Features } from './proto-features.ts';
 import { qualifyName, ProtoNames } from './proto-names.ts';
 import { parseProtoFiles } from './proto-parser.ts';
 import { wellKnownText } from './well-known-files.ts';
@@ -77,6 +79,11 @@ export class MessageTypes {
   /** Keyed by the message's full name. */
   readonly #fileOf: ReadonlyMap<string, ProtoFile>;
   readonly #messages = new Map<string, MessageType>();
+  readonly #enums = new Map<string, EnumType>();
+  /** Keyed by the full name of the extended message. */
+  readonly #extensions = new Map<string, Declared[]>();
+  /** Messages whose fields are not resolved yet. Recursion would overflow the stack on a long chain of types. */
+  readonly #unresolved: { readonly fullName: string; readonly fields: Map<number, MessageField> }[] = [];
 
   /**
    * With `isMainFirst`, the first file is the main one. Otherwise it is the file that no other file uses. Throws
@@ -89,10 +96,14 @@ export class MessageTypes {
     if (first === undefined) throw new InvalidSchema('there is no message in this file');
     const wellKnown = parseProtoFiles(wellKnownText);
     this.#names = new ProtoNames(first, [...wellKnown, ...others]);
-    const placesOf = (file: ProtoFile) => messagesOf(file).map(({ fullName }) => [fullName, file] as const);
+    const placesOf = (file: ProtoFile) =>
+      rootsOf(file)
+        .flatMap(withGroups)
+        .map(({ fullName }) => [fullName, file] as const);
     this.#fileOf = new Map([...wellKnown, ...this.#files].flatMap(placesOf));
     this.names = this.#files.flatMap((file) => messagesOf(file).map(({ fullName }) => fullName));
     if (this.names.length === 0) throw new InvalidSchema('there is no message in this file');
+    for (const file of this.#files) this.#addExtensions(file);
     withReferenceHint(texts, () => this.names.map((name) => this.#message(name)));
     this.#roots = rootsOf((isMainFirst ? first : this.#mainFile()) ?? first);
   }
@@ -142,34 +153,75 @@ export class MessageTypes {
     }
   }
 
-  #message(fullName: string): MessageType {
-    const known = this.#messages.get(fullName);
-    if (known !== undefined) return known;
-    const type = this.#names.find(`.${fullName}`, '')?.type;
-    if (type?.kind !== 'message') throw new InvalidSchema(`type ${fullName} can’t be read or written here`);
-    const fields = new Map<number, MessageField>();
-    const message: MessageType = { kind: 'message', fullName, fields };
-    // Register the message before resolving its fields, because it can be recursive.
-    this.#messages.set(fullName, message);
-    const syntax = this.#fileOf.get(fullName)?.syntax ?? 'proto2';
-    const placed = (own: Pick<Message, 'fields' | 'groups'>, oneof: string | null) => [
-      ...own.fields.map((field) => ({ field, oneof, isGroup: false })),
-      ...own.groups.map((group) => ({ field: fieldOfGroup(group), oneof, isGroup: true })),
+  #addExtensions(file: ProtoFile): void {
+    const scopes = [
+      { scope: file.packageName ?? '', extensions: file.extensions },
+      ...messagesOf(file).map(({ fullName, message }) => ({ scope: fullName, extensions: message.extensions })),
     ];
-    const all = [...placed(type, null), ...type.oneofs.flatMap((oneof) => placed(oneof, oneof.name))];
-    for (const { field, oneof, isGroup } of all.toSorted((a, b) => a.field.number - b.field.number)) {
-      fields.set(field.number, { ...this.#field(field, oneof, fullName, syntax), isGroup });
+    const features = fileFeatures(file);
+    for (const { scope, extensions } of scopes) {
+      for (const { name, fields } of extensions) {
+        const extended = this.#names.find(name, scope)?.fullName;
+        if (extended === undefined) continue;
+        // An extension whose type was not pasted is shown as an unknown field. The message remains usable.
+        const usable = fields.filter(({ type }) => scalarTypes.has(type) || this.#names.find(type, scope) !== null);
+        const declared = usable.map((field) => ({ field, scope, features, oneof: null, isGroup: false }));
+        this.#extensions.set(extended, [...(this.#extensions.get(extended) ?? []), ...declared]);
+      }
+    }
+  }
+
+  /** Returns a message type with all the types that it uses resolved. */
+  #message(fullName: string): MessageType {
+    const message = this.#declare(fullName);
+    for (let next = this.#unresolved.pop(); next !== undefined; next = this.#unresolved.pop()) {
+      for (const field of this.#fieldsOf(next.fullName)) next.fields.set(field.number, field);
     }
     return message;
   }
 
-  #field(field: Field, oneof: string | null, scope: string, syntax: string): Omit<MessageField, 'isGroup'> {
+  #declare(fullName: string): MessageType {
+    const known = this.#messages.get(fullName);
+    if (known !== undefined) return known;
+    const fields = new Map<number, MessageField>();
+    const message: MessageType = { kind: 'message', fullName, fields };
+    this.#messages.set(fullName, message);
+    this.#unresolved.push({ fullName, fields });
+    return message;
+  }
+
+  /** The types of descriptor.proto are known only by name. They have no fields here, so their content is shown by number. */
+  #fieldsOf(scope: string): readonly MessageField[] {
+    const type = this.#names.find(`.${scope}`, '')?.type;
+    const file = this.#fileOf.get(scope);
+    if (type?.kind !== 'message' || file === undefined) return [];
+    const features = fileFeatures(file);
+    const declaredIn = (own: Pick<Message, 'fields' | 'groups'>, oneof: string | null): Declared[] => [
+      ...own.fields.map((field) => ({ field, scope, features, oneof, isGroup: false })),
+      ...own.groups.map((group) => ({ field: fieldOfGroup(group), scope, features, oneof, isGroup: true })),
+    ];
+    const declared = [...declaredIn(type, null), ...type.oneofs.flatMap((oneof) => declaredIn(oneof, oneof.name))];
+    const fields = declared.map((each) => this.#field(each));
+    for (const extension of this.#extensions.get(scope) ?? []) {
+      const field = this.#field(extension);
+      // Protobuf's JSON mapping writes an extension as [full.name]. The short name is used where it is unambiguous.
+      const jsonName = `[${qualifyName(extension.scope, field.name)}]`;
+      const name = fields.some((other) => other.name === field.name) ? jsonName : field.name;
+      fields.push({ ...field, name, jsonName, hasPresence: true });
+    }
+    return fields.toSorted((a, b) => a.number - b.number);
+  }
+
+  #field({ field, scope, features: inherited, oneof, isGroup }: Declared): MessageField {
     const { name, number, options } = field;
+    const { presence, repeatedEncoding, messageEncoding } = withFeatures(inherited, options);
     const map = this.#names.mapType(field.type, scope);
     const type = this.#type(map?.value ?? field.type, scope, name);
     const isRepeated = map === null && field.label === 'repeated';
     const canBePacked = type.kind === 'enum' || (type.kind === 'scalar' && scalarWireTypes[type.name] !== 2);
     const packed = optionText(options, 'packed');
+    // A descriptor labels every singular field of an edition `optional`, so only proto3 gives the label a meaning.
+    const isOptional = field.label === 'optional' && this.#fileOf.get(scope)?.syntax === 'proto3';
     return {
       name,
       number,
@@ -178,9 +230,10 @@ export class MessageTypes {
       isRepeated,
       jsonName: optionText(options, 'json_name') ?? camelCase(name),
       mapKey: map === null ? null : scalarNamed(map.key),
-      isPacked: isRepeated && canBePacked && (packed === null ? syntax !== 'proto2' : packed === 'true'),
-      isRequired: field.label === 'required',
-      hasPresence: type.kind === 'message' || oneof !== null || field.label === 'optional' || syntax !== 'proto3',
+      isGroup: isGroup || (type.kind === 'message' && map === null && messageEncoding === 'DELIMITED'),
+      isPacked: isRepeated && canBePacked && (packed === null ? repeatedEncoding === 'PACKED' : packed === 'true'),
+      isRequired: field.label === 'required' || presence === 'LEGACY_REQUIRED',
+      hasPresence: type.kind === 'message' || oneof !== null || isOptional || presence !== 'IMPLICIT',
     };
   }
 
@@ -190,7 +243,11 @@ export class MessageTypes {
     if (found === null) {
       throw new InvalidSchema(`${scope}.${field}: type ${name} is not in this file; paste its definition too`);
     }
-    return found.type?.kind === 'enum' ? enumType(found.fullName, found.type) : this.#message(found.fullName);
+    const { fullName, kind, type } = found;
+    if (kind === 'message') return this.#declare(fullName);
+    const known = this.#enums.get(fullName) ?? enumType(fullName, type?.kind === 'enum' ? type.values : []);
+    this.#enums.set(fullName, known);
+    return known;
   }
 
   /** Picks the pasted file whose messages no other file uses. Message indexes refer only to that file. */
@@ -208,6 +265,15 @@ export class MessageTypes {
     return files.findLast((file) => !used.has(file)) ?? files.at(-1) ?? null;
   }
 }
+
+/** A field with the context of its declaration. Type names are resolved from `scope`. */
+type Declared = {
+  readonly field: Field;
+  readonly scope: string;
+  readonly features: Features;
+  readonly oneof: string | null;
+  readonly isGroup: boolean;
+};
 
 type Placed = { readonly fullName: string; readonly message: Message };
 
@@ -231,7 +297,13 @@ function messagesOf(file: ProtoFile): readonly Placed[] {
   return rootsOf(file).flatMap(withNested);
 }
 
-function enumType(fullName: string, { values }: ProtoEnum): EnumType {
+/** Lists a message with its nested messages and those that its groups define. */
+function withGroups(outer: Placed): readonly Placed[] {
+  const nested = [...nestedOf(outer), ...placed(messagesOfGroups(outer.message), outer.fullName)];
+  return [outer, ...nested.flatMap(withGroups)];
+}
+
+function enumType(fullName: string, values: ProtoEnum['values']): EnumType {
   return {
     kind: 'enum',
     fullName,

@@ -1,4 +1,4 @@
-// Parses proto2 and proto3 files. Type names are resolved later. Pure.
+// Parses .proto files: proto2, proto3 and editions. Type names are resolved later. Pure.
 
 import {
   fieldNumberMax,
@@ -36,6 +36,7 @@ const labels: readonly string[] = ['optional', 'required', 'repeated'];
 class ProtoParser {
   readonly #tokens: ProtoTokens;
   #depth = 0;
+  #isEdition = false;
 
   constructor(text: string) {
     this.#tokens = new ProtoTokens(text);
@@ -64,7 +65,7 @@ class ProtoParser {
         : hasContent && tokens.peek() === 'package';
     };
     while (!tokens.isAtEnd && !(isOneOfMany && beginsNext())) {
-      const word = tokens.next();
+      const word = this.#withoutVisibility(tokens.next());
       switch (word) {
         case ';':
           break;
@@ -75,10 +76,11 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'edition':
-          // Editions cannot be registered, but they are accepted for decoding and encoding messages.
-          if (!isOneOfMany) tokens.fail('editions are not supported');
+          // Confluent's registry cannot parse editions either. They are accepted for decoding and encoding messages.
+          if (!isOneOfMany) tokens.fail('editions can’t be registered as text. Use syntax = "proto3" or "proto2"');
           tokens.expect('=');
           syntax = tokens.text();
+          this.#isEdition = true;
           tokens.expect(';');
           break;
         case 'package':
@@ -86,7 +88,7 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'import': {
-          const isWeak = tokens.takes('weak');
+          const isWeak = tokens.takes('weak') || tokens.takes('option');
           const into = tokens.takes('public') ? publicImports : imports;
           const path = tokens.text();
           if (!isWeak) into.push(path);
@@ -115,6 +117,12 @@ class ProtoParser {
     return { syntax, packageName, imports, publicImports, options, types, extensions, services };
   }
 
+  /** Skips the `export` or `local` that edition 2024 allows before a type. It does not affect the encoding. */
+  #withoutVisibility(word: string): string {
+    const isModifier = ['export', 'local'].includes(word) && ['message', 'enum'].includes(this.#tokens.peek());
+    return isModifier ? this.#tokens.next() : word;
+  }
+
   #message(): Message {
     const name = this.#tokens.name('the name of a message');
     if (++this.#depth > depthMax) this.#tokens.fail(`messages are nested more than ${depthMax} deep`);
@@ -126,7 +134,8 @@ class ProtoParser {
     const extensionRanges: ExtensionRange[] = [];
     const extensions: Extend[] = [];
     const types: ProtoType[] = [];
-    this.#block((word) => {
+    this.#block((first) => {
+      const word = this.#withoutVisibility(first);
       switch (word) {
         case 'reserved':
           return void reserved.push(this.#reservedLine());
@@ -213,7 +222,7 @@ class ProtoParser {
       this.#depth--;
       return { label, name, number, fields, groups };
     }
-    const whole = type === 'map' && tokens.peek() === '<' ? this.#mapType() : type;
+    const whole = type === 'map' && tokens.peek() === '<' ? this.#mapType() : tokens.restOfName(type);
     if (!/^(?:map<.*|\.?[A-Za-z_][\w.]*)$/.test(whole)) tokens.fail(`a field is expected instead of "${whole}"`);
     const name = tokens.name('the name of a field');
     const number = this.#number();
@@ -302,6 +311,11 @@ class ProtoParser {
         numbers.push(tokens.text());
         continue;
       }
+      // Editions write reserved names without quotes.
+      if (this.#isEdition && /^[A-Za-z_]/.test(tokens.peek())) {
+        numbers.push(tokens.next());
+        continue;
+      }
       const from = tokens.integer('a number or a name in quotes');
       if (!tokens.takes('to')) numbers.push(from);
       else numbers.push([from, tokens.takes('max') ? fieldNumberMax : tokens.integer('the end of a range')]);
@@ -345,11 +359,13 @@ class ProtoParser {
     if (tokens.takes('{')) return this.#fields('}');
     if (tokens.takes('<')) return this.#fields('>');
     if (!tokens.takes('[')) return { kind: 'word', word: this.#word() };
+    if (++this.#depth > depthMax) tokens.fail(`options are nested more than ${depthMax} deep`);
     const items: OptionValue[] = [];
     while (!tokens.takes(']')) {
       items.push(this.#value());
       tokens.takes(',');
     }
+    this.#depth--;
     return { kind: 'list', items };
   }
 

@@ -205,7 +205,7 @@ function append(result: Members, name: string, value: unknown): void {
 
 /** Whether the type is a well-known message with a special JSON representation. */
 export function hasSpecialJsonForm({ fullName }: MessageType): boolean {
-  return fullName.startsWith('google.protobuf.') && fullName !== 'google.protobuf.Empty';
+  return /^google\.protobuf\.(?:Any|Duration|FieldMask|Struct|Timestamp|(?!Enum)\w*Value)$/.test(fullName);
 }
 
 export function wrappedScalar(fullName: string): ScalarName | null {

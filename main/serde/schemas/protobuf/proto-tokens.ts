@@ -40,8 +40,17 @@ export class ProtoTokens {
 
   /** Reads an identifier, which may be qualified with dots. */
   name(what: string): string {
-    if (!/^\.?[A-Za-z_][\w.]*$/.test(this.peek())) this.fail(`${what} is expected instead of "${this.peek()}"`);
-    return this.next();
+    if (!/^(?:\.|\.?[A-Za-z_][\w.]*)$/.test(this.peek())) this.fail(`${what} is expected instead of "${this.peek()}"`);
+    return this.restOfName(this.next());
+  }
+
+  /** Completes a name whose first token has been read. Whitespace and comments may surround its dots. */
+  restOfName(first: string): string {
+    let name = first;
+    while (name.endsWith('.') ? /^[A-Za-z_]/.test(this.peek()) : /^\.(?:$|[A-Za-z_])/.test(this.peek())) {
+      name += this.next();
+    }
+    return name;
   }
 
   integer(what: string): number {

@@ -27,6 +27,18 @@ message Value {
     Struct struct_value = 5; ListValue list_value = 6;
   }
 }
+enum Syntax { SYNTAX_PROTO2 = 0; SYNTAX_PROTO3 = 1; SYNTAX_EDITIONS = 2; }
+message SourceContext { string file_name = 1; }
+message Option { string name = 1; Any value = 2; }
+message Api {
+  string name = 1; repeated Method methods = 2; repeated Option options = 3; string version = 4;
+  SourceContext source_context = 5; repeated Mixin mixins = 6; Syntax syntax = 7;
+}
+message Method {
+  string name = 1; string request_type_url = 2; bool request_streaming = 3; string response_type_url = 4;
+  bool response_streaming = 5; repeated Option options = 6; Syntax syntax = 7;
+}
+message Mixin { string name = 1; string root = 2; }
 
 syntax = "proto3";
 package google.type;

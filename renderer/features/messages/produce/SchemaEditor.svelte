@@ -73,7 +73,7 @@
     <CodeEditor bind:text={part.text} language="json" {label} {height} {check} />
     {#if fields.length > 0}
       <dl aria-label="Fields of the {label.toLowerCase()}" style:max-height="{height}px">
-        {#each fields as { name, text } (name)}
+        {#each fields as { name, text }, index (index)}
           <div>
             <dt class="mono">{name}</dt>
             <dd>{text}</dd>

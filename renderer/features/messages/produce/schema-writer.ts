@@ -167,14 +167,9 @@ export class SchemaWriter {
   #startOf(named: Uint8Array): { readonly message: string | null; readonly from: number } {
     const first = { message: null, from: framingBytes };
     if (this.schema.kind !== 'PROTOBUF') return first;
-    try {
-      const { from, places } = parseProtobufFraming(named);
-      const message = places && this.#writer.messageAt(places);
-      return message === null ? first : { message, from };
-    } catch {
-      // The kafkajs registry client omits the message indexes.
-      return first;
-    }
+    const { from, places } = parseProtobufFraming(named, (indexes) => this.#writer.messageAt(indexes));
+    const message = places && this.#writer.messageAt(places);
+    return message === null ? first : { message, from };
   }
 }
 

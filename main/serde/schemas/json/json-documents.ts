@@ -1,7 +1,10 @@
 // Resolves `$ref` within a schema and its registered references. Nothing is fetched from the network. Pure.
 
-import { isArray, isObject, parseJson, type Json } from '../../../serde/json/json-tree.ts';
-import { InvalidSchema, type ResolvedReference } from '../parsed-schema.ts';
+import { isArray, isObject, parseJson, type Json } from '../../json/json-tree.ts';
+import { InvalidSchema } from '../invalid-schema.ts';
+
+/** A schema that another one refers to by `name`. */
+export type JsonReference = { readonly name: string; readonly schema: string };
 
 /** A location in a document. Relative references resolve against `base`. */
 export type JsonLocation = { readonly json: Json; readonly document: Json; readonly base: string };
@@ -16,15 +19,18 @@ export class JsonDocuments {
   readonly root: JsonLocation;
   /** Keyed by URI, which includes a fragment only for anchors. */
   readonly #places = new Map<string, JsonLocation>();
+  /** Keyed by the name of the reference. A name is valid in every document, whatever its base URI. */
+  readonly #named = new Map<string, JsonLocation>();
 
-  constructor(document: Json, references: readonly ResolvedReference[]) {
+  constructor(document: Json, references: readonly JsonReference[]) {
     this.root = this.#add(document, noBase);
     for (const { name, schema } of references) {
       const json = parseJson(schema);
       const address = resolved(name, this.root.base);
-      this.#places.set(address, { json, document: json, base: address });
-      this.#places.set(resolved(name, noBase), { json, document: json, base: address });
-      this.#add(json, address);
+      const location = this.#add(json, address);
+      this.#places.set(address, location);
+      this.#places.set(resolved(name, noBase), location);
+      this.#named.set(name.split('#')[0] ?? name, location);
     }
   }
 
@@ -32,12 +38,14 @@ export class JsonDocuments {
   find(reference: string, from: JsonLocation): JsonLocation {
     const [address = '', fragment = ''] = resolved(reference, from.base).split('#', 2);
     if (metaSchema.test(address)) return { json: true, document: true, base: address };
-    const document = reference.startsWith('#') ? { ...from, json: from.document } : this.#places.get(address);
+    const document = reference.startsWith('#')
+      ? { ...from, json: from.document }
+      : (this.#places.get(address) ?? this.#named.get(reference.split('#')[0] ?? ''));
     const pointer = decoded(fragment);
     if (document !== undefined && pointer === '') return document;
     const found = pointer.startsWith('/')
       ? document && follow(document, pointer)
-      : this.#places.get(`${address}#${pointer}`);
+      : (this.#places.get(`${address}#${pointer}`) ?? this.#places.get(`${document?.base.split('#')[0]}#${pointer}`));
     if (found) return found;
     const hint = reference.startsWith('#')
       ? ''
@@ -67,6 +75,13 @@ export class JsonDocuments {
     };
     return { json: document, document, base: note(document, base, 0) };
   }
+}
+
+/** Returns the location of a subschema. One with an `$id` of its own is a document, and the base of the references in it. */
+export function locationWithin(outer: JsonLocation, json: Json): JsonLocation {
+  const id = isObject(json) && json !== outer.document ? (json.get('$id') ?? json.get('id')) : null;
+  if (typeof id !== 'string' || /^#|#./.test(id)) return { ...outer, json };
+  return { json, document: json, base: resolved(id, outer.base) };
 }
 
 function resolved(reference: string, base: string): string {

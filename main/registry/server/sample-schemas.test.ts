@@ -1,0 +1,148 @@
+import { afterAll, expect, test } from 'vitest';
+import { hexOf } from '../../core/bytes.ts';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import { valueGenerator } from '../../serde/generator/value-generator.ts';
+import { printJson } from '../../serde/json/json-tree.ts';
+import { valueForm } from '../../serde/schemas/forms/value-form.ts';
+import { messageWriter, writeJson, type WritingSchema } from '../../serde/schemas/message-writer.ts';
+import { chainOfTypes, schemaFixture } from '../../serde/schemas/schema-fixtures.test-data.ts';
+import { fieldsOf } from '../formats/outline.ts';
+import { serveHttp } from './http/http-server.ts';
+import { dispatchRequest, registryRoutes } from './http/routes.ts';
+import { Registry } from './operations/registry.ts';
+import { RegistryState } from './state/registry-state.ts';
+
+const state = new RegistryState();
+const registry = new Registry(state);
+const routes = registryRoutes(
+  registry,
+  (decide) => {
+    const { records, answer } = decide();
+    for (const record of records) state.apply(record, 0);
+    return Promise.resolve(answer);
+  },
+  () => 'cluster',
+);
+const server = await serveHttp({ host: '127.0.0.1', port: 0 }, (request) => dispatchRequest(routes, request));
+afterAll(() => server.close());
+
+/** `references` maps the names in the schema to subjects. */
+async function register(
+  subject: string,
+  schemaType: WritingSchema['kind'],
+  schema: string | object,
+  references: Readonly<Record<string, string>> = {},
+): Promise<{ readonly status: number; readonly body: string }> {
+  const response = await fetch(`http://127.0.0.1:${server.port}/subjects/${subject}/versions`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({
+      schemaType,
+      schema: typeof schema === 'string' ? schema : JSON.stringify(schema),
+      references: Object.entries(references).map(([name, referred]) => ({ name, subject: referred, version: 1 })),
+    }),
+  });
+  return { status: response.status, body: await response.text() };
+}
+
+function latest(subject: string) {
+  const parsed = registry.parsed(registry.versionOf(subject, -1, false));
+  const schema = { kind: parsed.type, text: parsed.standalone() };
+  return {
+    schema,
+    fields: () => fieldsOf(parsed),
+    write: (json: string) => hexOf(writeJson(messageWriter(schema).writing(null), json)),
+    example: () => printJson(valueGenerator(schema, null)(seededRandom(subject))),
+  };
+}
+
+test('writes, generates and builds a form for a JSON Schema with a reference', async () => {
+  await register('customer', 'JSON', schemaFixture('customer.json'));
+  await register('order', 'JSON', schemaFixture('order.json'), { 'customer.json': 'customer' });
+  const { schema, write, example } = latest('order');
+  expect(example()).toMatch(/^\{"customer":\{"name":"\w+ \w+"\}\}$/);
+  expect(() => write('{"customer":{"name":1}}')).toThrow('customer.name: "string" is needed');
+  const form = valueForm(schema, null);
+  expect(form.kind === 'record' && form.fields().map(({ type }) => type.kind)).toEqual(['record']);
+});
+
+test.each([
+  ['the same base', 'https://example.com/addr.json', 'addr.json'],
+  ['another base', 'https://types.example/v2/address', 'addr.json'],
+  ['an absolute name', 'https://types.example/addr.json', 'https://types.example/addr.json'],
+  ['a URN', 'urn:example:address', 'urn:example:address'],
+  ['no id', undefined, 'types/addr.json'],
+])('resolves pointers and further references inside a JSON reference with %s', async (title, $id, name) => {
+  const subject = title.replaceAll(' ', '-');
+  await register('zip', 'JSON', { type: 'string', pattern: '^[0-9]{5}$' });
+  const properties = { zip: { $id: '#/properties/zip', allOf: [{ $ref: '#/definitions/zip' }] } };
+  const address = { $id, properties, required: ['zip'], definitions: { zip: { $ref: 'zip.json' } } };
+  await register(`${subject}-address`, 'JSON', address, { 'zip.json': 'zip' });
+  const parts = { addr: { $ref: name }, zip: { $ref: `${name}#/definitions/zip` } };
+  await register(
+    subject,
+    'JSON',
+    { $id: 'https://example.com/A.json', properties: parts },
+    { [name]: `${subject}-address` },
+  );
+  const { write, example } = latest(subject);
+  expect(example()).toMatch(/^\{"addr":\{"zip":"\d{5}"\},"zip":"\d{5}"\}$/);
+  expect(() => write('{"addr":{"zip":"x"}}')).toThrow('addr.zip: ');
+});
+
+test('lists the fields of a union of records once', async () => {
+  const record = (name: string, type: string) => ({ type: 'record', name, fields: [{ name: 'id', type }] });
+  await register('Placed', 'AVRO', record('Placed', 'string'));
+  await register('Cancelled', 'AVRO', record('Cancelled', 'long'));
+  await register('events', 'AVRO', ['Placed', 'Cancelled'], { Placed: 'Placed', Cancelled: 'Cancelled' });
+  expect(latest('events').fields().slice(1)).toEqual([{ name: 'id', text: 'string; or long' }]);
+});
+
+test('like Confluent’s registry, refuses an edition as text and keeps the features of a compiled one', async () => {
+  expect(await register('edition', 'PROTOBUF', schemaFixture('edition.proto'))).toEqual({
+    status: 422,
+    body: expect.stringMatching(/42201.*editions/),
+  });
+  // The descriptor that protoc compiles from fixtures/ed.proto, and that Python clients register.
+  const descriptor =
+    'Cg1zaG9wL2VkLnByb3RvEgRzaG9wIngKAkVkEgkKAW4YASABKAUSEgoDaW1wGAIgASgFQgWqAQIIAhIRCgJ4cxgDIAMoBUIFqgECGAISIgoEcGFydBgEIAEoCzINLnNob3AuRWQuUGFydEIFqgECKAISCQoBcxgFIAEoCRoRCgRQYXJ0EgkKAXQYASABKAliCGVkaXRpb25zcOgH';
+  await register('ed', 'PROTOBUF', descriptor);
+  const serialized = registry.parsed(registry.versionOf('ed', -1, false)).formatted('serialized');
+  await register('ed-again', 'PROTOBUF', serialized);
+  for (const subject of ['ed', 'ed-again']) {
+    expect(latest(subject).write('{"n":0,"imp":0,"xs":[1,2],"s":"","part":{"t":"t"}}')).toBe(
+      '080018011802230a0174242a00',
+    );
+  }
+});
+
+test('registers a name that is split at its dots', async () => {
+  await register('split', 'PROTOBUF', schemaFixture('split-name.proto'));
+  expect(latest('split').schema.text).toContain('shop.Kinds.Kind kind = 1;');
+});
+
+test.each(['AVRO', 'PROTOBUF', 'JSON'] as const)('accepts or refuses a long chain of %s types', async (kind) => {
+  for (const length of [5000, 5001]) {
+    const { body } = await register(`chain-${kind}`, kind, chainOfTypes(kind, length));
+    expect(body).toMatch(/"id":\d+|40901|42201.*a chain that is too long/);
+  }
+});
+
+test('refuses an Avro default that contains itself', async () => {
+  const schema = { type: 'record', name: 'A', fields: [{ name: 'a', type: 'A', default: {} }] };
+  expect(await register('endless', 'AVRO', schema)).toEqual({ status: 422, body: expect.stringContaining('endless') });
+});
+
+test.each(['AVRO', 'JSON'] as const)('lists the fields of %s types that are reached on 2^40 paths', async (kind) => {
+  await register(`paths-${kind}`, kind, chainOfTypes(kind, 40, 2));
+  expect(latest(`paths-${kind}`).fields().length).toBeLessThan(5000);
+});
+
+test('checks the compatibility of a oneOf of 1,000', async () => {
+  const oneOf = Array.from({ length: 1000 }, (_, kind) => ({ type: 'object', properties: { kind: { const: kind } } }));
+  const statuses: number[] = [];
+  for (const next of [oneOf, [{ type: 'null' }, ...oneOf], [{ type: 'null' }, { type: 'string' }, ...oneOf.slice(1)]]) {
+    statuses.push((await register('wide', 'JSON', { oneOf: next })).status);
+  }
+  expect(statuses).toEqual([200, 200, 409]);
+});

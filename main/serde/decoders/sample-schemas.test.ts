@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest';
+import { hexOf } from '../../core/bytes.ts';
+import { messageWriter, writeJson, type WritingSchema } from '../schemas/message-writer.ts';
+import { savedKindOf } from '../schemas/schema-files.ts';
+import { chainOfTypes, schemaFixture } from '../schemas/schema-fixtures.test-data.ts';
+import { checkSchema, decoderNamed, type SavedSchema } from './schema-decoders.ts';
+
+function decoded(kind: SavedSchema['kind'], text: string, hex: string) {
+  return decoderNamed('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
+}
+
+function written(schema: WritingSchema, json: string): string {
+  return hexOf(writeJson(messageWriter(schema).writing(null), json));
+}
+
+test('accepts whitespace and comments around the dots of a Protobuf name', () => {
+  expect(checkSchema('protobuf', schemaFixture('split-name.proto')).problem).toBeNull();
+  const text = `syntax = "proto3"; package a . b;
+    message M { repeated . a. /* c */ b .M m = 1; map<string, a . b . M> n = 2; optional .a.b.M o = 3; }`;
+  expect(written({ kind: 'PROTOBUF', text }, '{"m":[{}],"o":{}}')).toBe('0a001a00');
+});
+
+test('decodes a file that imports Google’s API and descriptor types', () => {
+  expect(decoded('protobuf', schemaFixture('with-descriptor.proto'), '0000000001000807').text).toBe('{"id":7}');
+  const text = 'message M { optional google.protobuf.FileDescriptorProto file = 1; }';
+  expect(decoded('protobuf', text, '0a030a0161').text).toBe('{"file":{"unknown 1":["a"]}}');
+});
+
+test('names the cause if a schema cannot be used', () => {
+  expect(decoded('protobuf', 'message M { optional Lost a = 1; }', '0807').problem).toContain('type Lost');
+});
+
+test('decodes and encodes proto2 extensions', () => {
+  const text = schemaFixture('extension.proto');
+  expect(decoded('protobuf', text, '0801a00609').text).toBe('{"id":1,"delta":-5}');
+  expect(written({ kind: 'PROTOBUF', text }, '{"id":1,"delta":-5}')).toBe('0801a00609');
+  expect(written({ kind: 'PROTOBUF', text }, '{"id":1,"[delta]":-5}')).toBe('0801a00609');
+  const nested = `${text} message Other { extend Base { optional string id = 101; optional Lost lost = 102; } }`;
+  expect(decoded('protobuf', nested, '0801aa060161').text).toBe('{"id":1,"[Other.id]":"a"}');
+});
+
+test('does not take the fields of a message without message indexes for indexes', () => {
+  const hex = '000000001a08011201782204526f6d65';
+  expect(decoded('protobuf', schemaFixture('user.proto'), hex).text).toBe('{"id":1,"email":"x","city":"Rome"}');
+  expect(decoderNamed('protobuf', []).decode(Buffer.from(hex, 'hex')).text).toBe('{"1":1,"2":"x","4":"Rome"}');
+  const deep = 'message A { message B { message C { message D { optional int32 d = 1; } } } }';
+  expect(decoded('protobuf', deep, '000000001a08000000000807').text).toBe('{"d":7}');
+});
+
+test('encodes the features of an edition as protoc’s code does', () => {
+  const schema = { kind: 'PROTOBUF', text: schemaFixture('ed.proto') } as const;
+  expect(written(schema, '{"part":{"t":"t"}}')).toBe('230a017424');
+  expect(written(schema, '{"n":0,"imp":0,"xs":[1,2],"s":"","part":{"t":"t"}}')).toBe('080018011802230a0174242a00');
+  const text = `edition = "2024"; option features.field_presence = IMPLICIT;
+    export message M { reserved old; int32 a = 1; int32 b = 2 [features.field_presence = LEGACY_REQUIRED]; }`;
+  expect(written({ kind: 'PROTOBUF', text }, '{"a":0,"b":0}')).toBe('1000');
+  expect(() => written({ kind: 'PROTOBUF', text }, '{}')).toThrow('b: this field is required');
+});
+
+test('the Avro schema "bytes" has no length prefix inside Confluent’s framing', () => {
+  expect(written({ kind: 'AVRO', text: '"bytes"', id: 1 }, '"hello"')).toBe('68656c6c6f');
+  expect(decoded('avro', '"bytes"', '0000000001046869').text).toBe('"0x046869"');
+  expect(written({ kind: 'AVRO', text: '"bytes"', id: null }, '"hello"')).toBe('0a68656c6c6f');
+});
+
+test('asks for the branch if a value fits two records of a union', () => {
+  const id = { name: 'id', type: 'string' };
+  const record = (name: string, ...fields: object[]) => ({ type: 'record', name, namespace: 'shop', fields });
+  const events = { kind: 'AVRO', text: JSON.stringify([record('Placed', id), record('Cancelled', id)]) } as const;
+  expect(() => written(events, '{"id":"1"}')).toThrow('fits shop.Placed and shop.Cancelled. Which one is it?');
+  expect(written(events, '{"shop.Cancelled":{"id":"1"}}')).toBe('020231');
+  const text = JSON.stringify([record('Long', id, { name: 'note', type: 'string', default: '' }), record('Short', id)]);
+  expect(written({ kind: 'AVRO', text }, '{"id":"1"}')).toBe('020231');
+});
+
+test.each([
+  ['avro', schemaFixture('with-properties.avsc')],
+  ['avro', schemaFixture('order.avdl')],
+  ['avro', '{"type":"array","items":"string"}'],
+  ['json', schemaFixture('unique.json')],
+  ['json', '{"oneOf":[{"type":"string"}]}'],
+  ['json', '{"type":"array","items":{"type":"integer"}}'],
+  ['protobuf', schemaFixture('tree.proto')],
+])('recognizes %s by the content of a file (%#)', (kind, text) => {
+  expect(savedKindOf('schema.txt', text)).toBe(kind);
+});
+
+test('names Avro IDL and Avro protocols', () => {
+  expect(checkSchema('avro', schemaFixture('order.avdl')).problem).toContain('this is Avro IDL: convert it to .avsc');
+  expect(checkSchema('avro', '{"protocol":"Shop","types":[]}').problem).toContain('this is an Avro protocol');
+});
+
+test('a pasted JSON Schema can refer to those that follow it, and can be a registry response', () => {
+  const text = schemaFixture('order.json') + schemaFixture('customer.json');
+  expect(() => written({ kind: 'JSON', text }, '{"customer":{"name":1}}')).toThrow('customer.name: "string"');
+  const response = JSON.stringify({ schemaType: 'JSON', schema: '{"type":"string"}' });
+  expect(() => written({ kind: 'JSON', text: response }, '1')).toThrow('"string" is needed');
+});
+
+test('decodes a long chain of Protobuf types, and names the cause for an Avro chain that is too long', () => {
+  expect(decoded('protobuf', chainOfTypes('PROTOBUF', 10_000), '0a00').text).toBe('{"f0":{}}');
+  const { text, problem } = decoded('avro', chainOfTypes('AVRO', 10_000), '0000');
+  expect(problem ?? text).toMatch(/^\{"f0":null\}$|a chain that is too long/);
+});

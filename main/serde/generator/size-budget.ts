@@ -1,0 +1,75 @@
+// Limits the size of a generated value. A recursive schema of ten lines can describe billions of values within a few
+// levels, so a value that exceeds its budget is generated again with fewer optional levels. Pure.
+
+import { InvalidSchema } from '../schemas/invalid-schema.ts';
+
+type Limits = {
+  /** Beyond this depth, only what the schema requires is generated. */
+  readonly optionalDepth: number;
+  readonly valuesMax: number;
+  /** Limits further values for the same part of the schema, so that a wide schema still gets all its fields. */
+  readonly repeatsMax: number;
+};
+
+const usualDepth = 4;
+/** Deeper values could not be decoded again. */
+const depthMax = 100;
+const requiredValuesMax = 100_000;
+const bytesMax = 8 * 1024 * 1024;
+
+const attempts: readonly Limits[] = [
+  ...[usualDepth, 3, 2, 1, 0].map((optionalDepth) => ({ optionalDepth, valuesMax: 3000, repeatsMax: 500 })),
+  ...[0, -1].map((optionalDepth) => ({ optionalDepth, valuesMax: requiredValuesMax, repeatsMax: Infinity })),
+];
+
+class OverBudget extends Error {}
+
+export class SizeBudget {
+  readonly #limits: Limits;
+  readonly #seen = new Set<unknown>();
+  #values = 0;
+  #bytes = 0;
+
+  constructor(limits: Limits) {
+    this.#limits = limits;
+  }
+
+  isDeep(depth: number): boolean {
+    return depth > this.#limits.optionalDepth;
+  }
+
+  /** Whether to choose alternatives that end the nesting. This is needed only after a value was too large. */
+  prefersLeaves(depth: number): boolean {
+    return this.#limits.optionalDepth < usualDepth && this.isDeep(depth);
+  }
+
+  /** Counts one value for a part of the schema. */
+  spend(part: unknown, depth: number): void {
+    const { valuesMax, repeatsMax } = this.#limits;
+    if (depth > depthMax) throw new OverBudget(`more than ${depthMax} levels of nesting`);
+    this.#seen.add(part);
+    if (++this.#values > valuesMax || this.#values - this.#seen.size > repeatsMax) {
+      throw new OverBudget(`more than ${valuesMax.toLocaleString('en')} values`);
+    }
+  }
+
+  /** Counts text or bytes whose length the schema dictates, before they are allocated. */
+  spendBytes(count: number): void {
+    this.#bytes += count;
+    if (this.#bytes > bytesMax) throw new OverBudget(`more than ${bytesMax / 1024 / 1024} MB`);
+  }
+}
+
+/** `isMinimal` leaves out everything optional. Throws InvalidSchema if even the required parts are too large. */
+export function withinBudget<Value>(make: (budget: SizeBudget) => Value, isMinimal = false): Value {
+  let excess = '';
+  for (const limits of isMinimal ? attempts.slice(-1) : attempts) {
+    try {
+      return make(new SizeBudget(limits));
+    } catch (error) {
+      if (!(error instanceof OverBudget)) throw error;
+      excess = error.message;
+    }
+  }
+  throw new InvalidSchema(`the schema requires ${excess} in one message, which is too large to generate`);
+}

@@ -1,0 +1,30 @@
+// Reads a JSON Schema from pasted text or a registry response. Further schemas in the text are those that the first one
+// refers to, by their `$id`. Pure.
+
+import { isObject, JsonProblem, parseJson, type Json } from '../../json/json-tree.ts';
+import { InvalidSchema } from '../invalid-schema.ts';
+import { schemaTexts } from '../schema-text.ts';
+import { bundledSchema } from './json-bundle.ts';
+
+/** Returns a schema whose references are all local. Throws InvalidSchema. */
+export function jsonDocument(text: string): Json {
+  const [main, ...others] = schemaTexts(text, 'JSON Schema');
+  const references = others.map(({ text: schema }) => {
+    const json = schemaOf(schema);
+    const name = isObject(json) ? (json.get('$id') ?? json.get('id')) : null;
+    if (typeof name !== 'string') throw new InvalidSchema('every schema after the first needs an "$id"');
+    return { name, schema };
+  });
+  return bundledSchema(schemaOf(main?.text ?? ''), references);
+}
+
+function schemaOf(text: string): Json {
+  try {
+    const schema = parseJson(text);
+    if (isObject(schema) || typeof schema === 'boolean') return schema;
+  } catch (error) {
+    if (!(error instanceof JsonProblem)) throw error;
+    throw new InvalidSchema(`this is not JSON: ${error.message}`, { cause: error });
+  }
+  throw new InvalidSchema('a JSON Schema is an object in braces, true or false');
+}

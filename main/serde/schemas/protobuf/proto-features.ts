@@ -1,0 +1,39 @@
+// Resolves the features that decide how a field is encoded. An edition sets them with options, and proto2 and proto3
+// are fixed sets of them. Pure.
+
+import { optionText, type ProtoFile, type ProtoOption } from './proto-file.ts';
+
+export type Features = {
+  readonly presence: string;
+  readonly repeatedEncoding: string;
+  readonly messageEncoding: string;
+};
+
+export function fileFeatures({ syntax, options }: ProtoFile): Features {
+  const defaults: Features = {
+    presence: syntax === 'proto3' ? 'IMPLICIT' : 'EXPLICIT',
+    repeatedEncoding: syntax === null || syntax === 'proto2' ? 'EXPANDED' : 'PACKED',
+    messageEncoding: 'LENGTH_PREFIXED',
+  };
+  return withFeatures(defaults, options);
+}
+
+/**
+ * Applies the options of a file or field. They count in any syntax, because a registry that receives a compiled
+ * descriptor drops its edition but keeps its features.
+ */
+export function withFeatures(inherited: Features, options: readonly ProtoOption[]): Features {
+  return {
+    presence: featureOf(options, 'field_presence') ?? inherited.presence,
+    repeatedEncoding: featureOf(options, 'repeated_field_encoding') ?? inherited.repeatedEncoding,
+    messageEncoding: featureOf(options, 'message_encoding') ?? inherited.messageEncoding,
+  };
+}
+
+/** Accepts both `features.name = VALUE` and `features = { name: VALUE }`. */
+export function featureOf(options: readonly ProtoOption[], name: string): string | null {
+  const grouped = options.flatMap(({ name: option, value: group }) =>
+    option === 'features' && group.kind === 'fields' ? group.fields.map(([key, value]) => ({ name: key, value })) : [],
+  );
+  return optionText(options, `features.${name}`) ?? optionText(grouped, name);
+}

@@ -1,0 +1,57 @@
+// The size limit of schema and template files, and the detection of a schema's language. Pure.
+
+import { jsonExtent } from '../json/json-extent.ts';
+import { isArray, isObject, JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
+
+/** Parsing takes up to 40 times the size of the text in memory. The largest public schemas have a few megabytes. */
+export const schemaFileBytesMax = 8 * 1024 * 1024;
+export const schemaFileLimit = `a schema or template can have at most ${schemaFileBytesMax / 1024 / 1024} MB`;
+
+type Language = 'avro' | 'protobuf' | 'json';
+
+/** Infers the language from a file's name and content, including the `schemaType` of a registry response. */
+export function savedKindOf(fileName: string, text: string): Language {
+  if (/\.proto$/i.test(fileName)) return 'protobuf';
+  if (/\.(?:avsc|avdl|avpr)$/i.test(fileName)) return 'avro';
+  const first = firstDocument(text);
+  if (first !== undefined) return languageOf(first);
+  if (/^[ \t]*(?:(?:syntax|edition)\s*=|message\s+\w+\s*\{)/m.test(text)) return 'protobuf';
+  return /"\$schema"\s*:/.test(text) ? 'json' : 'avro';
+}
+
+function firstDocument(text: string): Json | undefined {
+  const start = text.search(/\S/);
+  const extent = start < 0 ? null : jsonExtent(text, start, true);
+  try {
+    return parseJson(typeof extent === 'object' && extent !== null ? text.slice(start, extent.end) : text);
+  } catch (error) {
+    if (error instanceof JsonProblem) return undefined;
+    throw error;
+  }
+}
+
+const jsonKeywords = [
+  '$schema',
+  '$id',
+  '$ref',
+  '$defs',
+  'definitions',
+  'properties',
+  'allOf',
+  'anyOf',
+  'oneOf',
+  'enum',
+];
+const jsonTypes: readonly Json[] = ['object', 'integer', 'number'];
+
+/** Checks only the top level: Avro allows custom attributes of any name, and JSON Schema properties of any name. */
+function languageOf(schema: Json): Language {
+  if (!isObject(schema)) return typeof schema === 'boolean' ? 'json' : 'avro';
+  const [type = null, registryType] = [schema.get('type'), schema.get('schemaType')];
+  if (registryType === 'PROTOBUF') return 'protobuf';
+  if (registryType === 'JSON') return 'json';
+  if (type === 'record' || type === 'enum' || type === 'fixed' || type === 'map') return 'avro';
+  if (jsonKeywords.some((keyword) => schema.has(keyword))) return 'json';
+  if (type === 'array') return languageOf(schema.get('items') ?? true);
+  return (isArray(type) ? type : [type]).some((each) => jsonTypes.includes(each)) ? 'json' : 'avro';
+}
