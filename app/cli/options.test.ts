@@ -59,3 +59,20 @@ it('ignores empty directory variables and rejects an empty --data', () => {
   vi.stubEnv('HIGHWATER_DATA', 'kafka-data');
   expect(dataDir(none)).toBe(resolve('kafka-data'));
 });
+
+it('warns about spaces, comments, quotes and repeated names in a users file, without printing passwords', () => {
+  const file = join(folder, 'spaces');
+  writeFileSync(file, 'alice:made-up \nbob : made-up\ncarol:made-up # admin\ndave:"made-up"\ndave:made up#1\n');
+  const printed = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+  expect(accessOf('--users-file', file)?.users).toMatchObject({ alice: 'made-up ', dave: 'made up#1' });
+  const warnings = printed.mock.calls.map(([text]) => String(text).replace(` of ${file}`, ''));
+  printed.mockRestore();
+  expect(warnings).toEqual([
+    'highwater: line 1: the space around the password is part of the password',
+    'highwater: line 2: the space around the name is part of the name',
+    'highwater: line 2: the space around the password is part of the password',
+    'highwater: line 3: the text from # on is part of the password, not a comment',
+    'highwater: line 4: the quotes are part of the name or password',
+    'highwater: line 5: it replaces the password that line 4 gives the same user',
+  ]);
+});

@@ -10,6 +10,7 @@ import type { SecuredAccess } from '../../main/cluster/security/secured-access.t
 import { textOfFile } from '../../main/serde/file-text.ts';
 import type { Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
+import { isUserLine, usersFileWarnings } from './users-file.ts';
 
 export function text(parsed: Parsed, name: string): string | undefined {
   const value = parsed.values[name];
@@ -74,9 +75,9 @@ export function securedAccess(parsed: Parsed): SecuredAccess | undefined {
   };
   const file = text(parsed, 'users-file');
   if (file !== undefined) {
-    for (const [index, line] of linesOf(file).entries()) {
-      if (!/^\s*(#|$)/.test(line)) add(line, `line ${index + 1} of ${file}`);
-    }
+    const lines = linesOf(file);
+    for (const [index, line] of lines.entries()) if (isUserLine(line)) add(line, `line ${index + 1} of ${file}`);
+    for (const warning of usersFileWarnings(lines, file)) console.error(`highwater: ${warning}`);
     if (Object.keys(users).length === 0) {
       throw new UsageError(`${file} names no user. Each line is name:password; lines that begin with # are comments.`);
     }

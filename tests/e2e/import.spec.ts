@@ -6,7 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { gzipSync } from 'node:zlib';
 import { expect, test as base } from '@playwright/test';
+import { avroFile, avroValues } from '../../main/serde/import/avro-container.test-kit.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 
@@ -110,3 +112,27 @@ function* orders(): Generator<string> {
     yield `{"key":"customer-${index}","value":{"id":1669859068457630241,"price":1.10,"city":"Zürich","note":"${note}"}}\n`;
   }
 }
+
+test('imports a compressed Avro file, and names a format that it cannot read', async ({ cluster, page }) => {
+  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  await admin.connect();
+  await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'binary', numPartitions: 1 }] });
+  await admin.disconnect();
+  await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/binary`);
+  await page.getByRole('button', { name: 'Import' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Import into binary' });
+  const choose = (name: string, buffer: Buffer): Promise<void> =>
+    dialog.getByLabel('File of records').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
+
+  await choose('orders.parquet', Buffer.from('PAR1\x15\x04\x15\0'));
+  await expect(dialog.getByRole('alert')).toContainText('This file is a Parquet file');
+  await expect(dialog.getByRole('button', { name: 'Import', exact: true })).toBeDisabled();
+
+  const avro = gzipSync(avroFile('string', 'deflate', [{ count: 3, bytes: avroValues('a', 'b', 'c') }]));
+  await choose('cut.avro.gz', avro.subarray(0, -10));
+  await expect(dialog.getByRole('alert')).toContainText('This gzip file is damaged');
+  await choose('orders.avro.gz', avro);
+  await expect(dialog).toContainText('gzip, Avro container');
+  await dialog.getByRole('button', { name: 'Import 3' }).click();
+  await expect(dialog).toContainText('3 records written');
+});

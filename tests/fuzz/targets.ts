@@ -9,6 +9,7 @@ import { brokerWire } from './broker-wire.ts';
 import { doubledLists } from './doubling.ts';
 import { decoderTargets } from './decoders.ts';
 import type { FuzzTarget } from './fuzz-target.ts';
+import { importTargets } from './import-files.ts';
 import { logRecovery } from './log-recovery.ts';
 import { metadataRecovery } from './metadata-recovery.ts';
 import { recordTargets } from './record-bytes.ts';
@@ -18,6 +19,7 @@ export const targets: readonly FuzzTarget[] = [
   ...decoderTargets,
   ...recordTargets,
   ...textTargets,
+  ...importTargets,
   logRecovery,
   metadataRecovery,
   brokerWire,

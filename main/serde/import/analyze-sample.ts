@@ -30,18 +30,22 @@ export type FileAnalysis = RecordPlan & {
 
 const sampleRowsMax = 1000;
 
-/** `beginning` is the entire text if `isWhole`, and otherwise a prefix of it. */
+/** `beginning` is the entire text if `isWhole`, and otherwise a prefix of it. A `known` format is not detected. */
 export function analyzeSample(
   beginning: string,
   isWhole: boolean,
   fileName: string | null,
   choices: Choices = {},
+  known: ImportFormat | null = null,
 ): FileAnalysis {
   // Drop the last line, which may be truncated, unless it makes up most of the sample.
   const lastEnd = Math.max(beginning.lastIndexOf('\n'), beginning.lastIndexOf('\r'));
   const sample = isWhole || lastEnd < beginning.length / 2 ? beginning : beginning.slice(0, lastEnd + 1);
   const guessed =
-    choices.kind === undefined ? detectFormat(sample, isWhole, fileName) : formatOfKind(choices.kind, sample, isWhole);
+    known ??
+    (choices.kind === undefined
+      ? detectFormat(sample, isWhole, fileName)
+      : formatOfKind(choices.kind, sample, isWhole));
   const form: ImportFormat =
     guessed.kind === 'table' && choices.head !== undefined ? { ...guessed, head: choices.head } : guessed;
   const layout = layoutOf(form, sample);

@@ -2,6 +2,7 @@
 // otherwise.
 
 import { detectUtf16 } from '../file-text.ts';
+import { openContents, type Packaging } from './file-contents.ts';
 
 /** `utf-8-damaged` is UTF-8 with some invalid bytes, which are decoded as U+FFFD. */
 export const fileEncodings = {
@@ -34,8 +35,10 @@ export type TextChunk = { readonly text: string; readonly readBytes: number; rea
 
 const pieceBytes = 1024 * 1024;
 
-export async function guessEncoding(source: Blob): Promise<FileEncoding> {
-  return detectUtf16(new Uint8Array(await source.slice(0, 4096).arrayBuffer())) ?? 'utf-8';
+/** Throws UnreadableFile if the file is neither text nor a supported container of records. */
+export async function sniffFile(source: Blob): Promise<{ packaging: Packaging; encoding: FileEncoding }> {
+  const { packaging, bytes } = await openContents(source);
+  return { packaging, encoding: detectUtf16(await bytes.peek(4096)) ?? 'utf-8' };
 }
 
 /** If `encoding` is 'utf-8', throws EncodingError at the first invalid byte. */
@@ -47,11 +50,10 @@ export async function* decodeFile(
   const isStrict = encoding === 'utf-8';
   const decoder = new TextDecoder(encoding === 'utf-8-damaged' ? 'utf-8' : encoding, { fatal: isStrict });
   let hasOtherLetters = false;
-  let from = 0;
-  do {
-    const to = Math.min(source.size, from + bytesAtOnce);
-    const isLast = to === source.size;
-    const bytes = await source.slice(from, to).arrayBuffer();
+  const contents = await openContents(source);
+  for (let isLast = false; !isLast;) {
+    const bytes = await contents.bytes.read(bytesAtOnce);
+    isLast = await contents.bytes.isAtEnd();
     let text: string;
     try {
       text = decoder.decode(bytes, { stream: !isLast });
@@ -63,7 +65,6 @@ export async function* decodeFile(
       throw new EncodingError(hasOtherLetters || /[^\0-\u007f]/.test(before) ? 'utf-8-damaged' : 'windows-1252');
     }
     hasOtherLetters ||= /[^\0-\u007f]/.test(text);
-    from = to;
-    yield { text, readBytes: to, isLast };
-  } while (from < source.size);
+    yield { text, readBytes: contents.readBytes(), isLast };
+  }
 }

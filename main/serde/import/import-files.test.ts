@@ -1,58 +1,10 @@
-// Runs realistic files through the import worker's whole pipeline, from bytes to the records that would be produced.
+// Imports realistic text files.
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
-import { scanFile, readBatches, type ScanResult } from './import-job.ts';
-import type { FileChoices, Source } from './read-file.ts';
+import { unpackRecords } from '../records/packed-records.ts';
+import { readBatches } from './import-job.ts';
+import { file, found, pasted, problemsOf, sent, written, type Written } from './import.test-kit.ts';
 import { TableReader } from './table-rows.ts';
-
-type Written = {
-  key: string | null;
-  value: string | null;
-  headers?: Record<string, string>;
-  at?: string;
-};
-
-async function found(source: Source, choices: FileChoices = {}): Promise<ScanResult> {
-  let last: ScanResult | null = null;
-  for await (const each of scanFile(source, choices)) last = each;
-  if (last === null) throw new Error('nothing was found');
-  return last;
-}
-
-/** Returns all records that would be sent, using small batches. */
-async function sent(source: Source, choices: FileChoices = {}): Promise<PackedRecord[]> {
-  const { view } = await found(source, choices);
-  const plan = { begin: 0, limits: { records: 2, bytes: 1000 }, partitionCount: 3 };
-  const records: PackedRecord[] = [];
-  for await (const portion of readBatches(source, view, plan)) {
-    const some = unpackRecords(Buffer.from(portion.records, 'base64'));
-    expect([portion.indexes.length, portion.lines.length]).toEqual([some.length, some.length]);
-    records.push(...some);
-  }
-  return records;
-}
-
-async function written(source: Source, choices: FileChoices = {}): Promise<Written[]> {
-  const text = (bytes: Uint8Array | null): string | null => (bytes === null ? null : Buffer.from(bytes).toString());
-  return (await sent(source, choices)).map(({ key, value, headers, timestamp }) => ({
-    key: text(key),
-    value: text(value),
-    ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers.map((h) => [h.key, text(h.value) ?? ''])) }),
-    ...(timestamp === null ? {} : { at: new Date(timestamp).toISOString() }),
-  }));
-}
-
-const file = (fileName: string): Source => ({
-  fileName,
-  blob: new Blob([readFileSync(new URL(`fixtures/${fileName}`, import.meta.url))]),
-});
-const pasted = (text: string): Source => ({ fileName: null, blob: new Blob([text]) });
-const problemsOf = async (source: Source, choices: FileChoices = {}): Promise<string[]> =>
-  (await found(source, choices)).shown.flatMap(({ line, problem }) =>
-    problem === null ? [] : [`${line}: ${problem}`],
-  );
 
 const at = '2026-01-01T00:00:00.000Z';
 const exported: Written[] = [
@@ -362,4 +314,65 @@ test('assigns keyless records round-robin across batches, and resumes from a giv
       [5, 6],
     ],
   ]);
+});
+
+test('keeps keys and headers that only some records have', async () => {
+  expect(await written(file('one-without-key.jsonl'))).toEqual([
+    { key: 'a', value: '{"n":1}' },
+    { key: null, value: '{"n":2}' },
+    { key: 'c', value: '{"n":3}', headers: { source: 'web' } },
+  ]);
+  const late = `${'{"value":1}\n'.repeat(8000)}{"key":"z","value":2,"headers":{"h":"x"}}\n`;
+  expect((await written(pasted(late))).at(-1)).toEqual({ key: 'z', value: '2', headers: { h: 'x' } });
+});
+
+test.each([
+  ['an id', '{"id":"a","n":1}\n{"n":2}\n{"id":"c","n":3}\n'],
+  [
+    'a key next to other fields',
+    '{"key":"a","value":1,"note":1}\n{"value":2,"note":1}\n{"key":"c","value":3,"note":1}',
+  ],
+  ['the last cell of a table', 'value,note,key\n1,x,a\n2,x\n3,x,c\n'],
+])('a row that lacks %s does not cost the others their keys', async (_, text) => {
+  expect((await written(pasted(text))).map(({ key }) => key)).toEqual(['a', null, 'c']);
+});
+
+test('reports a record without a value instead of changing how the others are read', async () => {
+  const source = pasted('{"key":"a","value":1}\n{"key":"b"}\n');
+  expect(await written(source)).toEqual([{ key: 'a', value: '1' }]);
+  expect(await problemsOf(source)).toEqual(['2: it has no "value"']);
+});
+
+test('asks whether a first line with years, dates or numbered columns is a header', async () => {
+  const years = file('year-in-head.csv');
+  expect((await found(years)).view.questions).toEqual(['head']);
+  expect((await written(years, { head: true })).map(({ value }) => value)).toEqual([
+    '{"region":"north","2024":10,"2025":12}',
+    '{"region":"south","2024":7,"2025":9}',
+  ]);
+  const questionsOf = async (text: string) => (await found({ ...pasted(text), fileName: 'a.csv' })).view.questions;
+  for (const head of ['region,2024-01,2024-02', '0,1,2', 'region,total,50%', 'region,31.01.2024,29.02.2024']) {
+    expect(await questionsOf(`${head}\nnorth,10,12\nsouth,7,9\n`), head).toEqual(['head']);
+  }
+  expect(await questionsOf('north,2024,12\nsouth,2025,9\n')).toEqual([]);
+});
+
+test('reads JSON whose first record is invalid as JSON', async () => {
+  const list = file('nan-list.json');
+  for (const source of [list, { ...list, fileName: null }]) {
+    expect(await written(source)).toEqual([{ key: '2', value: '{"id": 2, "amount": 2.5}' }]);
+    expect(await problemsOf(source)).toEqual([expect.stringMatching(/^2: not valid JSON/)]);
+  }
+  const python = { ...pasted("{'id': 1, 'n': 2}\n{'id': 2, 'n': 3}\n"), fileName: 'a.jsonl' };
+  expect(await found(python)).toMatchObject({ records: 0, leftOut: 2 });
+});
+
+test('reads a JSON key, a tab and a JSON value as one record', async () => {
+  expect(await written(pasted('{"id":1}\t{"n":2}\n'))).toEqual([{ key: '{"id":1}', value: '{"n":2}' }]);
+});
+
+test('reports comments and Markdown fences around a JSON list, and imports the list', async () => {
+  const source = pasted('```json\n// exported in 2026\n[\n  {"id": 1},\n  {"id": 2}\n]\n```');
+  expect((await written(source)).map(({ key }) => key)).toEqual(['1', '2']);
+  expect((await problemsOf(source)).map((problem) => problem.split(':')[0])).toEqual(['1', '2', '7']);
 });

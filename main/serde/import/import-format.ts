@@ -2,7 +2,7 @@
 // The first line is treated as a header only if there is evidence for it. If it is ambiguous, the user is asked. Pure.
 
 import { isExportHeader } from '../records/record-text.ts';
-import { JsonReader, jsonRow } from './json-rows.ts';
+import { JsonReader, jsonRow, startsWithComment } from './json-rows.ts';
 import { lineEndOf, LineReader, noCells, type LineEnd, type Row, type RowReader } from './rows.ts';
 import { columnNames, TableReader, TableRows, type TableLine, type TableShape } from './table-rows.ts';
 
@@ -59,6 +59,9 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
     (separator) => lines.length > 0 && lines.every((line) => hasJsonBehind(line, separator)),
   );
   if (keyed !== undefined) return { kind: 'keyed', separator: keyed };
+  // Invalid JSON in a JSON file must be reported, not imported as lines or cells.
+  if (/\.(?:jsonl?|ndjson)$/i.test(fileName ?? '') && /^\s*[{[]/.test(beginning))
+    return { kind: 'json', byLine: false };
   const separator = separatorOf(beginning, isTable);
   if (separator === null) {
     const [first = ''] = lines;
@@ -127,7 +130,12 @@ const linesOf = (text: string): readonly string[] => text.split(/\r\n|\r|\n/).fi
 function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[]): ImportFormat | null {
   const good = lines.filter((line) => /^\s*\{/.test(line) && jsonRow(0, line).problem === null).length;
   if (good * 2 > lines.length) return { kind: 'json', byLine: true };
-  if (!/^\s*[{[]/.test(beginning)) return null;
+  const opening = lines.slice(0, 20).filter((line) => !startsWithComment(line.trimStart()));
+  if (!/^\s*[{[]/.test(opening[0] ?? '')) return null;
+  // A JSON key, a tab and a value are one record, not two values.
+  if (lines.every((line) => /^\{.*\}\t\S/.test(line))) return null;
+  // The first object may be invalid, for example because of a NaN.
+  if (/^\s*(?:\[\s*)?\{\s*"/.test(opening.join('\n'))) return { kind: 'json', byLine: false };
   const [value] = new JsonReader().take(beginning, isWhole);
   // If the first value extends past the sample, decide by its opening characters.
   const isJson =
@@ -201,8 +209,9 @@ function separatorOf(beginning: string, isTable = false): string | null {
     const counts = good.map(({ cells }) => cells.length);
     const usual = middleOf(counts);
     const alike = counts.filter((count) => count === usual).length;
-    // A header made up only of record field names is strong evidence of a table.
-    const isHeaded = good[0]?.cells.every((cell) => cell !== null && isRecordFieldName(cell)) === true;
+    // A header made up mostly of record field names is strong evidence of a table.
+    const head = good[0]?.cells ?? [];
+    const isHeaded = head.filter((cell) => cell !== null && isRecordFieldName(cell)).length * 2 > head.length;
     const isSure = isHeaded || isTable;
     return usual > 1 && good.length > (isSure ? 0 : 1) && alike >= good.length * (isSure ? 0.5 : 0.9)
       ? [{ separator, usual }]
@@ -214,12 +223,33 @@ function separatorOf(beginning: string, isTable = false): string | null {
 const isData = (cell: string): boolean =>
   /^\s*(?:[-+]?[\d.,]*\d[\d.,]*\s*%?|[{[].*|true|false|\d{1,4}[-/.]\d.*)\s*$/i.test(cell);
 
+function shapeOf(cell: string): 'year' | 'date' | 'data' | 'text' {
+  if (/^\s*(?:19|20)\d\d\s*$/.test(cell)) return 'year';
+  if (/^\s*(?:\d{4}[-/]\d|\d\d?([-/.])\d\d?\1\d)/.test(cell)) return 'date';
+  return isData(cell) ? 'data' : 'text';
+}
+
+/**
+ * Whether a first line with numbers or dates may still be a header, as in a table with a column per year. That is so if
+ * it counts upwards, or if one of its cells is unlike all cells below it.
+ */
+function mayNameColumns(names: readonly (string | null)[], others: readonly TableLine[]): boolean {
+  const numbers = names.flatMap((name) => (name !== null && /^\s*\d+\s*$/.test(name) ? [Number(name)] : []));
+  if (numbers.length > 2 && numbers.every((number, index) => number - index === numbers[0])) return others.length > 0;
+  return names.some((name, index) => {
+    if (name === null || shapeOf(name) === 'data') return false;
+    const below = others.flatMap(({ cells }) => cells[index] ?? []);
+    return below.length > 0 && below.every((cell) => shapeOf(cell) !== shapeOf(name));
+  });
+}
+
 /** Returns whether the first line is a header, or null if that is ambiguous. */
 function headOf(beginning: string, separator: string): boolean | null {
   const [first, ...others] = tableOf(beginning, separator).lines;
   const names = first?.cells ?? [];
   const texts = names.flatMap((cell) => (cell === null || cell.trim() === '' ? [] : [cell.trim()]));
-  if (texts.length === 0 || texts.some(isData)) return false;
+  if (texts.length === 0) return false;
+  if (texts.some(isData)) return mayNameColumns(names, others) ? null : false;
   if (texts.length < names.length || new Set(texts).size < texts.length) return null;
   if (names.length > 1 && texts.some(isRecordFieldName)) return true;
   const tells = names.some((_, index) => {

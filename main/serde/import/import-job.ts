@@ -60,7 +60,7 @@ async function* count(source: Source, view: FileView): AsyncGenerator<ScanResult
   let shown: readonly PreviewRecord[] = [];
   let [records, leftOut, tombstones] = [0, 0, 0];
   let oldestTimestamp: number | null = null;
-  for await (const { rows, readBytes } of readRows(source, view)) {
+  for await (const { rows, readBytes, isLast: isComplete } of readRows(source, view)) {
     const more: PreviewRecord[] = [];
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
@@ -79,7 +79,6 @@ async function* count(source: Source, view: FileView): AsyncGenerator<ScanResult
       const { timestamp } = record;
       if (typeof timestamp === 'number') oldestTimestamp = Math.min(oldestTimestamp ?? timestamp, timestamp);
     }
-    const isComplete = readBytes >= source.blob.size;
     if (more.length > 0) shown = [...shown, ...more];
     yield { view, shown, records, leftOut, tombstones, oldestTimestamp, readBytes, isComplete };
   }

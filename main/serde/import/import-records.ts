@@ -48,29 +48,28 @@ export function columnsOf(rows: readonly Row[], form: ImportFormat, layout: Layo
 }
 
 /**
- * Maps a column to a record part if every row has it and its name matches. A `value` column counts only in a file of
- * Kafka records. Next to unrelated fields, as in a sensor reading, the whole row is the value.
+ * Maps a column to a record part if its name matches. Rows may lack a column, since a key or headers are optional. A
+ * `value` column counts only in a file of Kafka records. Next to unrelated fields, as in a sensor reading, the whole row
+ * is the value.
  */
 export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: Layout): Mapping {
   const good = rows.filter(({ problem }) => problem === null);
-  const common = [...(good[0]?.cells.keys() ?? [])].filter((name) => good.every(({ cells }) => cells.has(name)));
-  const hasContent = good.some(({ cells }) => ['key', 'value', 'payload'].some((name) => cells.has(name)));
-  const isOfRecords = form.kind === 'json' && hasContent && good.every(isPlacedRecord);
-  const columns = isOfRecords ? [...new Set(good.flatMap(({ cells }) => [...cells.keys()]))] : common;
-  const named = (...names: readonly string[]): string | null =>
+  const counts = new Map<string, number>();
+  for (const { cells } of good) for (const name of cells.keys()) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const all = [...counts.keys()];
+  const usual = all.every(isRecordFieldName) ? all : all.filter((name) => (counts.get(name) ?? 0) * 2 > good.length);
+  const named = (columns: readonly string[], ...names: readonly string[]): string | null =>
     names.flatMap((name) => columns.find((column) => column.trim().toLowerCase() === name) ?? [])[0] ?? null;
-  if (isOfRecords) {
-    // Always map the key and headers, since later records may have them even if the sampled ones do not.
-    const [value, timestamp] = [named('value', 'payload') ?? 'value', named('timestamp', 'ts', 'time')];
-    return { key: 'key', value, headers: 'headers', partition: null, timestamp };
-  }
-  const key = named('key');
-  const value = named('value', 'payload');
-  const isRecord = value !== null && (key !== null || common.every(isRecordFieldName));
-  if (isRecord) {
-    const timestamp = named('timestamp', 'ts', 'time');
+  const key = named(all, 'key');
+  const isPlaced = form.kind === 'json' && key !== null && good.every(isPlacedRecord);
+  const value = named(usual, 'value', 'payload') ?? (isPlaced ? 'value' : null);
+  const isKeyUsual = key !== null && (counts.get(key) ?? 0) * 2 >= good.length;
+  if (value !== null && (isKeyUsual || usual.every(isRecordFieldName))) {
+    // In JSON, later records may have a key and headers even if the sampled ones do not.
+    const optional = (name: string): string | null => named(all, name) ?? (form.kind === 'json' ? name : null);
+    const timestamp = named(all, 'timestamp', 'ts', 'time');
     // Never guess the partition: the source partition is not necessarily the intended destination.
-    return { key, value, headers: named('headers'), partition: null, timestamp };
+    return { key: optional('key'), value, headers: optional('headers'), partition: null, timestamp };
   }
   const none = { headers: null, partition: null, timestamp: null };
   if (form.kind === 'table' && form.head !== true && layout.table.columns.length < 3) {
@@ -78,7 +77,7 @@ export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: L
     return second === null ? { key: null, value: first, ...none } : { key: first, value: second, ...none };
   }
   return {
-    key: key ?? named('id'),
+    key: isKeyUsual ? key : (named(usual, 'id') ?? key),
     value: form.kind === 'table' && form.head === true ? wholeRow : wholeLine,
     ...none,
   };
@@ -132,7 +131,7 @@ export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordP
   try {
     return {
       line,
-      key: mapping.key !== null && !row.cells.has(mapping.key) && isJsonText ? null : bytes(mapping.key),
+      key: mapping.key !== null && !row.cells.has(mapping.key) ? null : bytes(mapping.key),
       value: bytes(mapping.value),
       headers: headersOf(mapping.headers === null ? null : (row.cells.get(mapping.headers) ?? null)),
       partition: partitionOf(plain(mapping.partition)),

@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { jsonMembers } from '../json/exact-json.ts';
-import { jsonExtent } from '../json/json-extent.ts';
+import { jsonExtent, type JsonExtent } from '../json/json-extent.ts';
 import { countLines, noCells, rowCharactersMax, type Row, type RowReader } from './rows.ts';
 
 /** Builds a row from one JSON value. An object's members become its cells. */
@@ -22,6 +22,11 @@ function jsonProblem(text: string): string | null {
   } catch (error) {
     return `not valid JSON: ${errorMessage(error)}`;
   }
+}
+
+/** Recognizes a line comment or the fence of a pasted Markdown block. */
+export function startsWithComment(text: string, at = 0): boolean {
+  return ['//', '#', '```'].some((start) => text.startsWith(start, at));
 }
 
 export class JsonReader implements RowReader {
@@ -43,7 +48,9 @@ export class JsonReader implements RowReader {
     for (;;) {
       at = this.#skip(at);
       if (at >= this.#text.length) break;
-      const extent = jsonExtent(this.#text, at, isLast);
+      const extent = startsWithComment(this.#text, at)
+        ? this.#restOfLine(at, isLast)
+        : jsonExtent(this.#text, at, isLast);
       if (extent === 'open' && !isLast && this.#text.length - at < rowCharactersMax) break;
       const line = lineAt(at);
       if (typeof extent === 'object') {
@@ -60,6 +67,13 @@ export class JsonReader implements RowReader {
     lineAt(Math.min(at, this.#text.length));
     this.#text = this.#text.slice(at);
     return rows;
+  }
+
+  /** A comment is reported as one invalid row. Otherwise a number in it would be imported as a record. */
+  #restOfLine(at: number, isLast: boolean): JsonExtent {
+    const length = this.#text.slice(at).search(/[\r\n]/);
+    if (length >= 0) return { end: at + length };
+    return isLast ? { end: this.#text.length } : 'open';
   }
 
   /** Skips whitespace, separators and the brackets of the top-level array. */

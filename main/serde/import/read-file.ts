@@ -1,53 +1,68 @@
 // Detects the format of an import file and streams its rows. If a later byte contradicts the detected encoding, the
 // first pass corrects it before any record is written.
 
-import { decodeFile, EncodingError, guessEncoding, type FileEncoding } from './decode-file.ts';
+import { decodeFile, EncodingError, sniffFile, type FileEncoding, type TextChunk } from './decode-file.ts';
+import type { Packaging } from './file-contents.ts';
 import { readerOf } from './import-format.ts';
 import { rowCharactersMax, type Row } from './rows.ts';
 import { analyzeSample, type Choices, type FileAnalysis } from './analyze-sample.ts';
+import { UnreadableFile } from './unreadable-file.ts';
 
 export type FileChoices = Choices & { readonly encoding?: FileEncoding };
 
 export type Source = { readonly blob: Blob; readonly fileName: string | null };
 
-export type FileView = FileAnalysis & { readonly encoding: FileEncoding };
+export type FileView = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: Packaging };
 
 /** Sample sizes to try in order. The first is nearly always enough, but the first record may be longer. */
 const beginningsBytes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;
 
+/** Throws UnreadableFile. */
 export async function inspectFile({ blob, fileName }: Source, choices: FileChoices): Promise<FileView> {
-  let encoding = choices.encoding ?? (await guessEncoding(blob));
+  const sniffed = await sniffFile(blob);
+  const { packaging } = sniffed;
+  let encoding = choices.encoding ?? sniffed.encoding;
+  const innerName = fileName?.replace(/\.gz(?:ip)?$/i, '') ?? null;
+  const known = packaging.isAvro ? ({ kind: 'json', byLine: true } as const) : null;
   let view: FileView | null = null;
   for (const bytes of beginningsBytes) {
-    const isWhole = blob.size <= bytes;
-    let text = '';
+    let piece: TextChunk;
     try {
-      text = await firstPiece(blob, encoding, bytes);
+      piece = await firstPiece(blob, encoding, bytes);
     } catch (error) {
       if (!(error instanceof EncodingError)) throw error;
       encoding = error.likely;
-      text = await firstPiece(blob, encoding, bytes);
+      piece = await firstPiece(blob, encoding, bytes);
     }
-    view = { ...analyzeSample(text, isWhole, fileName, choices), encoding };
-    if (isWhole || view.hasRows) break;
+    view = { ...analyzeSample(piece.text, piece.isLast, innerName, choices, known), encoding, packaging };
+    if (piece.isLast || view.hasRows) break;
   }
   if (view === null) throw new Error('a file has a beginning');
   return view;
 }
 
-async function firstPiece(blob: Blob, encoding: FileEncoding, bytes: number): Promise<string> {
-  for await (const { text } of decodeFile(blob, encoding, bytes)) return text;
-  return '';
+async function firstPiece(blob: Blob, encoding: FileEncoding, bytes: number): Promise<TextChunk> {
+  for await (const piece of decodeFile(blob, encoding, bytes)) return piece;
+  return { text: '', readBytes: 0, isLast: true };
 }
 
-export type RowsRead = { readonly rows: readonly Row[]; readonly readBytes: number };
+export type RowsRead = { readonly rows: readonly Row[]; readonly readBytes: number; readonly isLast: boolean };
 
-/** Throws EncodingError if a file assumed to be UTF-8 is not. */
+/** Throws EncodingError if a file assumed to be UTF-8 is not, and UnreadableFile if it is damaged. */
 export async function* readRows({ blob }: Source, view: FileView): AsyncGenerator<RowsRead> {
   const reader = readerOf(view.form, view.layout);
+  let unendedCharacters = 0;
   for await (const { text, readBytes, isLast } of decodeFile(blob, view.encoding)) {
+    // Readers buffer an incomplete line, which a small compressed file could make arbitrarily long. Only the reader of
+    // JSON values does not depend on line endings.
+    unendedCharacters = text.includes(view.layout.lineEnd) ? 0 : unendedCharacters + text.length;
+    if (unendedCharacters > rowCharactersMax && (view.form.kind !== 'json' || view.form.byLine)) {
+      throw new UnreadableFile(
+        `This file has a line of more than ${rowCharactersMax / 1_048_576} MB, which is the limit.`,
+      );
+    }
     const rows = reader.take(text, isLast);
-    yield { rows: view.encoding === 'utf-8-damaged' ? rows.map(withoutDamage) : rows, readBytes };
+    yield { rows: view.encoding === 'utf-8-damaged' ? rows.map(withoutDamage) : rows, readBytes, isLast };
   }
 }
 

@@ -43,6 +43,11 @@ export class LineReader implements RowReader {
   }
 
   take(piece: string, isLast: boolean): readonly Row[] {
+    // Splitting a long line again for each chunk would take quadratic time.
+    if (!isLast && !piece.includes(this.#lineEnd)) {
+      this.#rest += piece;
+      return [];
+    }
     const lines = (this.#rest + piece).split(this.#lineEnd);
     this.#rest = isLast ? '' : (lines.pop() ?? '');
     const rows: Row[] = [];

@@ -33,6 +33,13 @@
 
   const { found } = $derived(job);
   const file = $derived(job.source?.fileName ?? null);
+  const fileFacts = $derived(
+    [
+      formatBytes(job.source?.blob.size ?? 0),
+      ...(found?.view.packaging.isGzip === true ? ['gzip'] : []),
+      ...(found?.view.packaging.isAvro === true ? ['Avro container: its records are written as JSON'] : []),
+    ].join(', '),
+  );
   const asks = $derived(found !== null && found.view.questions.length > 0);
   const canImport = $derived(
     found !== null && !job.isReading && !asks && found.records > 0 && job.state.kind !== 'done',
@@ -132,7 +139,7 @@
           {/snippet}
         </Field>
       {:else}
-        <p class="chosen"><strong class="truncate">{file}</strong> {formatBytes(job.source?.blob.size ?? 0)}</p>
+        <p class="chosen"><strong class="truncate">{file}</strong> {fileFacts}</p>
       {/if}
       <div class="buttons">
         <input
@@ -149,7 +156,7 @@
         <Button size="small" disabled={job.isRunning} onclick={() => picker?.click()}>Choose file…</Button>
         {#if file !== null}
           <Button size="small" look="quiet" disabled={job.isRunning} onclick={() => job.take(null)}>Remove</Button>
-        {:else}<span class="quiet">or drop it here</span>{/if}
+        {:else}<span class="quiet">or drop it here; Avro and gzip files work too</span>{/if}
       </div>
     </div>
     {#if job.failure !== null}<p class="lost" role="alert">{job.failure}</p>{/if}

@@ -33,6 +33,11 @@ export function avroTypedReader(type: AvroType): ReadBytes | null {
   return compiler.hasNamed ? whole(read) : null;
 }
 
+/** Like `avroReader`, for values that follow each other, as in a container file. */
+export function avroSequenceReader(type: AvroType): Read {
+  return new Compiler('none').compile(type);
+}
+
 function whole(read: Read): ReadBytes {
   return (bytes, from) => {
     const reader = new ByteReader(bytes, from);

@@ -2,8 +2,8 @@
 // each prefixed with its compressed length. Input without that header is a single raw block.
 
 import snappy from 'snappyjs';
+import { decodeSnappyBlock, snappyBlockHeader } from '../../../core/snappy-block.ts';
 import { OutputTooLarge } from './output-too-large.ts';
-import { decodeSnappyBlock } from './snappy-block.ts';
 
 const magic = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00]);
 const headerBytes = 16;
@@ -35,18 +35,11 @@ export function snappyDecompress(source: Buffer, outputBytesMax: number): Buffer
 }
 
 function decompressBlock(block: Buffer, outputBytesMax: number): Buffer {
-  let declared = 0;
-  let at = 0;
-  for (let shift = 1; ; shift *= 128) {
-    const byte = block[at++];
-    if (byte === undefined || at > 5) throw new Error('FAILED_TO_UNCOMPRESS: block header is malformed');
-    declared += (byte & 0x7f) * shift;
-    if (byte < 0x80) break;
-  }
+  const { declared, start } = snappyBlockHeader(block);
   if (declared > outputBytesMax) throw new OutputTooLarge(outputBytesMax);
   // Three input bytes expand to at most 64, so a much larger declared size is invalid. Reject it before allocating.
   if (declared > block.length * 64) throw new Error('FAILED_TO_UNCOMPRESS: declares more than it can hold');
-  return decodeSnappyBlock(block, at, declared);
+  return decodeSnappyBlock(block, start, Buffer.allocUnsafe(declared));
 }
 
 export function snappyCompress(source: Buffer): Buffer {

@@ -8,7 +8,7 @@
 
   type Props = { found: ScanResult; isFile: boolean; onchange: (choices: FileChoices) => void };
   const { found, isFile, onchange }: Props = $props();
-  const { form, mapping, columns, encoding } = $derived(found.view);
+  const { form, mapping, columns, encoding, packaging } = $derived(found.view);
 
   const kinds: Readonly<Record<FormatKind, string>> = {
     json: 'JSON',
@@ -25,18 +25,20 @@
   ] as const;
 </script>
 
-<Field label="Read as">
-  {#snippet control(props)}
-    <select
-      {...props}
-      value={form.kind}
-      onchange={(event) => onchange({ kind: event.currentTarget.value as FormatKind })}
-    >
-      {#each Object.entries(kinds) as [kind, label] (kind)}<option value={kind}>{label}</option>{/each}
-    </select>
-  {/snippet}
-</Field>
-{#if isFile}
+{#if !packaging.isAvro}
+  <Field label="Read as">
+    {#snippet control(props)}
+      <select
+        {...props}
+        value={form.kind}
+        onchange={(event) => onchange({ kind: event.currentTarget.value as FormatKind })}
+      >
+        {#each Object.entries(kinds) as [kind, label] (kind)}<option value={kind}>{label}</option>{/each}
+      </select>
+    {/snippet}
+  </Field>
+{/if}
+{#if isFile && !packaging.isAvro}
   <Field label="Encoding">
     {#snippet control(props)}
       <select

@@ -1,12 +1,20 @@
 // Decodes a raw Snappy block. snappyjs is not safe for untrusted input: it checks neither that the output is filled nor
 // that lengths are valid, and a literal length of −2^31 makes it loop for minutes.
 
-/**
- * `declared` is the uncompressed length from the block's header, which the caller has already checked against the
- * limit.
- */
-export function decodeSnappyBlock(block: Buffer, start: number, declared: number): Buffer {
-  const output = Buffer.allocUnsafe(declared);
+/** Returns the uncompressed length that a block declares, and the position after it. */
+export function snappyBlockHeader(block: Uint8Array): { readonly declared: number; readonly start: number } {
+  let [declared, start] = [0, 0];
+  for (let shift = 1; ; shift *= 128) {
+    const byte = block[start++];
+    if (byte === undefined || start > 5) throw new Error('FAILED_TO_UNCOMPRESS: block header is malformed');
+    declared += (byte & 0x7f) * shift;
+    if (byte < 0x80) return { declared, start };
+  }
+}
+
+/** Fills and returns `output`, which the caller allocates after checking the declared length against its limit. */
+export function decodeSnappyBlock<Output extends Uint8Array>(block: Uint8Array, start: number, output: Output): Output {
+  const declared = output.length;
   const end = block.length;
   let at = start;
   let filled = 0;
@@ -19,7 +27,7 @@ export function decodeSnappyBlock(block: Buffer, start: number, declared: number
       if (length > 60) {
         const lengthBytes = length - 60;
         if (at + lengthBytes > end) throw new Error('FAILED_TO_UNCOMPRESS: truncated inside a length');
-        length = block.readUIntLE(at, lengthBytes) + 1;
+        length = littleEndian(block, at, lengthBytes) + 1;
         at += lengthBytes;
       }
       if (at + length > end || filled + length > declared) throw new Error('FAILED_TO_UNCOMPRESS: literal too long');
@@ -28,7 +36,7 @@ export function decodeSnappyBlock(block: Buffer, start: number, declared: number
     } else {
       const offsetBytes = kind === 3 ? 4 : kind;
       if (at + offsetBytes > end) throw new Error('FAILED_TO_UNCOMPRESS: truncated inside an offset');
-      const low = block.readUIntLE(at, offsetBytes);
+      const low = littleEndian(block, at, offsetBytes);
       at += offsetBytes;
       const offset = kind === 1 ? ((tag >>> 5) << 8) | low : low;
       length = kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1;
@@ -45,14 +53,20 @@ export function decodeSnappyBlock(block: Buffer, start: number, declared: number
   return output;
 }
 
-function copyLiteral(block: Buffer, at: number, length: number, output: Buffer, filled: number): void {
+function copyLiteral(block: Uint8Array, at: number, length: number, output: Uint8Array, filled: number): void {
   if (length > 32) {
-    block.copy(output, filled, at, at + length);
+    output.set(block.subarray(at, at + length), filled);
     return;
   }
   for (let index = 0; index < length; index++) output[filled + index] = byteAt(block, at + index);
 }
 
-function byteAt(bytes: Buffer, at: number): number {
+function littleEndian(bytes: Uint8Array, at: number, length: number): number {
+  let value = 0;
+  for (let index = length - 1; index >= 0; index--) value = value * 256 + byteAt(bytes, at + index);
+  return value;
+}
+
+function byteAt(bytes: Uint8Array, at: number): number {
   return bytes[at] ?? 0;
 }

@@ -1,0 +1,38 @@
+// Builds Avro container files for tests.
+
+import { crc32, deflateRawSync } from 'node:zlib';
+import { ByteWriter } from '../schemas/byte-writer.ts';
+
+export type AvroBlock = { readonly count: number; readonly bytes: Uint8Array };
+
+const sync = Buffer.from('0123456789abcdef');
+
+/** Encodes a sequence of longs, and of strings or bytes with their lengths. */
+export function avroValues(...values: readonly (number | string | Uint8Array)[]): Uint8Array {
+  const writer = new ByteWriter();
+  for (const value of values) {
+    const bytes = typeof value === 'number' ? null : Buffer.from(value);
+    writer.zigzag(bytes?.length ?? Number(value));
+    if (bytes !== null) writer.bytes(bytes);
+  }
+  return writer.written();
+}
+
+/** Blocks are stored as they are unless the codec is `deflate` or `snappy`. */
+export function avroFile(schema: unknown, codec: string, blocks: readonly AvroBlock[]): Buffer {
+  const header = avroValues(2, 'avro.schema', JSON.stringify(schema), 'avro.codec', codec, 0);
+  const compress = codec === 'deflate' ? deflateRawSync : codec === 'snappy' ? snappyLiterals : null;
+  const body = blocks.flatMap(({ count, bytes }) => [avroValues(count, compress?.(bytes) ?? bytes), sync]);
+  return Buffer.concat([Buffer.from('Obj\x01'), header, sync, ...body]);
+}
+
+/** Stores each byte as a Snappy literal of its own, and appends the checksum. */
+function snappyLiterals(bytes: Uint8Array): Uint8Array {
+  const writer = new ByteWriter();
+  writer.varint(bytes.length);
+  for (const byte of bytes) writer.bytes(Uint8Array.of(0, byte));
+  const checksum = Buffer.alloc(4);
+  checksum.writeUInt32BE(crc32(bytes));
+  writer.bytes(checksum);
+  return writer.written();
+}

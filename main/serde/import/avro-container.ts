@@ -1,0 +1,159 @@
+// Converts an Avro object container file to JSON Lines, one block at a time.
+
+import { base64Of, bytesOfUtf8, hexOf } from '../../core/bytes.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { decodeSnappyBlock, snappyBlockHeader } from '../../core/snappy-block.ts';
+import { avroDocument } from '../schemas/avro/avro-document.ts';
+import { avroSequenceReader } from '../schemas/avro/avro-reader.ts';
+import { type AvroType, typeOf } from '../schemas/avro/avro-types.ts';
+import { logicalTypeOf } from '../schemas/avro/logical-types.ts';
+import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
+import { bytesOfHexText } from '../schemas/byte-text.ts';
+import { InvalidSchema } from '../schemas/invalid-schema.ts';
+import { jsonOfValue, type Members } from '../schemas/value-json.ts';
+import { ByteQueue } from './byte-queue.ts';
+import { inflate } from './inflate.ts';
+import { UnreadableFile } from './unreadable-file.ts';
+
+export const avroMagic = 'Obj\x01';
+
+const syncBytes = 16;
+const longBytesMax = 10;
+const checksumBytes = 4;
+const headerBytesMax = 4 * 1_048_576;
+/** The limit for a block, both before and after decompression. Writers use 64 KB by default. */
+const blockBytesMax = 64 * 1_048_576;
+/** A record can be empty, so the size of a block does not limit its record count. */
+const blockRecordsMax = 10_000_000;
+const chunkCharacters = 1_048_576;
+
+const damaged = (reason: string): string => `This Avro file is damaged: ${reason}.`;
+const blockTooLarge = (): UnreadableFile =>
+  new UnreadableFile(`This Avro file has a block of more than ${blockBytesMax / 1_048_576} MB, which is the limit.`);
+
+type Codec = (block: Uint8Array) => Uint8Array | Promise<Uint8Array>;
+const codecs = new Map<string, Codec>([
+  ['null', (block) => block],
+  ['deflate', inflateBlock],
+  ['snappy', unsnappyBlock],
+]);
+
+/** Yields UTF-8 text with one line per record. Throws UnreadableFile. */
+export async function* avroAsJsonLines(input: ByteQueue): AsyncGenerator<Uint8Array> {
+  let place = 'its header';
+  try {
+    const { type, decompress, sync } = await readHeader(input);
+    const read = avroSequenceReader(type);
+    const bytesFields = bytesFieldsOf(type);
+    let [text, record] = ['', 0];
+    while (!(await input.isAtEnd())) {
+      place = `the block after record ${record}`;
+      const prefix = new ByteReader(await input.peek(2 * longBytesMax));
+      const [count, size] = [Number(prefix.long('a record count')), Number(prefix.long('a block size'))];
+      if (count < 0 || count > blockRecordsMax || size < 0)
+        prefix.fail(`it declares ${count} records in ${size} bytes`);
+      if (size > blockBytesMax) throw blockTooLarge();
+      await input.read(prefix.at);
+      const block = await input.read(size);
+      const marker = await input.read(syncBytes);
+      if (marker.length < syncBytes) throw new UnreadableFile(damaged(`it ends inside ${place}`));
+      if (hexOf(marker) !== sync) throw new UnreadableFile(damaged(`${place} has no sync marker`));
+      const reader = new ByteReader(await decompress(block));
+      for (let index = 0; index < count; index++) {
+        place = `record ${++record}`;
+        text += `${jsonOfValue(withBase64(read(reader), bytesFields))}\n`;
+        if (text.length < chunkCharacters) continue;
+        yield bytesOfUtf8(text);
+        text = '';
+      }
+      if (reader.left > 0) reader.fail(`${reader.left} bytes follow it in its block`);
+    }
+    yield bytesOfUtf8(text);
+  } catch (cause) {
+    if (cause instanceof SchemaProblem) throw new UnreadableFile(damaged(`${place}, ${cause.message}`), { cause });
+    if (!(cause instanceof InvalidSchema)) throw cause;
+    throw new UnreadableFile(`The schema of this Avro file cannot be used: ${cause.message}`, { cause });
+  }
+}
+
+async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompress: Codec; sync: string }> {
+  const reader = new ByteReader(await input.peek(headerBytesMax), avroMagic.length);
+  const take = (what: string): Uint8Array => reader.take(Number(reader.long('a length')), what);
+  const metadata = new Map<string, Uint8Array>();
+  for (let count = Number(reader.long('a count')); count !== 0; count = Number(reader.long('a count'))) {
+    // A negative count is followed by the size of the entries in bytes.
+    if (count < 0) reader.long('a size');
+    for (let index = Math.abs(count); index > 0; index--) {
+      metadata.set(reader.text(take('a name'), 'a name'), take('a value'));
+    }
+  }
+  const sync = hexOf(reader.take(syncBytes, 'the sync marker'));
+  await input.read(reader.at);
+  const codec = reader.text(metadata.get('avro.codec') ?? bytesOfUtf8('null'), 'the codec');
+  const decompress = codecs.get(codec);
+  if (decompress === undefined) {
+    throw new UnreadableFile(
+      `This Avro file is compressed with ${codec.slice(0, 40)}, which cannot be imported. ` +
+        'Convert it with "avro-tools recodec --codec deflate".',
+    );
+  }
+  const schema = reader.text(metadata.get('avro.schema') ?? reader.fail('it has no schema'), 'the schema');
+  return { type: avroDocument(schema), decompress, sync };
+}
+
+/** Returns the top-level fields that hold plain bytes or null, such as the key and value in a backup of a topic. */
+function bytesFieldsOf(type: AvroType): readonly string[] {
+  const isBytes = (each: AvroType): boolean =>
+    each.kind === 'union'
+      ? each.branches.every((branch) => branch.kind === 'null' || isBytes(branch))
+      : each.kind === 'bytes' && logicalTypeOf(each) === null;
+  const root = typeOf(type);
+  return root.kind === 'record' ? root.fields.filter((field) => isBytes(field.type)).map(({ name }) => name) : [];
+}
+
+/** Writes these fields as exports do, so that a field that is mapped to the key or value keeps its exact bytes. */
+function withBase64(value: unknown, fields: readonly string[]): unknown {
+  for (const name of fields) {
+    const members = value as Members;
+    const hex = members.get(name);
+    const bytes = typeof hex === 'string' ? bytesOfHexText(hex) : null;
+    if (bytes !== null) members.set(name, { base64: base64Of(bytes) });
+  }
+  return value;
+}
+
+async function inflateBlock(block: Uint8Array): Promise<Uint8Array> {
+  const input = new ByteQueue(new Blob([new Uint8Array(block)]).stream());
+  const output = new ByteQueue(inflate(input, 'deflate-raw', damaged('a block is not valid deflate data')));
+  const bytes = await output.read(blockBytesMax + 1);
+  if (bytes.length > blockBytesMax) throw blockTooLarge();
+  return bytes;
+}
+
+/** A block is followed by the big-endian CRC-32 of its uncompressed bytes. */
+function unsnappyBlock(block: Uint8Array): Uint8Array {
+  const compressed = block.subarray(0, -checksumBytes);
+  let bytes: Uint8Array | null = null;
+  try {
+    const { start, declared } = snappyBlockHeader(compressed);
+    if (declared <= blockBytesMax) bytes = decodeSnappyBlock(compressed, start, new Uint8Array(declared));
+  } catch (cause) {
+    throw new UnreadableFile(damaged(`a block is not valid Snappy data (${errorMessage(cause)})`), { cause });
+  }
+  if (bytes === null) throw blockTooLarge();
+  const checksum = new DataView(block.buffer, block.byteOffset).getUint32(compressed.length);
+  if (checksum !== crc32(bytes)) throw new UnreadableFile(damaged('the checksum of a block is wrong'));
+  return bytes;
+}
+
+const crcTable = Uint32Array.from({ length: 256 }, (_, byte) => {
+  let crc = byte;
+  for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  return crc;
+});
+
+function crc32(bytes: Uint8Array): number {
+  let crc = -1;
+  for (const byte of bytes) crc = (crc >>> 8) ^ (crcTable[(crc ^ byte) & 0xff] ?? 0);
+  return ~crc >>> 0;
+}

@@ -1,0 +1,103 @@
+// Imports compressed and binary files.
+
+import { createHash } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { avroFile, avroValues } from './avro-container.test-kit.ts';
+import { openContents } from './file-contents.ts';
+import { file, found, sent, written } from './import.test-kit.ts';
+import type { Source } from './read-file.ts';
+
+const sourceOf = (bytes: Uint8Array | string, fileName = 'data'): Source => ({
+  fileName,
+  blob: new Blob([typeof bytes === 'string' ? Buffer.from(bytes, 'latin1') : new Uint8Array(bytes)]),
+});
+const recordOf = (fields: Record<string, unknown>) => ({
+  type: 'record',
+  name: 'R',
+  fields: Object.entries(fields).map(([name, type]) => ({ name, type })),
+});
+const order = recordOf({ id: 'long', name: 'string' });
+const blocks = [
+  { count: 2, bytes: avroValues(1, 'Zoë', 2, 'two\nlines') },
+  { count: 1, bytes: avroValues(3, '') },
+];
+const orders = [
+  { key: '1', value: '{"id":1,"name":"Zoë"}' },
+  { key: '2', value: '{"id":2,"name":"two\\nlines"}' },
+  { key: '3', value: '{"id":3,"name":""}' },
+];
+const megabyte = 1_048_576;
+
+test('imports an Avro container file that another library wrote', async () => {
+  const records = await written(file('orders.avro'));
+  expect(records).toHaveLength(300);
+  expect(records[299]).toEqual({ key: '299', value: '{"id":299,"name":"customer 299","amount":373.75}' });
+});
+
+test.each(['null', 'deflate', 'snappy'])('imports Avro blocks with the codec %s, also inside gzip', async (codec) => {
+  const bytes = avroFile(order, codec, blocks);
+  expect(await written(sourceOf(bytes))).toEqual(orders);
+  expect(await written(sourceOf(gzipSync(bytes)))).toEqual(orders);
+});
+
+test('keeps the exact bytes of Avro fields that are mapped to the key and value', async () => {
+  const bytes = avroValues(0, Uint8Array.of(0, 255));
+  const backup = avroFile(recordOf({ key: ['null', 'bytes'], value: 'bytes' }), 'null', [{ count: 1, bytes }]);
+  const [record] = await sent(sourceOf(backup));
+  expect([record?.key, [...(record?.value ?? [])]]).toEqual([null, [0, 255]]);
+});
+
+test('an Avro file of arrays has one record per array', async () => {
+  const arrays = avroFile({ type: 'array', items: 'int' }, 'null', [{ count: 1, bytes: avroValues(2, 7, 8, 0) }]);
+  expect(await written(sourceOf(arrays))).toEqual([{ key: null, value: '[7,8]' }]);
+});
+
+test('imports gzip files of several chunks, and uses the inner file name', async () => {
+  const lines = Array.from({ length: 3000 }, (_, id) => JSON.stringify({ id, note: 'é'.repeat(400) }));
+  const records = await written(sourceOf(gzipSync(lines.join('\n')), 'orders.jsonl.gz'));
+  expect(records.map(({ value }) => value)).toEqual(lines);
+  const table = await found(sourceOf(gzipSync('name\nAnn\nBob\n'), 'names.csv.gz'));
+  expect(table).toMatchObject({ isComplete: true, view: { questions: ['head'], packaging: { isGzip: true } } });
+});
+
+const snappy = avroFile(order, 'snappy', blocks);
+const noise = Buffer.concat(Array.from({ length: 64 }, (_, n) => createHash('sha256').update(`${n}`).digest()));
+
+test.each<[string, Uint8Array | string]>([
+  ['an Excel workbook', 'PK\x03\x04\x14\0\0\0xl/worksheets/sheet1.xml'],
+  ['a ZIP archive', 'PK\x03\x04\x14\0\0\0orders.csv'],
+  ['a Parquet file', 'PAR1\x15\x04\x15\0'],
+  ['compressed with Zstandard', '\x28\xb5\x2f\xfd\x04\0'],
+  ['a tar archive', gzipSync(`${'orders.csv'.padEnd(257, '\0')}ustar`)],
+  ['binary, and its format is not known', noise],
+  ['gzip file is damaged', gzipSync('a\nb\n'.repeat(100)).subarray(0, -6)],
+  ['compressed with xz', avroFile(order, 'xz', blocks)],
+  ['ends inside the block after record 2', avroFile(order, 'null', blocks).subarray(0, -3)],
+  ['damaged: record 3', avroFile(order, 'null', [{ count: 3, bytes: avroValues(1, 'a', 2, 'b') }])],
+  ['bytes follow it', avroFile(order, 'null', [{ count: 1, bytes: avroValues(1, 'a', 2, 'b') }])],
+  ['checksum of a block is wrong', snappy.with(-17, (snappy.at(-17) ?? 0) ^ 1)],
+  ['schema of this Avro file cannot be used', avroFile('unknown', 'null', [])],
+])('rejects a file with the reason "%s"', async (reason, bytes) => {
+  await expect(found(sourceOf(bytes))).rejects.toThrow(reason);
+});
+
+test('imports text that begins like a binary format or has a stray control character', async () => {
+  for (const text of ['ORCHARD one\nORCHARD two', 'PAR1 is a format', 'a line with one zero \0 byte in it']) {
+    expect((await written(sourceOf(text))).map(({ value }) => value)).toEqual(text.split('\n'));
+  }
+});
+
+test('limits how far a file, a line and an Avro block expand', async () => {
+  const members = (count: number): Buffer =>
+    Buffer.concat(Array<Buffer>(count).fill(gzipSync(Buffer.alloc(megabyte, 'x'))));
+  const { bytes } = await openContents(sourceOf(members(300)).blob);
+  const drain = async (): Promise<void> => {
+    while (!(await bytes.isAtEnd())) await bytes.read(16_384);
+  };
+  await expect(drain()).rejects.toThrow('more than 200 times its size');
+  const line = Buffer.concat([gzipSync('a\n'), members(67)]);
+  await expect(found(sourceOf(line))).rejects.toThrow('a line of more than 64 MB');
+  const block = avroFile('bytes', 'deflate', [{ count: 1, bytes: Buffer.alloc(65 * megabyte) }]);
+  await expect(found(sourceOf(block))).rejects.toThrow('a block of more than 64 MB');
+});

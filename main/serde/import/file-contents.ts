@@ -1,0 +1,57 @@
+// Opens an import file as a stream of text bytes. It decompresses gzip, converts an Avro container file to JSON Lines,
+// and rejects other binary formats. Formats are recognized by their content, not by the file name.
+
+import { avroAsJsonLines, avroMagic } from './avro-container.ts';
+import { ByteQueue } from './byte-queue.ts';
+import { inflate } from './inflate.ts';
+import { rejectBinary, signatureBytes, startsWith, UnreadableFile } from './unreadable-file.ts';
+
+export type Packaging = { readonly isGzip: boolean; readonly isAvro: boolean };
+
+export type FileContents = {
+  readonly packaging: Packaging;
+  readonly bytes: ByteQueue;
+  /** Returns how many bytes of the file itself have been read. */
+  readonly readBytes: () => number;
+};
+
+const gzipMagic = '\x1f\x8b';
+const sliceBytes = 1_048_576;
+/** A file may expand to this size, or by this factor if that is more. Real data rarely compresses 50 times. */
+const expansionLimit = { bytes: 256 * 1_048_576, factor: 200 };
+const damagedGzip =
+  'This gzip file is damaged, incomplete, or made of several gzip files. Decompress it first and import the result.';
+
+/** Throws UnreadableFile, as does reading from the result. */
+export async function openContents(blob: Blob): Promise<FileContents> {
+  let readBytes = 0;
+  async function* slices(): AsyncGenerator<Uint8Array> {
+    while (readBytes < blob.size) {
+      const slice = blob.slice(readBytes, readBytes + sliceBytes);
+      readBytes += slice.size;
+      yield new Uint8Array(await slice.arrayBuffer());
+    }
+  }
+  const bytesMax = Math.max(expansionLimit.bytes, blob.size * expansionLimit.factor);
+  let bytes = new ByteQueue(slices());
+  const isGzip = startsWith(await bytes.peek(gzipMagic.length), gzipMagic);
+  if (isGzip) bytes = new ByteQueue(limited(inflate(bytes, 'gzip', damagedGzip), bytesMax));
+  const isAvro = startsWith(await bytes.peek(avroMagic.length), avroMagic);
+  if (isAvro) bytes = new ByteQueue(limited(avroAsJsonLines(bytes), bytesMax));
+  else rejectBinary(await bytes.peek(signatureBytes));
+  return { packaging: { isGzip, isAvro }, bytes, readBytes: () => readBytes };
+}
+
+async function* limited(chunks: AsyncIterable<Uint8Array>, bytesMax: number): AsyncGenerator<Uint8Array> {
+  let total = 0;
+  for await (const chunk of chunks) {
+    total += chunk.length;
+    if (total > bytesMax) {
+      throw new UnreadableFile(
+        `This file expands to more than ${expansionLimit.factor} times its size, which is the limit. ` +
+          'If that is intended, import it as uncompressed text.',
+      );
+    }
+    yield chunk;
+  }
+}

@@ -1,0 +1,54 @@
+// Runs a file through the import worker's whole pipeline, from bytes to the records that would be produced.
+
+import { readFileSync } from 'node:fs';
+import { expect } from 'vitest';
+import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
+import { scanFile, readBatches, type ScanResult } from './import-job.ts';
+import type { FileChoices, Source } from './read-file.ts';
+
+export type Written = {
+  key: string | null;
+  value: string | null;
+  headers?: Record<string, string>;
+  at?: string;
+};
+
+export async function found(source: Source, choices: FileChoices = {}): Promise<ScanResult> {
+  let last: ScanResult | null = null;
+  for await (const each of scanFile(source, choices)) last = each;
+  if (last === null) throw new Error('nothing was found');
+  return last;
+}
+
+/** Returns all records that would be sent, using small batches. */
+export async function sent(source: Source, choices: FileChoices = {}): Promise<PackedRecord[]> {
+  const { view } = await found(source, choices);
+  const plan = { begin: 0, limits: { records: 2, bytes: 1000 }, partitionCount: 3 };
+  const records: PackedRecord[] = [];
+  for await (const portion of readBatches(source, view, plan)) {
+    const some = unpackRecords(Buffer.from(portion.records, 'base64'));
+    expect([portion.indexes.length, portion.lines.length]).toEqual([some.length, some.length]);
+    records.push(...some);
+  }
+  return records;
+}
+
+export async function written(source: Source, choices: FileChoices = {}): Promise<Written[]> {
+  const text = (bytes: Uint8Array | null): string | null => (bytes === null ? null : Buffer.from(bytes).toString());
+  return (await sent(source, choices)).map(({ key, value, headers, timestamp }) => ({
+    key: text(key),
+    value: text(value),
+    ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers.map((h) => [h.key, text(h.value) ?? ''])) }),
+    ...(timestamp === null ? {} : { at: new Date(timestamp).toISOString() }),
+  }));
+}
+
+export const file = (fileName: string): Source => ({
+  fileName,
+  blob: new Blob([readFileSync(new URL(`fixtures/${fileName}`, import.meta.url))]),
+});
+export const pasted = (text: string): Source => ({ fileName: null, blob: new Blob([text]) });
+export const problemsOf = async (source: Source, choices: FileChoices = {}): Promise<string[]> =>
+  (await found(source, choices)).shown.flatMap(({ line, problem }) =>
+    problem === null ? [] : [`${line}: ${problem}`],
+  );

@@ -1,0 +1,39 @@
+// Decompresses gzip and raw deflate data as a stream, with the platform's decompressor.
+
+import type { ByteQueue } from './byte-queue.ts';
+import { UnreadableFile } from './unreadable-file.ts';
+
+/** Deflate expands at most 1,032 times, so one piece cannot yield more than 17 MB before the caller sees any of it. */
+const inputPieceBytes = 16_384;
+
+/** Throws UnreadableFile with the message `damaged` if the data is invalid. Errors of `input` pass through. */
+export async function* inflate(
+  input: ByteQueue,
+  format: 'gzip' | 'deflate-raw',
+  damaged: string,
+): AsyncGenerator<Uint8Array> {
+  const { readable, writable } = new DecompressionStream(format);
+  const [reader, writer] = [readable.getReader(), writable.getWriter()];
+  let inputError: unknown = null;
+  const feed = async (): Promise<void> => {
+    for (;;) {
+      const piece = await input.read(inputPieceBytes).catch((error: unknown) => {
+        inputError = error;
+        throw error;
+      });
+      if (piece.length === 0) return writer.close();
+      await writer.write(new Uint8Array(piece));
+    }
+  };
+  // Any failure while writing also fails the next read, which reports it.
+  feed()
+    .catch((error: unknown) => writer.abort(error))
+    .catch(() => undefined);
+  try {
+    for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value as Uint8Array;
+  } catch (cause) {
+    throw inputError ?? new UnreadableFile(damaged, { cause });
+  } finally {
+    await reader.cancel().catch(() => undefined);
+  }
+}

@@ -1,0 +1,72 @@
+// Recognizes files that cannot be imported, so that their bytes are never produced as lines of text. Pure.
+
+import { detectUtf16 } from '../file-text.ts';
+
+/** Thrown when no record of a file may be imported. The message is shown to the user. */
+export class UnreadableFile extends Error {
+  override readonly name = 'UnreadableFile';
+}
+
+const saveAsCsv = 'Save it as CSV and import that.';
+const convert = 'Convert it to JSON Lines, CSV or Avro.';
+const unpack = 'Unpack it and import the file inside.';
+const decompress = 'Decompress it first; only gzip is read directly.';
+
+type BinaryFormat = {
+  readonly name: string;
+  readonly advice: string;
+  /** The first bytes, as one character per byte. */
+  readonly magic: string;
+  /** The position of `magic`, if it is not the start. */
+  readonly at?: number;
+  /** Distinguishes formats that share their magic bytes. */
+  readonly contains?: RegExp;
+};
+
+const zip = 'PK\x03\x04';
+const binaryFormats: readonly BinaryFormat[] = [
+  { name: 'an Excel workbook (.xlsx)', advice: saveAsCsv, magic: zip, contains: /xl\/(?:work|_rels|theme|styles)/ },
+  { name: 'an OpenDocument file', advice: saveAsCsv, magic: zip, contains: /vnd\.oasis\.opendocument/ },
+  { name: 'a ZIP archive', advice: unpack, magic: zip },
+  { name: 'a Microsoft Office file, such as .xls', advice: saveAsCsv, magic: '\xd0\xcf\x11\xe0' },
+  { name: 'a Parquet file', advice: convert, magic: 'PAR1' },
+  { name: 'an ORC file', advice: convert, magic: 'ORC' },
+  { name: 'an Arrow file', advice: convert, magic: 'ARROW1' },
+  { name: 'an SQLite database', advice: convert, magic: 'SQLite format 3' },
+  { name: 'a PDF document', advice: convert, magic: '%PDF-' },
+  { name: 'a tar archive', advice: unpack, magic: 'ustar', at: 257 },
+  { name: 'a 7-Zip archive', advice: unpack, magic: '7z\xbc\xaf' },
+  { name: 'compressed with gzip twice', advice: 'Decompress it once.', magic: '\x1f\x8b' },
+  { name: 'compressed with Zstandard', advice: decompress, magic: '\x28\xb5\x2f\xfd' },
+  { name: 'compressed with bzip2', advice: decompress, magic: '1AY&SY', at: 4 },
+  { name: 'compressed with xz', advice: decompress, magic: '\xfd7zXZ' },
+  { name: 'compressed with LZ4', advice: decompress, magic: '\x04\x22\x4d\x18' },
+  { name: 'compressed with Snappy', advice: decompress, magic: 'sNaPpY', at: 4 },
+];
+
+/** The number of leading bytes that {@link rejectBinary} needs. */
+export const signatureBytes = 8192;
+/** About a tenth of the bytes of compressed data are control characters. Text has an occasional one at most. */
+const controlShareMax = 0.05;
+
+export function startsWith(bytes: Uint8Array, magic: string, at = 0): boolean {
+  return String.fromCharCode(...bytes.subarray(at, at + magic.length)) === magic;
+}
+
+/** Throws UnreadableFile, with the format's name if it is known, unless `beginning` is the beginning of a text. */
+export function rejectBinary(beginning: Uint8Array): void {
+  const controls = beginning.filter((byte) => byte < 0x09 || (byte > 0x0d && byte < 0x1b)).length;
+  // Several magic numbers are ordinary letters, with which a text may begin too.
+  if (controls === 0 && !startsWith(beginning, '%PDF-')) return;
+  const text = String.fromCharCode(...beginning);
+  const format = binaryFormats.find(
+    ({ magic, at, contains }) => startsWith(beginning, magic, at) && (contains?.test(text) ?? true),
+  );
+  if (format !== undefined) {
+    throw new UnreadableFile(`This file is ${format.name}, which cannot be imported. ${format.advice}`);
+  }
+  if (detectUtf16(beginning) !== null || !beginning.includes(0)) return;
+  if (controls > beginning.length * controlShareMax) {
+    throw new UnreadableFile(`This file is binary, and its format is not known. ${convert}`);
+  }
+}
