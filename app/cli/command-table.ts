@@ -165,8 +165,11 @@ export const commands = {
     takesArguments: true,
     options: {
       subject: value('NAME', 'takes the schema from this subject of the registry'),
-      schema: value('FILE', 'takes the schema from a file (.avsc, .proto, JSON Schema); messages then carry no id'),
-      template: value('FILE', 'takes the values from a text with placeholders like {{email}}'),
+      schema: value(
+        'FILE',
+        'takes the schema from a file (.avsc, .proto, JSON Schema; up to 8 MB); messages then carry no id',
+      ),
+      template: value('FILE', 'takes the values from a text with placeholders like {{email}} (up to 8 MB)'),
       registry: value('URL', 'address of the schema registry (default: that of the local cluster)'),
       message: value('NAME', 'which message of a .proto schema (default: the first)'),
       rate: value('N', 'messages per second (default 100)'),

@@ -103,7 +103,9 @@ test('reports what cannot be decoded or encoded during a registry outage, and re
   await door.close();
   await page.getByRole('button', { name: 'Produce' }).first().click();
   const refusal = page.getByRole('dialog').getByRole('alert');
-  await expect(refusal).toContainText('A message that you send now has no schema');
+  await expect(refusal).toBeVisible();
+  await page.getByRole('dialog').getByRole('button', { name: 'Produce', exact: true }).click();
+  await expect(page.getByText('Nothing was written. Check the box to confirm.')).toBeVisible();
   await door.open();
   await refusal.getByRole('button', { name: 'Try again' }).click();
   await expect(refusal).toBeHidden();

@@ -87,6 +87,15 @@ test.each([
   expect(await generate(...args)).toMatchObject({ code, stderr: expect.stringContaining(why) });
 });
 
+test.each(['--schema', '--template'])('%s refuses a file beyond the size limit', async (option) => {
+  const file = join(directory.path, 'large.json');
+  writeFileSync(file, `{"description":"${'x'.repeat(8 * 1024 * 1024)}"}`);
+  expect(await generate('plain', option, file, '--count', '1')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('is too large: a schema or template can have at most 8 MB'),
+  });
+});
+
 test('--allow-internal writes to an internal topic', async () => {
   const before = await valuesOf('_schemas');
   expect(await generate('_schemas', '--count', '1', '--allow-internal')).toMatchObject({ code: 0 });

@@ -1,10 +1,12 @@
 // Registers a schema through the registry's REST API.
 
+import type { SchemaReferenceView } from '../../main/contract/endpoints/schemas.ts';
+
 /** Returns the id of the schema. */
 export async function registerSchema(
   registryUrl: string,
   subject: string,
-  sent: { readonly schema: string; readonly schemaType?: string },
+  sent: { readonly schema: string; readonly schemaType?: string; readonly references?: readonly SchemaReferenceView[] },
 ): Promise<number> {
   const response = await fetch(`${registryUrl}/subjects/${subject}/versions`, {
     method: 'POST',

@@ -18,6 +18,7 @@ const handlers = {
   'cluster.snapshot': () => ({ number: 1, view: { groups: [group], topics: [], partitions: [], brokers: [] } }),
   'messages.positions': () => ({ positions: [{ partition: 0, offset: 6 }] }),
   'messages.read': () => ({ messages: [record, odd], positions: [], scanned: 2, atEnd: true, problems: [] }),
+  'schemas.list': () => ({ level: null, subjects: [] }),
   'messages.produce': () => ({ partition: 0, baseOffset: 8, tookMs: 1 }),
 } as unknown as EndpointHandlers;
 

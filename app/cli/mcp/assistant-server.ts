@@ -17,6 +17,7 @@ import { DrillLibrary } from '../../../main/rehearsal/drills/drill-library.ts';
 import { programPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
+import { encodeRecord } from './encode-record.ts';
 import { explainLag } from './explain-lag.ts';
 import { findRecords } from './find-records.ts';
 
@@ -228,33 +229,36 @@ function addChanges(server: McpServer, options: AssistantOptions): void {
   boundTo(server).registerTool(
     'send_message',
     {
-      description: 'Writes one record to a topic.',
+      description:
+        'Writes one record to a topic. If the registry has a schema for its key or value, give that part as JSON: it is checked and encoded.',
       inputSchema: {
         topic: z.string(),
         key: z.string().nullable().default(null),
         value: z.string(),
+        message: z.string().nullable().default(null).describe('the Protobuf message type, if it is not the first'),
+        withoutSchema: z.boolean().default(false).describe('sends plain text even if the topic has a schema'),
         allowInternal: z.boolean().default(false).describe('required for an internal topic, such as _schemas'),
       },
       annotations: { readOnlyHint: false, destructiveHint: false },
     },
-    async ({ topic, key, value, allowInternal }) => {
+    async ({ allowInternal, ...record }) => {
+      const { topic } = record;
       if (countsAsInternal(topic) && !allowInternal) {
         throw new Error(`${internalTopicWarning(topic)} Ask the user before you retry with allowInternal.`);
       }
       const { request } = await clusterFor(options, 'send_message', topic);
-      const bytes = (text: string): string => Buffer.from(text).toString('base64');
-      return answer(
-        await request('messages.produce', {
-          topic,
-          partition: null,
-          key: key === null ? null : bytes(key),
-          value: bytes(value),
-          headers: [],
-          compression: 'none',
-          acks: -1,
-          count: 1,
-        }),
-      );
+      const { key, value, subjects } = await encodeRecord(request, record);
+      const written = await request('messages.produce', {
+        topic,
+        partition: null,
+        key,
+        value,
+        headers: [],
+        compression: 'none',
+        acks: -1,
+        count: 1,
+      });
+      return answer({ ...written, subjects });
     },
   );
 }

@@ -9,6 +9,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
+  import FormConsent from '../../ui/FormConsent.svelte';
   import FormWarning from '../../ui/FormWarning.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -104,6 +105,12 @@
       <pre class="mono" aria-label="Example">{form.example}</pre>
     </div>
     {#if form.problem !== null}<RefusalBox {...form.problem} />{/if}
+    {#if form.lacksSchema}
+      <FormConsent
+        warning="A schema is unavailable, so plain text would be written. Consumers that need a schema can’t read it."
+        label="Send without a schema"
+      />
+    {/if}
     <Field label="Key">
       {#snippet control(props)}
         <select {...props} bind:value={form.key}>

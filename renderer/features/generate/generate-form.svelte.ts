@@ -20,6 +20,9 @@ export class GenerateForm {
   keySubject = $state<string | null>(null);
   /** Why a schema is unavailable, and how to retry. */
   problem = $state.raw<{ readonly refusal: Refusal; readonly onretry: () => unknown } | null>(null);
+  #isLoading = $state(false);
+  /** The parts whose schema could not be loaded, and for which the user has not chosen another source since. */
+  #failed = $state({ key: false, value: false });
   #value = $state.raw<SchemaWriter | null>(null);
   #keys = $state.raw<SchemaWriter | null>(null);
   readonly #bridge: Bridge;
@@ -44,30 +47,37 @@ export class GenerateForm {
       : (jsonMembers(this.example) ?? []).flatMap(({ name, text }) => (/^[[{]/.test(text) ? [] : [name])),
   );
 
+  /** Whether keys or values would be written without a schema only because it is unavailable. */
+  readonly lacksSchema = $derived(
+    (this.#failed.value && this.subject === null) || (this.#failed.key && this.key !== 'none'),
+  );
+
   /** Null while a required schema is not loaded. */
   readonly plan = $derived.by((): Pick<MessagePlan, 'key' | 'value'> | null => {
     const value: PartPlan | null =
       this.subject === null ? { kind: 'template', template: this.template } : schemaPlan(this.#value, this.message);
     const key = this.#keyPlan();
-    return value === null || key === null ? null : { value, key };
+    return this.#isLoading || value === null || key === null ? null : { value, key };
   });
 
   async load(topic: string, hasRegistry: boolean): Promise<void> {
     if (!hasRegistry) return;
-    this.problem = null;
+    [this.problem, this.#isLoading, this.#failed] = [null, true, { key: false, value: true }];
     try {
       const { subjects } = await this.#bridge.request('schemas.list', {});
       const values = subjectsFor(topic, 'value', subjects);
       this.subjects = [values.usual, ...values.others].flatMap((each) => each?.subject ?? []);
       const keys = subjectsFor(topic, 'key', subjects).usual;
+      this.#failed = { key: keys !== null, value: false };
+      if (values.usual !== null) await this.chooseSubject(values.usual.subject);
       if (keys !== null) {
         this.#keys = await this.#writerOf(keys.subject);
-        [this.keySubject, this.key] = [keys.subject, 'schema'];
+        [this.keySubject, this.key, this.#failed.key] = [keys.subject, 'schema', false];
       }
-      if (values.usual !== null) await this.chooseSubject(values.usual.subject);
     } catch (error) {
-      const advice = 'Only a template is available for now. Consumers that need a schema can’t read its messages.';
-      this.problem = { refusal: { ...toRefusal(error), advice }, onretry: () => this.load(topic, hasRegistry) };
+      this.problem = { refusal: toRefusal(error), onretry: () => this.load(topic, hasRegistry) };
+    } finally {
+      this.#isLoading = false;
     }
   }
 
@@ -75,8 +85,9 @@ export class GenerateForm {
     this.problem = null;
     try {
       this.#value = subject === null ? null : await this.#writerOf(subject);
-      [this.subject, this.message] = [subject, null];
+      [this.subject, this.message, this.#failed.value] = [subject, null, false];
     } catch (error) {
+      this.#failed.value = true;
       const refusal = toRefusal(error);
       const message = `${subject} can’t be used: ${refusal.message}`;
       this.problem = { refusal: { ...refusal, message }, onretry: () => this.chooseSubject(subject) };

@@ -19,6 +19,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
+  import FormConsent from '../../ui/FormConsent.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -59,6 +60,7 @@
     const copied = headers.map((header) => ({ ...header, value: { ...header.value } }));
     form = { key: { ...key }, value: { ...value }, headers: copied, partition };
     done = null;
+    chosePlain = { key: false, value: false };
     // The model changes constantly, and tracking it would reset the form.
     untrack(() => {
       if (model.current.facts.schemaRegistryUrl) void findSchemas();
@@ -68,38 +70,55 @@
   let subjects = $state.raw<readonly SubjectView[]>([]);
   /** Why a schema is unavailable, and how to retry. */
   let schemaProblem = $state.raw<{ readonly refusal: Refusal; readonly onretry?: () => unknown } | null>(null);
+  /** `unknown` means that the registry did not respond, so the topic may have schemas. */
+  let lookup = $state<'done' | 'running' | 'unknown'>('done');
+  let chosePlain = $state({ key: false, value: false });
   const choices = $derived({
     key: subjectsFor(topic, 'key', subjects),
     value: subjectsFor(topic, 'value', subjects),
   });
 
-  /** Loads the subjects and preselects the topic's schemas for untouched fields. */
+  /** The parts that would be sent as text only because no schema has replaced that default. */
+  const plainByDefault = $derived(
+    (['key', 'value'] as const).filter((name) => {
+      const { isNull, schema, encoder, given } = form[name];
+      const isFramed = given?.bytes[0] === 0;
+      return !isNull && schema === null && encoder === 'text' && !isFramed && !chosePlain[name];
+    }),
+  );
+  const withoutSchema = $derived(
+    plainByDefault.filter((name) => lookup === 'unknown' || (lookup === 'done' && choices[name].usual !== null)),
+  );
+
+  /** Loads the subjects and preselects the topic's schemas, unless a part has given bytes or a chosen format. */
   async function findSchemas(): Promise<void> {
     schemaProblem = null;
+    lookup = 'running';
     try {
       ({ subjects } = await cluster.bridge.request('schemas.list', {}));
     } catch (error) {
-      const refusal = toRefusal(error);
-      const advice = 'A message that you send now has no schema: consumers that need one can’t read it.';
-      schemaProblem = { refusal: { ...refusal, advice }, onretry: findSchemas };
+      schemaProblem = { refusal: toRefusal(error), onretry: findSchemas };
+      lookup = 'unknown';
       return;
     }
     for (const part of ['key', 'value'] as const) {
       const { usual } = choices[part];
-      if (usual !== null && isUntouched(form[part])) await useSchema(part, usual.subject, isUntouched);
+      const isWanted = (draft: PartDraft): boolean =>
+        draft.given === null && draft.schema === null && !chosePlain[part];
+      if (usual !== null && isWanted(form[part])) await useSchema(part, usual.subject, isWanted);
     }
+    lookup = 'done';
   }
 
-  const isUntouched = ({ text, given, schema }: PartDraft): boolean => text === '' && given === null && schema === null;
-
-  /** `isWanted` is checked after the schema loads, because the user may have typed in the meantime. */
+  /** `isWanted` is checked after the schema loads, because the user may have chosen a format in the meantime. */
   async function useSchema(part: 'key' | 'value', subject: string, isWanted = (_: PartDraft) => true): Promise<void> {
     try {
       const schema = await SchemaWriter.load(await cluster.bridge.request('schemas.forWriting', { subject }));
       if (!isWanted(form[part])) return;
       form[part].schema = schema;
       form[part].message = null;
-      schemaProblem = null;
+      // A failure of the key's schema stays visible while the value's is loaded.
+      if (lookup !== 'running') schemaProblem = null;
     } catch (error) {
       const refusal = toRefusal(error);
       const message = `${subject} can’t be used: ${refusal.message}`;
@@ -235,6 +254,7 @@
     submitting="Producing…"
     close="Close"
     disabled={readingFile ||
+      (lookup === 'running' && plainByDefault.length > 0) ||
       isUnwritten(form.key) ||
       isUnwritten(form.value) ||
       valueProblem !== null ||
@@ -280,6 +300,7 @@
             own={schemas.list}
             onown={(schema) => void useOwn('key', schema)}
             onpaste={() => paste('key')}
+            onplain={() => (chosePlain.key = true)}
           />
         {/snippet}
       </Field>
@@ -317,6 +338,7 @@
             own={schemas.list}
             onown={(schema) => void useOwn('value', schema)}
             onpaste={() => paste('value')}
+            onplain={() => (chosePlain.value = true)}
           /></label
         >
       </div>
@@ -332,6 +354,14 @@
       {#if valueProblem}<span class="problem">{valueProblem}</span>{/if}
     </div>
     {#if schemaProblem}<RefusalBox {...schemaProblem} />{/if}
+    {#if withoutSchema.length > 0}
+      <FormConsent
+        warning="The {withoutSchema.join(
+          ' and ',
+        )} would be sent as plain text. Consumers that need a schema can’t read it."
+        label="Send without a schema"
+      />
+    {/if}
     <fieldset>
       <legend>Headers</legend>
       {#each form.headers as header, index (index)}

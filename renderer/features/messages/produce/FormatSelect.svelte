@@ -15,10 +15,12 @@
     onown: (schema: SavedSchema) => void;
     /** Called when the user wants to paste a new schema. */
     onpaste: () => void;
+    /** Called when the user chooses a format without a schema. */
+    onplain: () => void;
     control?: ControlProps;
     label?: string;
   };
-  let { part = $bindable(), subjects, onschema, own, onown, onpaste, control, label }: Props = $props();
+  let { part = $bindable(), subjects, onschema, own, onown, onpaste, onplain, control, label }: Props = $props();
 
   const encoders: readonly { readonly value: EncoderName; readonly label: string }[] = [
     { value: 'text', label: 'Text' },
@@ -54,6 +56,7 @@
     const pasted = own.find((schema) => value === `${ownPrefix}${schema.name}`);
     if (pasted !== undefined) return onown(pasted);
     if (value.startsWith(schemaPrefix)) return onschema(value.slice(schemaPrefix.length));
+    onplain();
     part.schema = null;
     part.encoder = encoders.find((each) => each.value === value)?.value ?? 'text';
   }

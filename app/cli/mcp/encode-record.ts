@@ -1,0 +1,59 @@
+// Encodes the key and value of `send_message` with the topic's schemas, as a producer with a registry would.
+
+import type { Bridge } from '../../../main/contract/contract.ts';
+import { errorMessage } from '../../../main/core/error-message.ts';
+import { isJson } from '../../../main/serde/json/exact-json.ts';
+import { framed } from '../../../main/serde/schemas/framing.ts';
+import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
+
+type TextRecord = {
+  readonly topic: string;
+  readonly key: string | null;
+  readonly value: string;
+  /** The Protobuf message type of the value, or null for the first one. */
+  readonly message: string | null;
+  readonly withoutSchema: boolean;
+};
+
+/** `key` and `value` are Base64. `subjects` lists the schemas that were used. */
+type EncodedRecord = { readonly key: string | null; readonly value: string; readonly subjects: readonly string[] };
+
+/** Throws if the topic has a schema that cannot be used or that the text does not match. */
+export async function encodeRecord(request: Bridge['request'], record: TextRecord): Promise<EncodedRecord> {
+  const { topic, key, value, message, withoutSchema } = record;
+  const known = withoutSchema ? [] : await subjectsOf(request);
+  const subjects: string[] = [];
+  const encode = async (subject: string, text: string, type: string | null): Promise<string> => {
+    if (!known.includes(subject)) return Buffer.from(text).toString('base64');
+    try {
+      const schema = await request('schemas.forWriting', { subject });
+      const writer = messageWriter(schema).writing(type);
+      // A key like order-1 is meant as a string.
+      const payload = writeJson(writer, isJson(text) || /^\s*[[{]/.test(text) ? text : JSON.stringify(text));
+      subjects.push(subject);
+      return Buffer.from(framed(schema.id, writer.places, payload)).toString('base64');
+    } catch (error) {
+      throw notSent(`it can’t be written with ${subject}`, error);
+    }
+  };
+  return {
+    key: key === null ? null : await encode(`${topic}-key`, key, null),
+    value: await encode(`${topic}-value`, value, message),
+    subjects,
+  };
+}
+
+async function subjectsOf(request: Bridge['request']): Promise<readonly string[]> {
+  try {
+    return (await request('schemas.list', {})).subjects.map(({ subject }) => subject);
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'NO_SCHEMA_REGISTRY') return [];
+    throw notSent('the topic’s schemas are unknown', error);
+  }
+}
+
+function notSent(reason: string, cause: unknown): Error {
+  const advice =
+    'Ask the user before you retry with withoutSchema: consumers that need a schema can’t read plain text.';
+  return new Error(`The record was not sent, because ${reason}: ${errorMessage(cause)}. ${advice}`, { cause });
+}

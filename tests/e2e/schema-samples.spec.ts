@@ -1,0 +1,77 @@
+// Produces with schemas that have references, and with one that cannot be used.
+
+import { expect, test, type Locator } from '@playwright/test';
+import { schemaFixture } from '../../main/serde/schemas/schema-fixtures.test-data.ts';
+import { TestCluster } from '../support/cluster.ts';
+import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { registerSchema } from '../support/schema-registry.ts';
+
+const reference = (name: string, subject = name) => ({ name, subject, version: 1 });
+const record = (name: string) => JSON.stringify({ type: 'record', name, fields: [{ name: 'id', type: 'string' }] });
+
+test('writes by schemas with references, and without a schema only after confirmation', async ({ page }) => {
+  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
+  try {
+    const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];
+    for (const name of ['Placed', 'Cancelled']) await registerSchema(registry, name, { schema: record(name) });
+    await registerSchema(registry, 'events-value', {
+      schema: '["Placed","Cancelled"]',
+      references: [reference('Placed'), reference('Cancelled')],
+    });
+    await registerSchema(registry, 'customer', { schemaType: 'JSON', schema: schemaFixture('customer.json') });
+    await registerSchema(registry, 'orders-value', {
+      schemaType: 'JSON',
+      schema: schemaFixture('order.json'),
+      references: [reference('customer.json', 'customer')],
+    });
+    await registerSchema(registry, 'unusable-value', { schemaType: 'PROTOBUF', schema: 'enum Only { A = 0; }' });
+    for (const topic of ['events', 'orders', 'unusable']) {
+      await createTopic(kafkaFor(cluster.ready.bootstrap), topic, 1, 1);
+    }
+
+    const dialog = page.getByRole('dialog');
+    const value = dialog.getByRole('textbox', { name: 'Value' });
+    const button = (name: string): Locator => dialog.getByRole('button', { name, exact: true });
+    const open = async (topic: string): Promise<void> => {
+      await page.goto(`${ui}#/messages/${topic}`);
+      await page.getByRole('button', { name: 'Produce' }).first().click();
+    };
+    const produceFirst = async (): Promise<void> => {
+      await button('Produce').click();
+      await expect(dialog.getByText(/^Partition 0, offset 0, in/)).toBeVisible();
+      await button('Close').first().click();
+    };
+
+    await open('events');
+    await expect(button('Insert example')).toBeVisible();
+    await value.fill('{"id": "1"}');
+    await expect(dialog.getByText('the value fits Placed and Cancelled')).toBeVisible();
+    await dialog.getByText('Form', { exact: true }).click();
+    await dialog.getByLabel('Type of Value').selectOption('Cancelled');
+    await dialog.getByText('JSON', { exact: true }).click();
+    await button('Another example').click();
+    await produceFirst();
+
+    await open('orders');
+    await expect(button('Insert example')).toBeVisible();
+    await value.fill('{"customer": {"name": 1}}');
+    await expect(dialog.getByText('customer.name: "string" is needed')).toBeVisible();
+    await button('Another example').click();
+    await produceFirst();
+
+    await open('unusable');
+    await expect(dialog.getByText('unusable-value can’t be used')).toBeVisible();
+    await value.fill('plain');
+    await button('Produce').click();
+    await expect(dialog.getByText('Nothing was written')).toBeVisible();
+    await dialog.getByLabel('Send without a schema').check();
+    await produceFirst();
+
+    await page.getByRole('button', { name: 'Generate' }).first().click();
+    await expect(dialog.getByText('unusable-value can’t be used')).toBeVisible();
+    await button('Start').click();
+    await expect(dialog.getByText('Nothing was written')).toBeVisible();
+  } finally {
+    await cluster.down();
+  }
+});
