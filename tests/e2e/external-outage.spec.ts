@@ -54,6 +54,11 @@ test('shows a frozen broker as unreachable within 5 s, and the last known state 
   await expect(clusters.dialog().getByRole('button', { name: 'Create topic' })).toBeDisabled();
   await page.keyboard.press('Escape');
 
+  // An external cluster may keep most of a topic in tiered storage.
+  await page.getByRole('link', { name: 'Topics' }).click();
+  await expect(page.getByRole('columnheader', { name: 'Local size' })).toBeVisible();
+  await page.goBack();
+
   const pids = theirs.ready.brokers.map(({ pid }) => pid);
   process.kill(pids[1] ?? 0, 'SIGSTOP');
   await expect(head(2)).toContainText('Unreachable', { timeout: shownWithinMs });

@@ -51,7 +51,7 @@
         {plural(partitions.length, 'partition')} on {plural(
           new Set(replicas.map(({ brokerId }) => brokerId)).size,
           'broker',
-        )}, {totalRecordsText(partitions)}, {totalBytesText(replicas)} with all replicas.
+        )}, {totalRecordsText(partitions)}, {totalBytesText(replicas)} on the brokers’ disks with all replicas.
       </li>
       <li>
         {groups.length === 0

@@ -1,7 +1,7 @@
 <!-- The table of a topic's partitions, with their leaders, replicas and offsets. -->
 <script lang="ts">
   import type { GroupView, PartitionMove, PartitionView } from '../../../main/contract/views.ts';
-  import { getPage } from '../../state/context.ts';
+  import { getModel, getPage } from '../../state/context.ts';
   import { isLeaderless, isOffline, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
   import { moveProgress } from './partition-moves.ts';
   import { formatBytes, formatCount, formatPercent, formatRate, listed, unknown } from '../../text/format.ts';
@@ -10,10 +10,12 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from '../quorum/EpochMark.svelte';
   import PartitionStrip from './PartitionStrip.svelte';
+  import { sizeLabel } from './size-label.ts';
 
   type Props = { topic: string; partitions: readonly PartitionView[]; groups: readonly GroupView[] };
   const { topic, partitions, groups }: Props = $props();
   const { router } = getPage();
+  const model = getModel();
   let sort = $state<Sort | null>({ column: 'partition', descending: false });
 
   const leaderOf = (partition: PartitionView) =>
@@ -88,8 +90,8 @@
     },
     {
       id: 'size',
-      label: 'Size',
-      width: 80,
+      ...sizeLabel(model.current.facts, "The size of the leader's log (sampled)"),
+      width: 96,
       align: 'end',
       quiet: true,
       text: (row) => {

@@ -21,6 +21,7 @@
   import Switch from '../../ui/Switch.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import StartWorkload from '../workload/StartWorkload.svelte';
+  import { sizeLabel } from './size-label.ts';
 
   const { screen, preferences, router } = getPage();
   const model = getModel();
@@ -117,12 +118,11 @@
     },
     {
       id: 'size',
-      label: 'Size',
-      width: 86,
+      ...sizeLabel(model.current.facts, "The leaders' logs, without their copies (sampled)"),
+      width: 96,
       align: 'end',
       text: (row) => topicSum(row, 'leaderBytes'),
       sortBy: (row) => row.leaderBytes,
-      tip: "The leaders' logs, without their copies (sampled)",
     },
     {
       id: 'bytes',

@@ -24,6 +24,7 @@
   import TopicGroupsTab from './TopicGroupsTab.svelte';
   import UncleanElectionDialog from './UncleanElectionDialog.svelte';
   import { schemasTopic } from '../../../main/core/internal-topics.ts';
+  import { sizeLabel } from './size-label.ts';
 
   const { topic }: { topic: string } = $props();
   const { router, screen, actions } = getPage();
@@ -49,10 +50,9 @@
         tip: 'Log end − log start of all partitions: an estimate, since compaction and transaction markers leave holes',
       },
       {
-        label: 'Size',
+        ...sizeLabel(model.current.facts, "The leaders' logs, and those of all replicas (sampled)"),
         value: topicSum(row, 'leaderBytes'),
         note: row.bytes === null ? undefined : `${topicSum(row, 'bytes')} in all`,
-        tip: "The leaders' logs, and those of all replicas (sampled)",
       },
       {
         label: 'In',
