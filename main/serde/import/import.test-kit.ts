@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
+import { isoTime } from '../../core/iso-time.ts';
 import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
 import { scanFile, readBatches, type ScanResult } from './import-job.ts';
 import type { FileChoices, Source } from './read-file.ts';
@@ -39,7 +40,7 @@ export async function written(source: Source, choices: FileChoices = {}): Promis
     key: text(key),
     value: text(value),
     ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers.map((h) => [h.key, text(h.value) ?? ''])) }),
-    ...(timestamp === null ? {} : { at: new Date(timestamp).toISOString() }),
+    ...(timestamp === null ? {} : { at: isoTime(Number(timestamp)) ?? '' }),
   }));
 }
 
