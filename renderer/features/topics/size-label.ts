@@ -1,7 +1,7 @@
 // Labels topic and partition sizes. Brokers report only what is on their own disks. On an external cluster, most of a
 // topic may be in tiered storage instead, and "Size 0 B" would suggest that it is empty.
 
-import type { ClusterFacts } from '../../../main/contract/views.ts';
+import type { ClusterFacts } from '../../state/cluster-model.ts';
 
 export function sizeLabel({ external }: Pick<ClusterFacts, 'external'>, tip: string): { label: string; tip: string } {
   return external === null
