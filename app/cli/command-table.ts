@@ -247,6 +247,7 @@ export const commands = {
     options: {
       'allow-changes': flag('lets the assistant write to the connected cluster'),
       'allow-programs': flag('lets the assistant start programs in order to probe them'),
+      registry: value('URL', 'address of the schema registry (default: that of the local cluster)'),
       data,
       ...connectionOptions,
     },

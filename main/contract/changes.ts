@@ -70,6 +70,7 @@ const effects: Readonly<Record<ClusterEndpoint, Effect>> = {
   'schemas.delete': 'loss',
   'schemas.byIds': 'none',
   'schemas.byGuids': 'none',
+  'schemas.resolve': 'none',
   'schemas.forWriting': 'none',
   'quorum.describe': 'none',
   'quorum.events': 'none',

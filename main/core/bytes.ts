@@ -22,8 +22,16 @@ export function base64Of(bytes: Uint8Array & SelfEncoding): string {
   return btoa(parts.join(''));
 }
 
+const hexDigits = new TextEncoder().encode('0123456789abcdef');
+
 export function hexOf(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const digits = new Uint8Array(bytes.length * 2);
+  for (let at = 0; at < bytes.length; at++) {
+    const byte = bytes[at] ?? 0;
+    digits[2 * at] = hexDigits[byte >> 4] ?? 0;
+    digits[2 * at + 1] = hexDigits[byte & 0xf] ?? 0;
+  }
+  return wholeTexts.decode(digits);
 }
 
 const wholeTexts = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });

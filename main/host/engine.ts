@@ -115,6 +115,7 @@ export class Engine implements HostedCluster {
       runtime,
       supervisor: this.supervisor,
       directory: this.directory,
+      registry: () => this.#schemaRegistry?.handlers ?? null,
       onSample: (sample) => this.#pushes.push('cluster.sample', sample),
       onMeasurement: (view) => this.#pushes.push('producers.measurement', view),
       requests: {

@@ -185,7 +185,7 @@ export class ExternalCluster implements HostedCluster {
     return {
       ...new ClusterAdmin(client).handlers(),
       ...this.#topics.handlers(),
-      ...new Messages(this.#readingClient, this.#runtime).handlers(),
+      ...new Messages(this.#readingClient, this.#runtime, () => this.#schemas).handlers(),
       ...this.#groups.handlers(),
       ...new TransactionAdmin(client, this.#runtime.clock).handlers(),
       ...new AccessAdmin(client, this.#runtime).handlers(),

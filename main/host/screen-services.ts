@@ -17,6 +17,7 @@ import { QuorumReader } from '../cluster/quorum/quorum-reader.ts';
 import { RequestMonitor, type RequestMonitorOptions } from '../cluster/requests/request-monitor.ts';
 import { SegmentInspector } from '../cluster/inspection/segment-inspector.ts';
 import { Messages } from '../cluster/messages/messages.ts';
+import type { SchemaSource } from '../cluster/messages/schema-cache.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { ReplicaLogs } from '../cluster/topics/replica-logs.ts';
@@ -30,6 +31,7 @@ export type ScreenServicesOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
+  readonly registry: SchemaSource;
   onSample(sample: ClusterSample): void;
   onMeasurement(view: MeasurementView): void;
   /** Reports the subscribers of the request channels, and pushes to them. */
@@ -71,7 +73,7 @@ export class ScreenServices {
       },
       lastEndOf: (topic, partition) => supervisor.view.lastEndOf(topic, partition),
     });
-    this.#messages = new Messages(this.#readingClient, runtime);
+    this.#messages = new Messages(this.#readingClient, runtime, options.registry);
     const inspector = new SegmentInspector(runtime.disk, (brokerId) => directory.existingLogDirs(brokerId));
     this.#logs = new ReplicaLogs(this.#client, inspector, (topic, partition) =>
       supervisor.view.replicasOf(topic, partition),

@@ -26,6 +26,7 @@ export function schemaHandlersOf(
     'schemas.delete': (input) => served()['schemas.delete'](input),
     'schemas.byIds': (input) => served()['schemas.byIds'](input),
     'schemas.byGuids': (input) => served()['schemas.byGuids'](input),
+    'schemas.resolve': (input) => served()['schemas.resolve'](input),
     'schemas.forWriting': (input) => served()['schemas.forWriting'](input),
   };
 }

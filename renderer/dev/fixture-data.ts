@@ -1,12 +1,14 @@
 // Handles the fixture's requests for topic configs, segments and messages. It writes real batches to a simulated disk
 // and reads them with the real inspector, so the byte-level pages show Kafka's actual format.
 
-import type { MessageOutputs } from '../../main/contract/endpoints/messages.ts';
+import type { DecoderChoices, MessageOutputs } from '../../main/contract/endpoints/messages.ts';
 import type { MoveOutputs } from '../../main/contract/endpoints/moves.ts';
 import type { SegmentOutputs } from '../../main/contract/endpoints/segments.ts';
 import type { ConfigKind, ConfigView, TopicOutputs } from '../../main/contract/endpoints/topics.ts';
 import { compileFilter, FilterError } from '../../main/cluster/messages/filter-expression.ts';
 import { compileMatch } from '../../main/cluster/messages/match.ts';
+import { RecordDecoder } from '../../main/cluster/messages/record-decoder.ts';
+import { SearchableRecord } from '../../main/cluster/messages/record-scope.ts';
 import { summarizeImport } from '../../main/cluster/messages/import-records.ts';
 import { messageView } from '../../main/cluster/messages/message-view.ts';
 import { InspectionError, SegmentInspector } from '../../main/cluster/inspection/segment-inspector.ts';
@@ -78,7 +80,12 @@ export class FixtureData {
       case 'messages.read':
         return this.#read(topic, input);
       case 'messages.one':
-        return this.#message(this.#partition(topic, Number(input['partition'])), Number(input['offset']), Infinity);
+        return this.#message(
+          this.#partition(topic, Number(input['partition'])),
+          Number(input['offset']),
+          Infinity,
+          decoderFor(topic, input),
+        );
       case 'messages.checkExpression':
         return { problem: problemOf(String(input['expression'])) } satisfies MessageOutputs['messages.checkExpression'];
       case 'messages.produce':
@@ -104,7 +111,7 @@ export class FixtureData {
         return {
           results: (input['places'] as Input[]).map((place) => {
             const from = this.#partition(topic, Number(place['partition']));
-            const { key, value } = this.#message(from, Number(place['offset']), Infinity);
+            const { key, value } = this.#message(from, Number(place['offset']), Infinity, new RecordDecoder(topic));
             const { partition, baseOffset } = this.#produce(String(input['target']), { key, value });
             return { partition, offset: baseOffset ?? -1 };
           }),
@@ -271,7 +278,8 @@ export class FixtureData {
       Math.min(until.get(partition) ?? Infinity, endOf(this.#partition(topic, partition)));
     if (Number(input['waitMs']) > 0 && positions.every((one) => one.offset >= endFor(one.partition)))
       await new Promise((resolve) => setTimeout(resolve, 100));
-    const match = compileMatch(String(input['text']), String(input['expression']));
+    const match = compileMatch({ text: String(input['text']), expression: String(input['expression']) });
+    const decoder = decoderFor(topic, input);
     const messages: MessageOutputs['messages.read']['messages'][number][] = [];
     const share = Math.ceil(Number(input['limit']) / Math.max(1, positions.length));
     let scanned = 0;
@@ -281,14 +289,12 @@ export class FixtureData {
       let found = 0;
       let at = offset;
       for (; at < endFor(partition) && found < share && scanned < Number(input['scanMax']); at += 1) {
-        const { batch, record } = this.#record(view, at);
+        const { record } = this.#record(view, at);
         scanned += 1;
         scannedBytes += record.sizeInBytes;
-        if (match({ topic, partition }, record) !== 'yes') continue;
+        if (match(new SearchableRecord(partition, record, decoder)) !== 'yes') continue;
         found += 1;
-        messages.push(
-          messageView({ topic, partition, transaction: 'none' }, batch, record, Number(input['previewBytes'])),
-        );
+        messages.push(this.#message(view, at, Number(input['previewBytes']), decoder));
       }
       return { partition, offset: at };
     });
@@ -302,6 +308,7 @@ export class FixtureData {
       scanned,
       scannedBytes,
       failed: 0,
+      undecoded: [],
       atEnd: next.every((one) => one.offset >= endFor(one.partition)),
       problems: [],
       gaps: [],
@@ -320,9 +327,15 @@ export class FixtureData {
     return { partition: partition.partition, baseOffset: offset, tookMs: 3.2 };
   }
 
-  #message(partition: Partition, offset: number, previewBytes: number): MessageOutputs['messages.one'] {
+  #message(
+    partition: Partition,
+    offset: number,
+    previewBytes: number,
+    decoder: RecordDecoder,
+  ): MessageOutputs['messages.one'] {
     const { batch, record } = this.#record(partition, offset);
-    return messageView({ ...partition, transaction: 'none' }, batch, record, previewBytes);
+    const view = messageView({ ...partition, transaction: 'none' }, batch, record, previewBytes);
+    return { ...view, decoded: decoder.view(record, previewBytes) };
   }
 
   #record(partition: Partition, offset: number) {
@@ -467,6 +480,10 @@ export class FixtureData {
 
 function endOf(partition: Partition): number {
   return Math.floor(replicaOf(partition, partition.leader)?.leo ?? partition.replicas[0]?.leo ?? 0);
+}
+
+function decoderFor(topic: string, input: Input): RecordDecoder {
+  return new RecordDecoder(topic, input['decoders'] as DecoderChoices | undefined);
 }
 
 function problemOf(expression: string): string | null {

@@ -13,6 +13,11 @@ export function zoneText(): string {
   return chosen() === 'utc' ? 'UTC' : 'your time zone';
 }
 
+/** Returns the IANA name of the selected zone. The engine may run on a machine in another zone. */
+export function zoneName(): string {
+  return chosen() === 'utc' ? 'UTC' : Intl.DateTimeFormat().resolvedOptions().timeZone;
+}
+
 /** Returns a shifted Date whose UTC fields give the time in the selected zone. */
 export function zonedDate(wallMs: number): Date {
   const at = new Date(wallMs);

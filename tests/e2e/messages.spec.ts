@@ -152,7 +152,7 @@ test('validates a pasted schema and decodes values with it', async ({ page, serv
     .filter({ hasNotText: 'tombstone' })
     .first()
     .click();
-  await expect(page.getByText(/The selected decoder failed: at byte 8: \d+ bytes are left over/)).toBeVisible();
+  await expect(page.getByText(/Could not be decoded: at byte 8: \d+ bytes are left over/)).toBeVisible();
   // A tombstone is not reported as unreadable.
   await page.getByLabel('Filter expression').fill('value == null');
   await page.keyboard.press('Enter');
@@ -161,7 +161,7 @@ test('validates a pasted schema and decodes values with it', async ({ page, serv
     .first()
     .click();
   await expect(page.getByText('null: a tombstone')).toBeVisible();
-  await expect(page.getByText('The selected decoder failed')).toHaveCount(0);
+  await expect(page.getByText('Could not be decoded:')).toHaveCount(0);
   // The filter expression is remembered and suggested after a reload.
   await page.reload();
   await expect(page.locator('#message-filters option')).toHaveAttribute('value', 'value == null');

@@ -94,7 +94,7 @@ test('reports what cannot be decoded or encoded during a registry outage, and re
 
   await door.close();
   await page.goto(`${ui}#/@shop/messages/orders`);
-  const said = page.getByText('Shown as bytes where a schema is needed');
+  const said = page.getByText('1 record could not be decoded. Value: schema 1 could not be loaded');
   await expect(said).toBeVisible();
   await door.open();
   await expect(said).toBeHidden();

@@ -41,7 +41,7 @@ export async function run(args: string[]): Promise<number> {
 async function open(parsed: Parsed, readOnly: boolean): Promise<OpenCluster> {
   const isExternal = text(parsed, 'bootstrap') !== undefined;
   const directory = dataDir(parsed);
-  const { cluster, client, bootstrap } = await openCluster(parsed, { readOnly });
+  const { cluster, client, bootstrap } = await openCluster(parsed, { readOnly, registryUrl: text(parsed, 'registry') });
   return {
     bootstrap,
     request: client.request,

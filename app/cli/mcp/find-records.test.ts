@@ -7,7 +7,7 @@ import { findRecords } from './find-records.ts';
 /** A fake topic that scans 1,000 offsets per request, and in which every 2,500th record matches. */
 function topicOf(endOffset: number) {
   const handlers = {
-    'messages.positions': () => ({ positions: [{ partition: 0, offset: 0 }] }),
+    'messages.positions': () => ({ positions: [{ partition: 0, offset: 0 }], unanswered: [] }),
     'messages.read': ({ positions }: { positions: readonly { offset: number }[] }) => {
       const start = positions[0]?.offset ?? 0;
       const end = Math.min(endOffset, start + 1000);
@@ -19,6 +19,8 @@ function topicOf(endOffset: number) {
         scanned: end - start,
         atEnd: end === endOffset,
         problems: [],
+        gaps: [],
+        undecoded: [],
       };
     },
   } as unknown as EndpointHandlers;
@@ -31,7 +33,13 @@ test('keeps searching until it has enough matches or reaches the end of the topi
   const found = await findRecords(topicOf(20_000), search, 10);
   expect(found.messages.map(({ offset }) => offset)).toEqual([2499, 4999]);
   expect(found).toMatchObject({ scanned: 5000, atEnd: false });
-  expect(await findRecords(topicOf(2000), search, 10)).toEqual({ messages: [], scanned: 2000, atEnd: true });
+  expect(await findRecords(topicOf(2000), search, 10)).toEqual({
+    messages: [],
+    scanned: 2000,
+    undecoded: [],
+    unread: [],
+    atEnd: true,
+  });
 });
 
 test('reports that a search which timed out is incomplete', async () => {

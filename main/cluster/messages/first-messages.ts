@@ -4,7 +4,7 @@
 import { ClusterError } from '../cluster-error.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { pollUntil } from '../client/poll-until.ts';
-import type { MessageView } from '../../contract/endpoints/messages.ts';
+import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { MessageReader } from './message-reader.ts';
 
@@ -16,10 +16,10 @@ export async function firstMessages(
   client: ClusterClient,
   clock: Clock,
   topic: string,
-): Promise<readonly MessageView[]> {
+): Promise<readonly RawMessageView[]> {
   const reader = new MessageReader(client, clock);
-  const firstOf = async (partition: number): Promise<readonly MessageView[]> => {
-    let found: readonly MessageView[] | null = null;
+  const firstOf = async (partition: number): Promise<readonly RawMessageView[]> => {
+    let found: readonly RawMessageView[] | null = null;
     await pollUntil(
       clock,
       async () => {
@@ -31,8 +31,6 @@ export async function firstMessages(
           limit: 1,
           scanMax: 1000,
           waitMs: 0,
-          text: '',
-          expression: '',
           control: false,
           previewBytes: 1024,
         });

@@ -7,7 +7,7 @@ import { judge, type MatchResponse, type MatchRequest } from './verdicts.ts';
 parentPort?.on('message', (question: MatchRequest) => {
   const answer = (rest: Omit<MatchResponse, 'id'>): void => parentPort?.postMessage({ id: question.id, ...rest });
   judge(question, () => performance.now()).then(
-    (verdicts) => answer({ verdicts, error: null }),
-    (error: unknown) => answer({ verdicts: null, error: errorMessage(error) }),
+    (result) => answer({ result, error: null }),
+    (error: unknown) => answer({ result: null, error: errorMessage(error) }),
   );
 });

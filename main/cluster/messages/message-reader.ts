@@ -1,14 +1,13 @@
-// Reads messages for the Messages screen. Starting at the given positions, it fetches the partitions in rounds and
-// filters by text and expression until it has enough matches, has scanned enough records, or runs out of time. The
-// caller passes the returned positions back to continue.
+// Reads undecoded messages. Starting at the given positions, it fetches the partitions in rounds until it has collected
+// enough records, has scanned enough, or runs out of time. The caller passes the returned positions back to continue.
+// Decoding and filtering are the job of message-search.ts.
 
-import type { InputOf } from '../../contract/contract.ts';
 import {
   readResponseBytesMax,
   type MessageOutputs,
-  type MessageView,
   type PartitionBounds,
   type Position,
+  type RawMessageView,
   type ReadGap,
 } from '../../contract/endpoints/messages.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
@@ -18,15 +17,12 @@ import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { FetchedRecords } from './fetched-records.ts';
-import { compileFilter } from './filter-expression.ts';
 import type { FetchOutcome } from './leader-fetch.ts';
-import type { Verdict } from './match.ts';
 import { messageView, type MessagePlace } from './message-view.ts';
 import { type FetchRun, patienceMs, RecordFetcher, stallReason, startFetchRun } from './record-fetcher.ts';
-import { RecordMatcher } from './record-judge.ts';
 import { RecordLookup } from './record-lookup.ts';
 import { transactionsIn } from './transactions.ts';
-import type { Verdicts } from './verdicts.ts';
+import type { PartitionBatches } from './verdicts.ts';
 
 export type ReadInput = {
   readonly topic: string;
@@ -36,11 +32,30 @@ export type ReadInput = {
   readonly limit: number;
   readonly scanMax: number;
   readonly waitMs: number;
-  readonly text: string;
-  readonly expression: string;
-  readonly decoders?: InputOf<'messages.read'>['decoders'];
   readonly control: boolean;
   readonly previewBytes: number;
+};
+
+type ReadResult = Omit<MessageOutputs['messages.read'], 'messages' | 'failed' | 'undecoded'> & {
+  readonly messages: readonly RawMessageView[];
+};
+
+/** Decides which records a read returns. */
+export type RecordSelector = {
+  /** False if it selects every record. */
+  readonly isFiltering: boolean;
+  /** Called with the batches of each fetch. No more than `wantedMax` records per partition will be collected. */
+  examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
+  /** Called for each data record that is scanned. Returns null if `examine` did not reach it. */
+  selects(partition: number, offset: number): boolean | null;
+  collected(view: RawMessageView, record: StoredRecord): void;
+};
+
+const everyRecord: RecordSelector = {
+  isFiltering: false,
+  examine: () => Promise.resolve(),
+  selects: () => true,
+  collected: () => undefined,
 };
 
 /** A read returns after this time with whatever it has found, so that the screen can show progress. */
@@ -55,8 +70,7 @@ const stallRetryMs = 50;
 type ReadState = {
   rounds: number;
   readonly input: ReadInput;
-  /** Match results for the most recent fetch. Null if there is no filter and every record matches. */
-  verdicts: Verdicts | null;
+  readonly selector: RecordSelector;
   readonly positions: Map<number, number>;
   readonly until: ReadonlyMap<number, number>;
   readonly bounds: Map<number, PartitionBounds>;
@@ -65,36 +79,31 @@ type ReadState = {
   readonly gaps: ReadGap[];
   /** The longest throttle that a broker has imposed during this read. */
   throttledMs: number;
-  readonly messages: MessageView[];
+  readonly messages: RawMessageView[];
   scanned: number;
   scannedBytes: number;
-  failed: number;
   answerBytes: number;
 };
 
 export class MessageReader {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #judge: RecordMatcher;
   readonly #fetcher: RecordFetcher;
 
   constructor(client: ClusterClient, clock: Clock) {
     this.#client = client;
     this.#clock = clock;
-    this.#judge = new RecordMatcher(clock);
     this.#fetcher = new RecordFetcher(client, clock);
   }
 
-  async read(input: ReadInput): Promise<MessageOutputs['messages.read']> {
+  async read(input: ReadInput, selector = everyRecord): Promise<ReadResult> {
     await prepareCompression();
-    // Compile the expression first, so that a syntax error is thrown before anything is fetched.
-    if (input.expression.trim() !== '') compileFilter(input.expression);
     const positions = new Map(input.positions.map(({ partition, offset }) => [partition, offset]));
     const until = new Map(input.until.map(({ partition, offset }) => [partition, offset]));
     const reading: ReadState = {
       rounds: 0,
       input,
-      verdicts: null,
+      selector,
       positions,
       until,
       run: startFetchRun({ topic: input.topic, isolation: input.isolation, positions, until }),
@@ -105,7 +114,6 @@ export class MessageReader {
       messages: [],
       scanned: 0,
       scannedBytes: 0,
-      failed: 0,
       answerBytes: 0,
     };
     if (this.#client.topic(input.topic) === null) await this.#client.refresh([input.topic]);
@@ -140,13 +148,6 @@ export class MessageReader {
     return answerOf(reading);
   }
 
-  /** Returns one untruncated record, or null if it no longer exists. */
-  async one(topic: string, partition: number, offset: number): Promise<MessageView | null> {
-    const found = await this.lookup(topic, [{ partition, offset }]).find({ partition, offset });
-    if (found === null) return null;
-    return messageView({ topic, partition, transaction: found.transaction }, found.batch, found.record, Infinity);
-  }
-
   /** Prepares to look up the records at the given places. */
   lookup(topic: string, places: readonly Position[]): RecordLookup {
     return new RecordLookup(this.#client, this.#clock, topic, places);
@@ -160,10 +161,9 @@ export class MessageReader {
 
   /** Fetches and collects records once. Returns the outcomes of partitions that were throttled or starved. */
   async #round(reading: ReadState, partitions: readonly number[], waitMs: number): Promise<readonly FetchOutcome[]> {
-    const { input, run } = reading;
+    const { input, run, selector } = reading;
     const missing = input.limit - reading.messages.length;
-    const isSearch = input.text !== '' || input.expression.trim() !== '';
-    const outcomes = await this.#fetcher.fetch(run, partitions, isSearch ? input.scanMax : missing, waitMs);
+    const outcomes = await this.#fetcher.fetch(run, partitions, selector.isFiltering ? input.scanMax : missing, waitMs);
     const answers: FetchedRecords[] = [];
     for (const outcome of outcomes) {
       if (outcome.kind === 'failed') reading.problems.set(outcome.partition, outcome.message);
@@ -181,7 +181,12 @@ export class MessageReader {
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.
     const first = reading.rounds++ % Math.max(1, answers.length);
     const inTurn = [...answers.slice(first), ...answers.slice(0, first)];
-    reading.verdicts = await this.#verdicts(reading, inTurn, share);
+    const pieces = inTurn.map(({ partition, records }) => ({
+      partition,
+      fromOffset: reading.positions.get(partition) ?? 0,
+      records,
+    }));
+    await selector.examine(pieces, share);
     for (const answer of inTurn) {
       take(reading, answer, share);
       this.#fetcher.keep(run, answer);
@@ -191,26 +196,11 @@ export class MessageReader {
       ({ kind, partition }) => kind === 'throttled' || (kind === 'records' && run.starved.has(partition)),
     );
   }
-
-  async #verdicts(
-    { input, positions }: ReadState,
-    answers: readonly FetchedRecords[],
-    wantedMax: number,
-  ): Promise<Verdicts | null> {
-    const { topic, text, expression, decoders } = input;
-    if (text === '' && expression.trim() === '') return null;
-    const pieces = answers.map(({ partition, records }) => ({
-      partition,
-      fromOffset: positions.get(partition) ?? 0,
-      records,
-    }));
-    return this.#judge.judge({ topic, text, expression, decoders, pieces, wantedMax });
-  }
 }
 
 /** Collects up to `share` matching records from one partition's fetch response and advances its position. */
 function take(reading: ReadState, answer: FetchedRecords, share: number): void {
-  const { input } = reading;
+  const { input, selector } = reading;
   const { partition } = answer;
   const transactions = transactionsIn(answer);
   if (answer.bounds !== null) reading.bounds.set(partition, answer.bounds);
@@ -235,40 +225,31 @@ function take(reading: ReadState, answer: FetchedRecords, share: number): void {
         reading.positions.set(partition, record.offset);
         return;
       }
-      const verdict = reading.verdicts === null ? 'yes' : reading.verdicts.get(partition)?.get(record.offset);
-      if (verdict === undefined && !batch.isControl) {
+      const isSelected = batch.isControl
+        ? input.control && !selector.isFiltering
+        : selector.selects(partition, record.offset);
+      if (isSelected === null) {
         // The matcher has not reached this record. The next round resumes here.
         reading.positions.set(partition, record.offset);
         return;
       }
-      const place = { topic: input.topic, partition, transaction: state };
-      matched += collectRecord(reading, place, batch, record, verdict ?? 'no');
+      reading.scanned += 1;
+      reading.scannedBytes += record.sizeInBytes;
+      if (!isSelected) continue;
+      collectRecord(reading, { topic: input.topic, partition, transaction: state }, batch, record);
+      matched += 1;
     }
     // Also skip offsets that compaction removed from the end of the batch.
     reading.positions.set(partition, Math.min(until, batch.nextOffset));
   }
 }
 
-/** Counts the record as scanned and adds it to the result if it matches. Returns 1 if it was added, otherwise 0. */
-function collectRecord(
-  reading: ReadState,
-  place: MessagePlace,
-  batch: RecordBatch,
-  record: StoredRecord,
-  verdict: Verdict,
-): number {
-  const { input } = reading;
-  reading.scanned += 1;
-  reading.scannedBytes += record.sizeInBytes;
-  if (batch.isControl) {
-    if (!input.control || input.text !== '' || input.expression !== '') return 0;
-  } else {
-    if (verdict === 'failed') reading.failed += 1;
-    if (verdict !== 'yes') return 0;
-  }
-  reading.messages.push(messageView(place, batch, record, input.previewBytes));
-  reading.answerBytes += Math.min(record.sizeInBytes, input.previewBytes * (2 + record.headers.length));
-  return 1;
+function collectRecord(reading: ReadState, place: MessagePlace, batch: RecordBatch, record: StoredRecord): void {
+  const { previewBytes } = reading.input;
+  const view = messageView(place, batch, record, previewBytes);
+  reading.messages.push(view);
+  reading.selector.collected(view, record);
+  reading.answerBytes += Math.min(record.sizeInBytes, previewBytes * (2 + record.headers.length));
 }
 
 function isFull({ scanned, answerBytes, input }: ReadState): boolean {
@@ -302,7 +283,7 @@ function isAtEnd(reading: ReadState, partition: number): boolean {
   );
 }
 
-function answerOf(reading: ReadState): MessageOutputs['messages.read'] {
+function answerOf(reading: ReadState): ReadResult {
   const byPartition = (a: { partition: number }, b: { partition: number }): number => a.partition - b.partition;
   return {
     messages: reading.messages.sort(
@@ -312,7 +293,6 @@ function answerOf(reading: ReadState): MessageOutputs['messages.read'] {
     bounds: [...reading.bounds.values()].sort(byPartition),
     scanned: reading.scanned,
     scannedBytes: reading.scannedBytes,
-    failed: reading.failed,
     atEnd: [...reading.positions.keys()].every((partition) => isAtEnd(reading, partition)),
     problems: [...reading.problems].map(([partition, message]) => ({ partition, message })).sort(byPartition),
     gaps: reading.gaps,

@@ -1,6 +1,6 @@
 // Converts a record to the form sent to the page, with bytes truncated to a preview and encoded as Base64. Pure.
 
-import type { MessageView } from '../../contract/endpoints/messages.ts';
+import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import { readControlRecord } from '../../wire/records/control-records.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
@@ -9,7 +9,7 @@ import { internalRecord } from './internal-records.ts';
 export type MessagePlace = {
   readonly topic: string;
   readonly partition: number;
-  readonly transaction: MessageView['transaction'];
+  readonly transaction: RawMessageView['transaction'];
 };
 
 export function messageView(
@@ -17,7 +17,7 @@ export function messageView(
   batch: RecordBatch,
   record: StoredRecord,
   previewBytes: number,
-): MessageView {
+): RawMessageView {
   return {
     partition,
     offset: record.offset,

@@ -14,7 +14,9 @@ import { importRecords } from './import-records.ts';
 import { copyMessages } from './message-copy.ts';
 import { MessageProducer, decodeOutgoingRecord } from './message-producer.ts';
 import { MessageReader } from './message-reader.ts';
+import { MessageSearch } from './message-search.ts';
 import { newestPositions } from './newest-positions.ts';
+import type { SchemaSource } from './schema-cache.ts';
 
 const earliestTimestamp = -2;
 const latestTimestamp = -1;
@@ -25,18 +27,20 @@ export class Messages {
   readonly #producer: MessageProducer;
   #generated: Promise<GeneratedMessages> | null = null;
   readonly #reader: MessageReader;
+  readonly #search: MessageSearch;
 
-  constructor(client: ClusterClient, runtime: Runtime) {
+  constructor(client: ClusterClient, runtime: Runtime, registry: SchemaSource = () => null) {
     this.#client = client;
     this.#clock = runtime.clock;
     this.#producer = new MessageProducer(client, runtime);
     this.#reader = new MessageReader(client, runtime.clock);
+    this.#search = new MessageSearch(this.#reader, runtime.clock, registry);
   }
 
   handlers(): Pick<EndpointHandlers, keyof MessageOutputs> {
     return {
       'messages.positions': (input) => this.#positions(input),
-      'messages.read': (input) => this.#reader.read(input).catch(refuseFilter),
+      'messages.read': (input) => this.#search.read(input).catch(refuseFilter),
       'messages.one': (input) => this.#one(input),
       'messages.checkExpression': ({ expression }) => ({ problem: problemOf(expression) }),
       'messages.produce': async (input) => this.#producer.one(input, await partitionsOf(this.#client, input.topic)),
@@ -120,7 +124,7 @@ export class Messages {
 
   async #one(input: InputOf<'messages.one'>): Promise<MessageOutputs['messages.one']> {
     const { topic, partition, offset } = input;
-    const message = await this.#reader.one(topic, partition, offset);
+    const message = await this.#search.one(input);
     if (message !== null) return message;
     throw new ClusterError(
       'NO_RECORD',

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
+import { withoutRegistry } from './record-decoder.ts';
 import { RecordMatcher } from './record-judge.ts';
 
 const records = Buffer.from(buildBatch({}, [{ key: null, value: Buffer.from('a'), timestamp: 1 }]));
@@ -11,14 +12,17 @@ const question = {
   text: 'a',
   expression: '',
   decoders: undefined,
+  schemas: withoutRegistry(),
   wantedMax: 1,
   pieces: [{ partition: 0, fromOffset: 0, records }],
 };
+
+const verdicts = new Map([[0, { endOffset: 1, outcomes: new Map([[0, { verdict: 'yes', failure: null }]]) }]]);
 
 test.each([
   ['from the sources', null],
   ['whose program for it does not start', '/nowhere/judge.cjs'],
 ])('an installation %s matches records on the main thread', async (_, script) => {
   const judge = new RecordMatcher(nodeClock(), script);
-  for (const _again of [1, 2]) expect(await judge.judge(question)).toEqual(new Map([[0, new Map([[0, 'yes']])]]));
+  for (const _again of [1, 2]) expect(await judge.judge(question)).toMatchObject({ verdicts });
 });

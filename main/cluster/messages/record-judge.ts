@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { judge, type MatchResponse, type MatchRequest, type Verdicts } from './verdicts.ts';
+import { judge, type MatchResponse, type MatchRequest, type MatchResult } from './verdicts.ts';
 
 /** The worker responds after this time with the results it has so far. */
 const workerBudgetMs = 500;
@@ -18,7 +18,7 @@ const recordTimeoutMs = 5000;
 /** An idle worker is stopped after this time. It uses 15 MB and takes 50 ms to start. */
 const idleMs = 60_000;
 
-type Waiting = { readonly resolve: (verdicts: Verdicts) => void; readonly reject: (error: unknown) => void };
+type Waiting = { readonly resolve: (result: MatchResult) => void; readonly reject: (error: unknown) => void };
 
 export class RecordMatcher {
   readonly #clock: Clock;
@@ -39,16 +39,16 @@ export class RecordMatcher {
    * Matches records from the start of each piece until the time budget runs out, and always matches at least one
    * record. Throws ClusterError if a single record takes too long.
    */
-  async judge(question: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<Verdicts> {
+  async judge(question: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<MatchResult> {
     const id = ++this.#asked;
     const nowMs = (): number => this.#clock.monotonicMs();
-    const judgeHere = (): Promise<Verdicts> => judge({ ...question, id, turnMs: mainThreadBudgetMs }, nowMs);
+    const judgeHere = (): Promise<MatchResult> => judge({ ...question, id, turnMs: mainThreadBudgetMs }, nowMs);
     if (this.#script === null) return judgeHere();
     this.#idle?.cancel();
     const thread = (this.#thread ??= this.#start(this.#script));
     const late = this.#clock.at(nowMs() + workerBudgetMs + recordTimeoutMs, () => this.#giveUp(thread, tooSlow()));
     try {
-      return await new Promise<Verdicts>((resolve, reject) => {
+      return await new Promise<MatchResult>((resolve, reject) => {
         this.#waiting.set(id, { resolve, reject });
         thread.postMessage({ ...question, id, turnMs: workerBudgetMs } satisfies MatchRequest);
       });
@@ -66,11 +66,11 @@ export class RecordMatcher {
     const thread = new Worker(script);
     // The worker must not keep the process alive.
     thread.unref();
-    thread.on('message', ({ id, verdicts, error }: MatchResponse) => {
+    thread.on('message', ({ id, result, error }: MatchResponse) => {
       this.#hasAnswered = true;
       const waiting = this.#waiting.get(id);
-      if (verdicts === null) waiting?.reject(new Error(error ?? ''));
-      else waiting?.resolve(verdicts);
+      if (result === null) waiting?.reject(new Error(error ?? ''));
+      else waiting?.resolve(result);
     });
     thread.on('error', (error) => {
       // If the worker never responded, assume that this installation cannot run it.

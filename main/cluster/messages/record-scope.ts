@@ -1,70 +1,40 @@
-// Exposes a record to text search and filter expressions, decoded with the user's chosen schemas so that a search sees
-// what the message list shows. Values are parsed on first use and cached. Pure.
+// Exposes a record to text search and filter expressions. Keys and values are decoded on first use and cached. Pure.
 
-import { readableText } from '../../core/bytes.ts';
-import type { Decoded } from '../../serde/decoders/decoders.ts';
-import { findSchemaHeader, withRegistrySchemas, type RegisteredSchema } from '../../serde/decoders/registry-decoder.ts';
-import { type Decoder, decoderNamed, type DecoderChoice, decoderOf } from '../../serde/decoders/schema-decoders.ts';
+import { decode, type Decoded } from '../../serde/decoders/decoders.ts';
+import type { RecordPart } from '../../serde/decoders/registry-decoder.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseExact, unescapeUnicode } from '../../serde/json/exact-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import type { FilterScope } from './filter-expression.ts';
-import { internalRecord } from './internal-records.ts';
+import { RecordDecoder } from './record-decoder.ts';
 
-export type RecordDecoders = { readonly key: Decoder; readonly value: Decoder };
-
-const automatic = decoderNamed('auto', []);
-
-export type ChosenDecoders = {
-  readonly key: DecoderChoice;
-  readonly value: DecoderChoice;
-  readonly registered: readonly (RegisteredSchema & {
-    readonly id: number;
-    readonly guid?: string | null | undefined;
-  })[];
-};
-
-export function decodersOf(chosen: ChosenDecoders | undefined): RecordDecoders {
-  if (chosen === undefined) return { key: automatic, value: automatic };
-  const registered = new Map(chosen.registered.map((schema) => [schema.id, schema]));
-  const idOfGuid = (guid: string): number | null =>
-    chosen.registered.find((schema) => schema.guid === guid)?.id ?? null;
-  const byId = (decoder: Decoder): Decoder =>
-    registered.size === 0 ? decoder : withRegistrySchemas(decoder, (id) => registered.get(id) ?? null, idOfGuid);
-  return { key: byId(decoderOf(chosen.key)), value: byId(decoderOf(chosen.value)) };
-}
-
-/** Returns the filter scope of a record, using automatic decoding. */
-export function recordScope(partition: number, record: StoredRecord): FilterScope {
-  return new SearchableRecord({ topic: '', partition }, record, decodersOf(undefined));
+/** Returns the filter scope of a record, using automatic decoding without a registry. */
+export function recordScope(partition: number, record: StoredRecord): SearchableRecord {
+  return new SearchableRecord(partition, record, new RecordDecoder(''));
 }
 
 export class SearchableRecord implements FilterScope {
-  readonly #topic: string;
-  readonly #record: StoredRecord;
-  readonly #decoders: RecordDecoders;
-  readonly #values = new Map<'key' | 'value', unknown>();
-  #internal: ReturnType<typeof internalRecord> | undefined;
-  #headers: Readonly<Record<string, string | null>> | undefined;
   readonly partition: number;
+  /** Why a key or value that the search needed could not be decoded, or null. */
+  failure: string | null = null;
+  readonly #record: StoredRecord;
+  readonly #decoder: RecordDecoder;
+  #key: unknown;
+  #value: unknown;
+  #headers: Readonly<Record<string, string | null>> | undefined;
 
-  constructor(
-    place: { readonly topic: string; readonly partition: number },
-    record: StoredRecord,
-    decoders: RecordDecoders,
-  ) {
-    this.#topic = place.topic;
-    this.partition = place.partition;
+  constructor(partition: number, record: StoredRecord, decoder: RecordDecoder) {
+    this.partition = partition;
     this.#record = record;
-    this.#decoders = decoders;
+    this.#decoder = decoder;
   }
 
   get key(): unknown {
-    return this.#value('key');
+    return (this.#key ??= valueOf(this.#read('key')));
   }
 
   get value(): unknown {
-    return this.#value('value');
+    return (this.#value ??= valueOf(this.#read('value')));
   }
 
   get headers(): Readonly<Record<string, string | null>> {
@@ -88,45 +58,30 @@ export class SearchableRecord implements FilterScope {
   /** Whether the key, value or a header contains `wanted`, which must be lower case. */
   holds(wanted: string): boolean {
     return (
-      shows(this.#read('key'), wanted) ||
       shows(this.#read('value'), wanted) ||
+      shows(this.#read('key'), wanted) ||
       this.#record.headers.some(({ key, value }) => key.toLowerCase().includes(wanted) || has(textOf(value), wanted))
     );
   }
 
-  #read(part: 'key' | 'value'): ReadText | null {
-    if (this.#topic.startsWith('__')) {
-      this.#internal ??= internalRecord(this.#topic, this.#record);
-      if (this.#internal !== null) return plain(this.#internal[part]);
-    }
-    const [bytes, decoder] = [this.#record[part], this.#decoders[part]];
-    const header = findSchemaHeader(part, this.#record.headers);
-    return read(bytes && header && decoder.withHeader ? decoder.withHeader(bytes, header) : bytes, decoder);
-  }
-
-  #value(part: 'key' | 'value'): unknown {
-    if (!this.#values.has(part)) {
-      const read = this.#read(part);
-      this.#values.set(part, read?.value === undefined ? parsed(read?.text ?? null) : read.value);
-    }
-    return this.#values.get(part);
+  #read(part: RecordPart): Decoded | null {
+    const decoded = this.#decoder.decode(part, this.#record);
+    this.failure ??= decoded && this.#decoder.failureOf(part, decoded);
+    return decoded;
   }
 }
 
-type ReadText = Pick<Decoded, 'text' | 'typed' | 'value'>;
-
-const plain = (text: string | null): ReadText | null => (text === null ? null : { text });
-
-function read(bytes: Uint8Array | null, decoder: Decoder): ReadText | null {
-  if (bytes === null) return null;
-  // Most searches need only the text, so avoid parsing JSON here.
-  return plain(decoder.id === 'auto' ? readableText(bytes) : null) ?? decoder.decode(bytes);
+function valueOf(decoded: Decoded | null): unknown {
+  if (decoded === null) return null;
+  if (decoded.value !== undefined) return decoded.value;
+  // Hex that happens to consist of digits is not a number.
+  return decoded.kind === 'hex' ? decoded.text : parsed(decoded.text);
 }
 
-const textOf = (bytes: Uint8Array | null): string | null => read(bytes, automatic)?.text ?? null;
+const textOf = (bytes: Uint8Array | null): string | null => bytes && decode(bytes, 'auto').text;
 
 /** Searches the decoded text both with and without the type names that the message list displays. */
-function shows(read: ReadText | null, wanted: string): boolean {
+function shows(read: Decoded | null, wanted: string): boolean {
   return read !== null && (has(read.text, wanted) || (read.typed !== undefined && has(read.typed(), wanted)));
 }
 

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
+import { withoutRegistry } from './record-decoder.ts';
 import { judge, type MatchRequest } from './verdicts.ts';
 
 const records = Buffer.from(
@@ -16,6 +17,7 @@ const question: MatchRequest = {
   text: '',
   expression: 'value == "a"',
   decoders: undefined,
+  schemas: withoutRegistry(),
   wantedMax: 100,
   turnMs: 50,
   pieces: [
@@ -24,20 +26,23 @@ const question: MatchRequest = {
   ],
 };
 const shown = async (changes: Partial<MatchRequest>, nowMs: () => number = () => 0) =>
-  [...(await judge({ ...question, ...changes }, nowMs))].map(([partition, verdicts]) => [partition, ...verdicts]);
+  Array.from((await judge({ ...question, ...changes }, nowMs)).verdicts.values(), ({ endOffset, outcomes }) => ({
+    endOffset,
+    matches: [...outcomes.keys()],
+  }));
 
-test('every record from the start offset gets a verdict until wantedMax records match', async () => {
+test('every record from the start offset is examined until wantedMax records match', async () => {
   expect(await shown({})).toEqual([
-    [0, [11, 'no'], [12, 'yes'], [13, 'yes']],
-    [1, [10, 'yes'], [11, 'no'], [12, 'yes'], [13, 'yes']],
+    { endOffset: 14, matches: [12, 13] },
+    { endOffset: 14, matches: [10, 12, 13] },
   ]);
   expect(await shown({ wantedMax: 1 })).toEqual([
-    [0, [11, 'no'], [12, 'yes']],
-    [1, [10, 'yes']],
+    { endOffset: 13, matches: [12] },
+    { endOffset: 11, matches: [10] },
   ]);
 });
 
 test('one record is matched even if the time budget has already run out', async () => {
   let nowMs = 0;
-  expect(await shown({}, () => (nowMs += 60))).toEqual([[0, [11, 'no']]]);
+  expect(await shown({}, () => (nowMs += 60))).toEqual([{ endOffset: 12, matches: [] }]);
 });

@@ -1,10 +1,12 @@
 // Matches records in order until a time budget runs out. Runs in the worker (judge-thread.ts) or on the calling thread.
 
+import type { DecoderChoices } from '../../contract/endpoints/messages.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
-import { recordsOf } from '../../wire/records/record.ts';
-import { compileMatch, type Verdict } from './match.ts';
-import { type ChosenDecoders, decodersOf } from './record-scope.ts';
+import { recordsOf, type StoredRecord } from '../../wire/records/record.ts';
+import { compileMatch, type MatchQuery, type Verdict } from './match.ts';
+import { type MissingSchemas, RecordDecoder, type SchemaTable } from './record-decoder.ts';
+import { SearchableRecord } from './record-scope.ts';
 
 /** Whole batches of one partition, starting with the batch that contains `fromOffset`. */
 export type PartitionBatches = {
@@ -13,46 +15,69 @@ export type PartitionBatches = {
   readonly records: Uint8Array;
 };
 
-export type MatchRequest = {
+export type MatchRequest = MatchQuery & {
   readonly id: number;
   readonly topic: string;
-  readonly text: string;
-  readonly expression: string;
-  readonly decoders: ChosenDecoders | undefined;
+  readonly decoders: DecoderChoices | undefined;
+  readonly schemas: SchemaTable;
   readonly pieces: readonly PartitionBatches[];
   /** Stop searching a partition after this many matches. */
   readonly wantedMax: number;
   readonly turnMs: number;
 };
 
-/** Match results by partition and offset. Records without an entry were not examined. */
-export type Verdicts = ReadonlyMap<number, ReadonlyMap<number, Verdict>>;
+type PartitionVerdicts = {
+  /** All records before this offset were examined. */
+  endOffset: number;
+  /** Omits records that were decoded and did not match, which keeps the response of the worker small. */
+  readonly outcomes: Map<number, { readonly verdict: Verdict; readonly failure: string | null }>;
+};
 
-export type MatchResponse = { readonly id: number; readonly verdicts: Verdicts | null; readonly error: string | null };
+/** Match results by partition. */
+export type Verdicts = ReadonlyMap<number, PartitionVerdicts>;
+
+export type MatchResult = {
+  readonly verdicts: Verdicts;
+  readonly examined: number;
+  /** Set if matching stopped at a record whose schema is not in the table. Includes the schemas of later records. */
+  readonly missing: MissingSchemas | null;
+};
+
+export type MatchResponse = { readonly id: number; readonly result: MatchResult | null; readonly error: string | null };
 
 /** Throws FilterError if the expression is invalid. */
-export async function judge(question: MatchRequest, nowMs: () => number): Promise<Verdicts> {
-  const { topic, text, expression, decoders, pieces, wantedMax, turnMs } = question;
+export async function judge(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
+  const { topic, decoders, schemas, pieces, wantedMax, turnMs } = request;
   await prepareCompression();
-  const match = compileMatch(text, expression, decodersOf(decoders));
+  const match = compileMatch(request);
+  const decoder = new RecordDecoder(topic, decoders, schemas);
   const endMs = nowMs() + turnMs;
-  const all = new Map<number, Map<number, Verdict>>();
-  let looked = 0;
-  for (const { partition, fromOffset, records } of pieces) {
-    const verdicts = new Map<number, Verdict>();
-    all.set(partition, verdicts);
+  const verdicts = new Map<number, PartitionVerdicts>();
+  let examined = 0;
+  for (const piece of pieces) {
+    const own: PartitionVerdicts = { endOffset: piece.fromOffset, outcomes: new Map() };
+    verdicts.set(piece.partition, own);
     let found = 0;
-    for (const batch of batchesIn(Buffer.from(records.buffer, records.byteOffset, records.byteLength))) {
-      if (batch.lastOffset < fromOffset || batch.isControl) continue;
-      for (const record of recordsOf(batch, { fromOffset })) {
-        if (found >= wantedMax) break;
-        if (looked > 0 && nowMs() >= endMs) return all;
-        const verdict = match({ topic, partition }, record);
-        verdicts.set(record.offset, verdict);
-        looked++;
-        if (verdict === 'yes') found++;
-      }
+    for (const record of dataRecords([piece])) {
+      if (found >= wantedMax) break;
+      if (examined > 0 && nowMs() >= endMs) return { verdicts, examined, missing: null };
+      if (!decoder.isReady(record)) return { verdicts, examined, missing: decoder.missingSchemas(dataRecords(pieces)) };
+      const searchable = new SearchableRecord(piece.partition, record, decoder);
+      const verdict = match(searchable);
+      const { failure } = searchable;
+      if (verdict !== 'no' || failure !== null) own.outcomes.set(record.offset, { verdict, failure });
+      own.endOffset = record.offset + 1;
+      examined++;
+      if (verdict === 'yes') found++;
     }
   }
-  return all;
+  return { verdicts, examined, missing: null };
+}
+
+function* dataRecords(pieces: readonly PartitionBatches[]): Generator<StoredRecord> {
+  for (const { fromOffset, records } of pieces) {
+    for (const batch of batchesIn(Buffer.from(records.buffer, records.byteOffset, records.byteLength))) {
+      if (batch.lastOffset >= fromOffset && !batch.isControl) yield* recordsOf(batch, { fromOffset });
+    }
+  }
 }

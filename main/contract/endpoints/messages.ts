@@ -8,6 +8,7 @@ import { batchSizeMax } from '../../serde/generator/generation-run.ts';
 import { keySkews } from '../../serde/generator/key-skews.ts';
 import { schemaFileBytesMax, schemaFileLimit } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
+import type { UndecodedCount } from '../undecoded.ts';
 
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const partition = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -38,15 +39,20 @@ const decoderChoice = v.object({
   ),
 });
 
-export const registeredSchemasMax = 200;
-const registeredSchema = v.object({
-  id: v.number(),
-  kind: v.picklist(['AVRO', 'PROTOBUF', 'JSON']),
-  text: v.string(),
-  subject: v.string(),
-  version: v.number(),
-  guid: v.optional(v.nullable(v.string())),
-});
+/** The decoder `auto` detects the format, and uses the registry for messages that refer to a schema. */
+const decoderChoices = v.object({ key: decoderChoice, value: decoderChoice });
+export type DecoderChoices = v.InferOutput<typeof decoderChoices>;
+
+const timeZone = v.pipe(v.string(), v.check(isTimeZone, 'expected a time zone such as UTC or Europe/Oslo'));
+
+function isTimeZone(name: string): boolean {
+  try {
+    new Intl.DateTimeFormat('en-US', { timeZone: name }).format(0);
+    return true;
+  } catch {
+    return false;
+  }
+}
 
 const schemaFileText = v.pipe(v.string(), v.maxLength(schemaFileBytesMax, schemaFileLimit));
 const partPlan = [
@@ -117,23 +123,15 @@ export const messageInputs = {
     text: v.string(),
     /** See docs/REFERENCE.md, "Filter expressions". */
     expression: v.string(),
-    /**
-     * Decoders for the key and value, so that the search sees what the list shows. If absent, formats are detected
-     * automatically.
-     */
-    decoders: v.optional(
-      v.object({
-        key: decoderChoice,
-        value: decoderChoice,
-        /** Registry schemas that the messages read so far have referred to. */
-        registered: v.pipe(v.array(registeredSchema), v.maxLength(registeredSchemasMax)),
-      }),
-    ),
+    /** The zone of dates in the expression that name none. Defaults to the zone of the engine's machine. */
+    timeZone: v.optional(timeZone),
+    /** Both default to `auto`. */
+    decoders: v.optional(decoderChoices),
     control: v.boolean(),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
   }),
   /** Returns one untruncated record. */
-  'messages.one': v.object({ topic, partition, offset }),
+  'messages.one': v.object({ topic, partition, offset, decoders: v.optional(decoderChoices) }),
   /** Validates a filter expression without reading any records. */
   'messages.checkExpression': v.object({ expression: v.string() }),
   'messages.produce': v.object({
@@ -219,7 +217,37 @@ export type ReadGap = {
   readonly cause: 'deleted' | 'truncated';
 };
 
-export type MessageView = {
+/** A key or value as the engine decoded it. */
+export type DecodedView = {
+  /** Truncated if the bytes are. Hex if they could not be decoded. */
+  readonly text: string;
+  /** `text` with union values labeled by their type, if the schema has unions that would otherwise be ambiguous. */
+  readonly labeledText: string | null;
+  /** The format of `text`, such as `json`, `text`, `int64` or `hex`. */
+  readonly kind: string;
+  /** True if `text` only spells out the bytes, as text, hex or Base64. */
+  readonly isVerbatim: boolean;
+  /** Why decoding failed. */
+  readonly problem: string | null;
+  /** What was assumed, if the format was inferred from weak evidence. */
+  readonly guess: string | null;
+  /** Extra information, such as the schema's subject and version. */
+  readonly note: string | null;
+};
+
+export type MessageView = RawMessageView & {
+  readonly decoded: {
+    /** A part is null if it is null in the record, or if the record is a control record. */
+    readonly key: DecodedView | null;
+    readonly value: DecodedView | null;
+    /** The reason under which the record is counted in `undecoded`, or null if it is not. */
+    readonly failure: string | null;
+    /** True if the registry did not deliver a schema that it may have. A later read may succeed. */
+    readonly hasFailedLookup: boolean;
+  };
+};
+
+export type RawMessageView = {
   readonly partition: number;
   readonly offset: number;
   readonly timestamp: Timestamp;
@@ -292,6 +320,11 @@ export type MessageOutputs = {
     readonly scannedBytes: number;
     /** Number of records on which the expression threw an error. */
     readonly failed: number;
+    /**
+     * Scanned records with a key or value that the filter or the response needed and that could not be decoded. The
+     * filter sees such a part as hex.
+     */
+    readonly undecoded: readonly UndecodedCount[];
     /** True if every partition was read to its end. */
     readonly atEnd: boolean;
     /** Partitions that could not be read now, with Kafka's reason. */

@@ -45,6 +45,11 @@ export const schemaInputs = {
   'schemas.byIds': v.object({ ids: v.pipe(v.array(v.number()), v.maxLength(200)) }),
   /** Looks up schemas for messages that carry a schema GUID in a header. */
   'schemas.byGuids': v.object({ guids: v.pipe(v.array(v.pipe(v.string(), v.uuid())), v.maxLength(200)) }),
+  /**
+   * Looks up the schema of one message by id or GUID. `subject` is the subject that the message would have by default,
+   * such as `orders-value`. It selects the registry context, because ids are unique only within one.
+   */
+  'schemas.resolve': v.object({ subject, reference: v.union([v.number(), v.pipe(v.string(), v.uuid())]) }),
   /** Returns the latest version of a subject, for encoding messages. */
   'schemas.forWriting': v.object({ subject }),
 } as const;
@@ -141,5 +146,7 @@ export type SchemaOutputs = {
   /** Unknown ids are omitted. */
   'schemas.byIds': readonly SchemaForReading[];
   'schemas.byGuids': readonly SchemaForReading[];
+  /** Null if the registry has no such schema. Fails if it has one that cannot be used. */
+  'schemas.resolve': SchemaForReading | null;
   'schemas.forWriting': SchemaForWriting;
 };

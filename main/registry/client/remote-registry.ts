@@ -9,13 +9,14 @@ import type {
   SubjectView,
 } from '../../contract/endpoints/schemas.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import { errorMessage } from '../../core/error-message.ts';
 import { changesBetween, fieldsOf } from '../formats/outline.ts';
 import { InvalidSchema, type ParsedSchema, type ResolvedReference } from '../formats/parsed-schema.ts';
 import { parseSchema } from '../formats/parse-schema.ts';
 import { errorCodes } from '../registry-error.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { findIncompatibilities, reasonText } from '../formats/incompatibilities.ts';
-import { everyContext, resolveSubject } from '../subjects.ts';
+import { defaultContext, everyContext, joinSubject, resolveSubject, splitSubject } from '../subjects.ts';
 import { isObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
 import type { RegistryEndpoint } from './registry-endpoint.ts';
 import { bodyOf, findRemoteConflict, type SubmittedSchema } from './remote-verdict.ts';
@@ -32,7 +33,7 @@ const keptMax = 5000;
 
 export class RemoteRegistry {
   readonly #client: RegistryClient;
-  readonly #byId = new Map<number, SchemaForReading>();
+  readonly #byId = new Map<string, SchemaForReading>();
   readonly #byVersion = new Map<string, RemoteSchema>();
   #modes: Promise<boolean> | null = null;
 
@@ -64,16 +65,20 @@ export class RemoteRegistry {
         return null;
       },
       'schemas.byIds': async ({ ids }) => {
-        const found = await mapInBatches(ids, (id) => this.#forReading(id));
+        const found = await mapInBatches(ids, (id) => this.#forReading(id, '').catch(unlessUnusable));
         return found.filter((each) => each !== null);
       },
       'schemas.byGuids': async ({ guids }) => {
         const found = await mapInBatches(guids, async (guid) => {
-          const id = await this.#idOf(guid);
-          const schema = id === null ? null : await this.#forReading(id);
+          const schema = await this.#byGuid(guid).catch(unlessUnusable);
           return schema && { ...schema, guid };
         });
         return found.filter((each) => each !== null);
+      },
+      'schemas.resolve': async ({ subject, reference }) => {
+        if (typeof reference === 'string') return this.#byGuid(reference);
+        // Some registries reject an id that is not registered under the subject, as in a dead-letter topic.
+        return (await this.#forReading(reference, subject)) ?? this.#forReading(reference, '');
       },
       'schemas.forWriting': ({ subject }) => this.#forWriting(subject),
     };
@@ -278,8 +283,8 @@ export class RemoteRegistry {
     return users.flat().map((each) => `${each.subject} v${each.version}`);
   }
 
-  async #placesOf(id: number): Promise<readonly { readonly subject: string; readonly version: number }[]> {
-    const answer = await this.#client.request('GET', `/schemas/ids/${id}/versions`).catch(unlessGone);
+  async #placesOf(id: number, query = ''): Promise<readonly { readonly subject: string; readonly version: number }[]> {
+    const answer = await this.#client.request('GET', `/schemas/ids/${id}/versions${query}`).catch(unlessGone);
     return listOf(answer ?? []).flatMap((each) => {
       const { subject, version } = isObject(each) ? each : {};
       return typeof subject === 'string' && typeof version === 'number' ? [{ subject, version }] : [];
@@ -296,27 +301,40 @@ export class RemoteRegistry {
     return { ...place, kind: schema.kind, text: parsed.standalone(), fields: fieldsOf(parsed) };
   }
 
-  /** Returns the id in the default context, or null if the GUID is unknown or GUIDs are not supported. */
-  async #idOf(guid: string): Promise<number | null> {
-    const places = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(unlessGone);
-    const own = listOf(places ?? []).find((each) => isObject(each) && each['context'] === '.');
-    const { id } = isObject(own ?? null) ? (own as { readonly id?: unknown }) : {};
-    return typeof id === 'number' ? id : null;
+  /** Returns null if the GUID is unknown or GUIDs are not supported. */
+  async #byGuid(guid: string): Promise<SchemaForReading | null> {
+    const answer = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(unlessGone);
+    const places = listOf(answer ?? []).filter(isObject);
+    const { id, context } = places.find((place) => place['context'] === defaultContext) ?? places[0] ?? {};
+    if (typeof id !== 'number' || typeof context !== 'string') return null;
+    return this.#forReading(id, joinSubject(context, ''));
   }
 
-  /** Returns null if the id is unknown or its references cannot be resolved. */
-  async #forReading(id: number): Promise<SchemaForReading | null> {
-    const known = this.#byId.get(id);
+  /**
+   * `subject` selects the context, and is empty for the default one. Returns null if the id is unknown. Throws
+   * ClusterError if the schema's references cannot be resolved.
+   */
+  async #forReading(id: number, subject: string): Promise<SchemaForReading | null> {
+    const query = subject === '' ? '' : `?subject=${encodeURIComponent(subject)}`;
+    const known = this.#byId.get(`${id}${query}`);
     if (known !== undefined) return known;
-    const schema = await this.#client.request('GET', `/schemas/ids/${id}`).then(remoteSchema, unlessGone);
+    const schema = await this.#client.request('GET', `/schemas/ids/${id}${query}`).then(remoteSchema, unlessGone);
     if (schema === null) return null;
-    const [place = { subject: schema.subject ?? '', version: schema.version ?? 0 }] = await this.#placesOf(id);
-    const parsed = await this.#parsed(place.subject, schema).catch(unlessInvalid);
-    // Decoders are more lenient than the registry's parser, so fall back to the raw text if it has no references.
-    const text = parsed?.standalone() ?? (schema.references.length === 0 ? schema.text : null);
-    if (text === null) return null;
+    let places = await this.#placesOf(id, query);
+    if (places.length === 0 && schema.subject === null && query !== '') places = await this.#placesOf(id);
+    const own = places.find((each) => splitSubject(each.subject).subject === subject);
+    const place = own ?? places[0] ?? { subject: schema.subject ?? '', version: schema.version ?? 0 };
+    const text = await this.#parsed(place.subject, schema).then(
+      (parsed) => parsed.standalone(),
+      (error: unknown) => {
+        if (!(error instanceof InvalidSchema) && !isGone(error)) throw error;
+        // Decoders are more lenient than the registry's parser, so fall back to the raw text if it has no references.
+        if (schema.references.length === 0) return schema.text;
+        throw new ClusterError('INVALID_SCHEMA', `it can’t be used: ${errorMessage(error)}`, null, error);
+      },
+    );
     const found = { id, kind: schema.kind, text, ...place };
-    keep(this.#byId, id, found);
+    keep(this.#byId, `${id}${query}`, found);
     return found;
   }
 
@@ -380,6 +398,11 @@ const withoutLevel: readonly number[] = [errorCodes.subjectNotFound, errorCodes.
 
 function unlessWithoutLevel(error: unknown): void {
   if (!(error instanceof RemoteRegistryError) || !withoutLevel.includes(error.errorCode)) throw error;
+}
+
+function unlessUnusable(error: unknown): null {
+  if (error instanceof ClusterError && error.code === 'INVALID_SCHEMA') return null;
+  throw error;
 }
 
 function unlessInvalid(error: unknown): null {

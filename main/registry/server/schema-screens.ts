@@ -83,6 +83,11 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
           .slice(0, 1)
           .map((version) => ({ ...readingView(version), guid })),
       ),
+    'schemas.resolve': ({ subject, reference }) => {
+      const [version] =
+        typeof reference === 'number' ? registry.findById(reference, subject) : registry.findByGuid(reference);
+      return version === undefined ? null : readingView(version);
+    },
     'schemas.forWriting': ({ subject }) => {
       const latest = registry.versionOf(subject, -1, false);
       return { ...readingView(latest), guid: latest.guid, fields: fieldsOf(registry.parsed(latest)) };

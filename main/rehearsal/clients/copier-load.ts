@@ -114,8 +114,6 @@ export class CopierLoad {
         limit: readLimit,
         scanMax,
         waitMs: 0,
-        text: '',
-        expression: '',
         control: false,
         previewBytes: valueBytes,
       });

@@ -4,7 +4,7 @@
 import type { ClusterClient, TopicMetadata } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { firstMessages } from '../../cluster/messages/first-messages.ts';
-import type { MessageView } from '../../contract/endpoints/messages.ts';
+import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { parseCopyOrigin } from '../clients/copier.ts';
@@ -86,7 +86,7 @@ async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: stri
   return messages.length > 0 && messages.every(isDrillRecord);
 }
 
-function isDrillRecord({ value }: MessageView): boolean {
+function isDrillRecord({ value }: RawMessageView): boolean {
   const text = Buffer.from(value ?? '', 'base64').toString('latin1');
   return nameFromText(text) !== null || parseCopyOrigin(text) !== null;
 }

@@ -5,7 +5,7 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { compileValue, type FilterScope } from '../../cluster/messages/filter-expression.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import { recordScope } from '../../cluster/messages/record-scope.ts';
-import type { MessageView, Position } from '../../contract/endpoints/messages.ts';
+import type { RawMessageView, Position } from '../../contract/endpoints/messages.ts';
 import type { Program, Programs } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ProgramPlan } from './program-plan.ts';
@@ -37,8 +37,6 @@ const readOptions = {
   limit: 1000,
   scanMax: 20_000,
   waitMs: 0,
-  text: '',
-  expression: '',
   control: false,
   /** Read whole values, because the id may be anywhere in them. */
   previewBytes: Infinity,
@@ -74,7 +72,7 @@ export class TopicResults implements Results {
     for (const message of answer.messages) this.#note(message);
   }
 
-  #note(message: MessageView): void {
+  #note(message: RawMessageView): void {
     const { partition, offset, timestamp, batch } = message;
     const id = this.#idIn(message);
     if (id === null || !this.#isKnown(id)) {
@@ -84,7 +82,7 @@ export class TopicResults implements Results {
     add(this.copies, id, { partition, offset, atMs: Number(timestamp), producerId: batch.producerId });
   }
 
-  #idIn({ partition, offset, timestamp, sequence, key, value, headers }: MessageView): string | null {
+  #idIn({ partition, offset, timestamp, sequence, key, value, headers }: RawMessageView): string | null {
     const bytes = (text: string | null): Buffer | null => (text === null ? null : Buffer.from(text, 'base64'));
     const record = {
       offset,

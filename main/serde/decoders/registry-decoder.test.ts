@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
-import { findSchemaHeader, withRegistrySchemas, type RegisteredSchema } from './registry-decoder.ts';
-import { decoderNamed } from './schema-decoders.ts';
+import {
+  decodeFramed,
+  findSchemaHeader,
+  type RecordPart,
+  type RegisteredSchema,
+  type SchemaLookup,
+  schemaReferenceOf,
+} from './registry-decoder.ts';
 
 const schema = (kind: RegisteredSchema['kind'], text: string): RegisteredSchema => ({
   kind,
@@ -21,8 +27,27 @@ const schemas = new Map([
   [4, schema('PROTOBUF', 'syntax = "proto3"; message Person { int64 id = 1; string email = 2; }')],
   [5, schema('AVRO', '{"type":"record","name":"Tick","fields":[]}')],
 ]);
-const auto = withRegistrySchemas(decoderNamed('auto', []), (id) => schemas.get(id) ?? null);
-const read = (hex: string) => auto.decode(Uint8Array.from(Buffer.from(hex, 'hex')));
+const guid = '20a52696-4ec5-ece2-8763-134a96fa1a48';
+
+function read(
+  hex: string,
+  {
+    part = 'value' as RecordPart,
+    topic = 'orders',
+    headerHex = '',
+    missing = 'unknown' as 'unknown' | 'failed' | 'no-registry',
+  } = {},
+) {
+  const bytes = Buffer.from(hex, 'hex');
+  const header = headerHex === '' ? null : Buffer.from(headerHex, 'hex');
+  const reference = schemaReferenceOf(bytes, header);
+  const id = reference === guid ? 2 : Number(reference);
+  const found = schemas.get(id);
+  const lookup: SchemaLookup = found
+    ? { status: 'found', schema: { ...found, id } }
+    : { status: missing, reason: 'it is missing' };
+  return decodeFramed({ topic, part, bytes, header }, lookup);
+}
 
 test.each([
   ['Avro', '0000000001' + '0a' + '046869', '{"id":5,"note":"hi"}'],
@@ -48,16 +73,7 @@ test.each([
   ['its GUID', '01' + '20a526964ec5ece28763134a96fa1a48' + '0202'],
   ['its id', '0000000002' + '0202'],
 ])('uses a header that identifies the schema by %s in place of the payload prefix', (_name, header) => {
-  const guid = '20a52696-4ec5-ece2-8763-134a96fa1a48';
-  const decoder = withRegistrySchemas(
-    decoderNamed('auto', []),
-    (id) => schemas.get(id) ?? null,
-    (one) => (one === guid ? 2 : null),
-  );
-  const bytesOf = (hex: string) => Uint8Array.from(Buffer.from(hex, 'hex'));
-  const named = decoder.withHeader?.(bytesOf('0a0178'), bytesOf(header)) ?? bytesOf('');
-  expect(decoder.decode(named)).toMatchObject({ text: '{"s":"x"}', problem: null });
-  expect(decoder.withHeader?.(bytesOf('0a'), bytesOf('01ff'))).toEqual(bytesOf('0a'));
+  expect(read('0a0178', { headerHex: header })).toMatchObject({ text: '{"s":"x"}', problem: null });
 });
 
 test('uses the last of several schema headers, as Confluent’s deserializers do', () => {
@@ -70,10 +86,30 @@ test('uses the last of several schema headers, as Confluent’s deserializers do
   expect(findSchemaHeader('value', [])).toBeNull();
 });
 
+test('neither a malformed header nor a small long refers to a schema', () => {
+  expect(schemaReferenceOf(Buffer.from('0a', 'hex'), Buffer.from('01ff', 'hex'))).toBeNull();
+  expect(schemaReferenceOf(Buffer.from('000000000000002a', 'hex'), null)).toBeNull();
+});
+
 test.each([
-  ['a schema that nobody knows', '00000000090a'],
-  ['a number that begins like an id', '0000000001000000'],
-  ['text', '7b7d'],
-])('falls back to automatic decoding for %s', (_name, hex) => {
-  expect(read(hex)).toEqual(decoderNamed('auto', []).decode(Uint8Array.from(Buffer.from(hex, 'hex'))));
+  ['an unknown schema', '0000000019046162', {}, 'it is missing'],
+  ['a key whose schema could not be loaded', '0000000019046162', { part: 'key', missing: 'failed' }, 'it is missing'],
+  ['no registry', '00000000190461', { missing: 'no-registry' }, 'it is missing'],
+  ['a schema that does not fit', '0000000001020661', {}, 'schema 1 (orders-value) can’t read it: at byte'],
+] as const)('shows hex and the reason for %s', (_name, hex, options, reason) => {
+  expect(read(hex, options)).toEqual({ text: hex, kind: 'hex', problem: expect.stringContaining(reason) });
+});
+
+test.each([
+  ['a key that fits the schema of a value', '0000000001020261', { part: 'key' }, '16908897'],
+  ['a key with an unknown id', '0000000019046162', { part: 'key' }, '419717474'],
+  ['a value in a cluster without a registry', '0000000019046162', { missing: 'no-registry' }, '419717474'],
+  ['a value that fits the schema of another topic', '0000000001020261', { topic: 'dlq' }, '{"id":1,"note":"a"}'],
+] as const)('marks 8 bytes as a guess for %s', (_name, hex, options, text) => {
+  expect(read(hex, options)).toMatchObject({ text, problem: null, guess: expect.stringContaining('8 bytes') });
+});
+
+test('8 bytes with a schema of their own topic are no guess, and framed JSON needs no schema', () => {
+  expect(read('0000000001020261').guess).toBeUndefined();
+  expect(read('00000000197b7d')).toMatchObject({ text: '{}', problem: null });
 });

@@ -1,10 +1,11 @@
-// Decodes messages with the registry schema identified by their Confluent framing (a zero byte and the schema id).
-// Pure.
+// Decodes messages with the registry schema that their Confluent framing (a zero byte and the schema id) or their
+// schema header identifies. Pure: the caller looks the schemas up.
 
 import { hexOf } from '../../core/bytes.ts';
-import type { Decoded } from './decoders.ts';
-import { decode, framingBytes } from './decoders.ts';
-import { allDecoders, type Decoder, type SavedSchema } from './schema-decoders.ts';
+import { decode, type Decoded, framingBytes } from './decoders.ts';
+import { type Decoder, decoderOf } from './schema-decoders.ts';
+
+export type RecordPart = 'key' | 'value';
 
 export type RegisteredSchema = {
   readonly kind: 'AVRO' | 'PROTOBUF' | 'JSON';
@@ -14,57 +15,42 @@ export type RegisteredSchema = {
   readonly version: number;
 };
 
+/** A schema id or a GUID. */
+export type SchemaReference = number | string;
+
+export type SchemaLookup =
+  | { readonly status: 'found'; readonly schema: RegisteredSchema & { readonly id: number } }
+  /** `unknown`: the registry has no such schema. `failed`: it may have one, but the lookup did not deliver it. */
+  | { readonly status: 'unknown' | 'failed' | 'no-registry'; readonly reason: string };
+
+/** A key or value that refers to a schema. `header` is its schema header, if it has one. */
+export type FramedPart = {
+  readonly topic: string;
+  readonly part: RecordPart;
+  readonly bytes: Uint8Array;
+  readonly header: Uint8Array | null;
+};
+
 const guidBytes = 16;
+const longBytes = 8;
+const compiledMax = 200;
 
 /** The headers that identify the schema when a client writes the payload without framing. */
 export const schemaHeaders = { key: '__key_schema_id', value: '__value_schema_id' } as const;
 
 /** Returns the value of the last schema header, which is the one clients use, or null if there is none. */
 export function findSchemaHeader<Value>(
-  part: 'key' | 'value',
+  part: RecordPart,
   headers: readonly { readonly key: string; readonly value: Value | null }[],
 ): Value | null {
   return headers.findLast(({ key }) => key === schemaHeaders[part])?.value ?? null;
 }
 
-/**
- * Extends the automatic decoder to decode framed messages with their registry schema. Other decoders are returned
- * unchanged. `find` returns null for a schema that is unknown or not loaded yet.
- */
-export function withRegistrySchemas(
-  decoder: Decoder,
-  find: (id: number) => RegisteredSchema | null,
-  idOfGuid: (guid: string) => number | null = () => null,
-): Decoder {
-  if (decoder.id !== 'auto') return decoder;
-  return {
-    ...decoder,
-    // Use a distinct id, because input for text decoders may be truncated before it is decoded.
-    id: 'registry',
-    decode: (bytes, isCut) => {
-      const id = schemaIdOf(bytes);
-      const schema = id === null ? null : find(id);
-      const read = schema && readWith(schema, bytes);
-      // Fall back on failure: a plain number can also start with a zero byte and resemble a schema id.
-      return read === null || read.problem !== null ? decoder.decode(bytes, isCut) : read;
-    },
-    withHeader: (bytes, header) => {
-      const framing = framingOf(header, idOfGuid);
-      return framing === null ? bytes : Uint8Array.from([...framing, ...bytes]);
-    },
-  };
-}
-
-/**
- * Converts a schema header, which holds an id or a GUID, to framing bytes. Returns null if the header is malformed or
- * the GUID is unknown.
- */
-function framingOf(header: Uint8Array, idOfGuid: (guid: string) => number | null): readonly number[] | null {
-  if (header[0] === 0 && header.length >= framingBytes) return [...header];
-  const guid = guidOf(header);
-  const id = guid === null ? null : idOfGuid(guid);
-  if (id === null) return null;
-  return [0, id >>> 24, (id >>> 16) & 0xff, (id >>> 8) & 0xff, id & 0xff, ...header.subarray(1 + guidBytes)];
+/** Returns the schema that the header or else the framing refers to, or null if neither does. */
+export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null): SchemaReference | null {
+  const named = header && (guidOf(header) ?? schemaIdOf(header));
+  // Registries do not assign id 0, and every long below 2^24 would appear to have it.
+  return named ?? (schemaIdOf(bytes) || null);
 }
 
 /** Returns null if the header does not contain a GUID. */
@@ -74,30 +60,90 @@ export function guidOf(header: Uint8Array): string | null {
   return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
 }
 
-function readWith(schema: RegisteredSchema, bytes: Uint8Array): Decoded {
-  const note = `${schema.subject} version ${schema.version}, schema id ${idOf(bytes)}`;
-  if (schema.kind === 'JSON') return { ...decode(bytes.subarray(framingBytes), 'json'), note };
-  return { ...decoderOf(schema).decode(bytes), note };
-}
-
-const decoders = new WeakMap<RegisteredSchema, Decoder>();
-
-function decoderOf(schema: RegisteredSchema): Decoder {
-  const known = decoders.get(schema);
-  if (known !== undefined) return known;
-  const kind = schema.kind === 'AVRO' ? 'avro' : 'protobuf';
-  const saved: SavedSchema = { name: schema.subject, kind, text: schema.text, message: null, isMainFirst: true };
-  const made = allDecoders([saved]).at(-1);
-  if (made === undefined) throw new Error('a schema has no decoder');
-  decoders.set(schema, made);
-  return made;
-}
-
 /** Returns null if the bytes do not start with Confluent's framing. */
 export function schemaIdOf(bytes: Uint8Array): number | null {
-  return bytes[0] === 0 && bytes.length >= framingBytes ? idOf(bytes) : null;
+  if (bytes[0] !== 0 || bytes.length < framingBytes) return null;
+  let id = 0;
+  for (let at = 1; at < framingBytes; at++) id = id * 256 + (bytes[at] ?? 0);
+  return id;
 }
 
-function idOf(bytes: Uint8Array): number {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(1);
+/** Prefixes the bytes with the framing that their schema header replaces. Without such a header, they are unchanged. */
+export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null): Uint8Array {
+  const indexesAt = header && (guidOf(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && framingBytes);
+  if (header === null || !indexesAt) return bytes;
+  // The id stays zero, because the schema has already been chosen.
+  const framed = new Uint8Array(framingBytes + header.length - indexesAt + bytes.length);
+  framed.set(header.subarray(indexesAt), framingBytes);
+  framed.set(bytes, framed.length - bytes.length);
+  return framed;
+}
+
+/**
+ * Decodes a key or value with the result of looking up its schema. If the schema is unavailable or does not fit, the
+ * result is hex with the reason.
+ *
+ * A long from 2^24 on looks like framing with three bytes of payload. Such bytes are read as a long, marked as a guess,
+ * only if they are a key that no key schema accounts for, or if there is no registry to consult.
+ */
+export function decodeFramed(framed: FramedPart, lookup: SchemaLookup): Decoded {
+  const { part, bytes, header } = framed;
+  const mayBeLong = bytes.length === longBytes && header === null;
+  if (lookup.status !== 'found') {
+    const json = decode(bytes, 'auto');
+    // Messages of a JSON Schema are readable without it.
+    if (json.kind === 'json' && json.guess === undefined) return json;
+    const isLong = mayBeLong && (lookup.status === 'no-registry' || (lookup.status === 'unknown' && part === 'key'));
+    return isLong ? guessLong(bytes, lookup.reason) : asHex(bytes, lookup.reason);
+  }
+  const { schema } = lookup;
+  const decoded = decodeWithSchema(schema, withHeaderFraming(bytes, header));
+  if (mayBeLong && !belongsTo(schema, framed)) {
+    const foreign = `schema ${schema.id} belongs to ${schema.subject}`;
+    if (part === 'key' && (decoded.problem !== null || schema.subject.endsWith('-value'))) {
+      return guessLong(bytes, foreign);
+    }
+    if (decoded.problem === null) return { ...decoded, guess: `${foreign}, and the 8 bytes may be a long instead` };
+  }
+  if (decoded.problem === null) return decoded;
+  return asHex(bytes, `schema ${schema.id} (${schema.subject}) can’t read it: ${decoded.problem}`);
+}
+
+/** `bytes` must include the framing. */
+export function decodeWithSchema(schema: RegisteredSchema & { readonly id: number }, bytes: Uint8Array): Decoded {
+  const decoded = schema.kind === 'JSON' ? decode(bytes.subarray(framingBytes), 'json') : compile(schema).decode(bytes);
+  // A spread would print the value, which a filter does not need.
+  return Object.assign(decoded, { note: `${schema.subject} version ${schema.version}, schema id ${schema.id}` });
+}
+
+/** Whether the subject is named after the topic, as TopicNameStrategy and TopicRecordNameStrategy do. */
+function belongsTo({ subject }: RegisteredSchema, { topic, part }: FramedPart): boolean {
+  const name = subject.replace(/^:[^:]*:/, '');
+  return name === `${topic}-${part}` || (name.startsWith(`${topic}-`) && !/-(?:key|value)$/.test(name));
+}
+
+function guessLong(bytes: Uint8Array, reason: string): Decoded {
+  return { ...decode(bytes, 'int64'), guess: `read as a long because it has 8 bytes and ${reason}` };
+}
+
+function asHex(bytes: Uint8Array, problem: string): Decoded {
+  return { text: hexOf(bytes), kind: 'hex', problem };
+}
+
+const compiledByObject = new WeakMap<RegisteredSchema, Decoder>();
+/** A worker thread receives a new copy of the schemas with every request, so they are also recognized by their text. */
+const compiledByText = new Map<string, Decoder>();
+
+function compile(schema: RegisteredSchema): Decoder {
+  const known = compiledByObject.get(schema);
+  if (known !== undefined) return known;
+  const { subject: name, text } = schema;
+  const kind = schema.kind === 'AVRO' ? 'avro' : 'protobuf';
+  const key = `${kind} ${name} ${text}`;
+  const decoder =
+    compiledByText.get(key) ?? decoderOf({ id: name, schema: { name, kind, text, message: null, isMainFirst: true } });
+  if (compiledByText.size >= compiledMax) compiledByText.clear();
+  compiledByText.set(key, decoder);
+  compiledByObject.set(schema, decoder);
+  return decoder;
 }

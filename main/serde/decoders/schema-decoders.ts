@@ -31,8 +31,6 @@ export type Decoder = {
   readonly label: string;
   /** `isCut` means that the bytes are a truncated prefix of the value. */
   decode(bytes: Uint8Array, isCut?: boolean): Decoded;
-  /** Returns the bytes prefixed with the framing for the schema that `header` identifies. */
-  readonly withHeader?: (bytes: Uint8Array, header: Uint8Array) => Uint8Array;
 };
 
 const schemaPrefix = 'schema:';
@@ -74,6 +72,11 @@ export function decoderOf({ id, schema }: DecoderChoice): Decoder {
 
 export function toDecoderChoice(decoder: Decoder, schemas: readonly SavedSchema[]): DecoderChoice {
   return { id: decoder.id, schema: schemas.find((schema) => decoder.id === `${schemaPrefix}${schema.name}`) ?? null };
+}
+
+/** Whether the decoder shows unframed bytes essentially as they are, and can therefore decode a prefix of them. */
+export function isPlainDecoder({ id }: Pick<Decoder, 'id'>): boolean {
+  return ['auto', 'text', 'json', 'hex', 'base64'].includes(id);
 }
 
 /** Validates a schema and, for Protobuf, lists its message types. */

@@ -5,18 +5,17 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { shownName } from '../../../main/core/header-name.ts';
   import { pretty } from '../../../main/serde/decoders/decoders.ts';
-  import { type Decoders, type Part, readHeader, readPart, shownText, timestampText } from './message-parts.ts';
+  import { type Part, readHeader, shownText, timestampText } from './message-parts.ts';
   import { diffLines, linesMax } from './line-diff.ts';
 
   type Props = {
     open: boolean;
     /** Complete messages, not previews. */ messages: readonly [MessageView, MessageView];
-    decoders: Decoders;
   };
-  let { open = $bindable(), messages, decoders }: Props = $props();
+  let { open = $bindable(), messages }: Props = $props();
 
   const textOf = (message: MessageView, part: Part): string => {
-    const read = readPart(message, part, decoders[part]);
+    const read = message.decoded[part];
     return read === null ? 'null' : shownText(read);
   };
   const factsOf = (message: MessageView): readonly (readonly [string, string])[] => [

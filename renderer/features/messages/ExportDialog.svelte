@@ -1,7 +1,7 @@
 <!-- Exports messages to a file: the selected ones, the visible ones, all matches, or a range of offsets. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-  import { getPage } from '../../state/context.ts';
+  import { getModel, getPage } from '../../state/context.ts';
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, listed, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
@@ -10,19 +10,19 @@
   import NumberField from '../../ui/NumberField.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { saveBlob } from '../../ui/save-file.ts';
-  import { exportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
+  import { expectsDecoded, exportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
   import { exportBytesMax, exportList, type ExportProgress, type ExportRange, exportRange } from './export-run.ts';
-  import type { Decoders } from './message-parts.ts';
+  import { undecodedText } from './undecoded-text.ts';
 
   type Props = {
     open: boolean;
     feed: MessageFeed;
     shown: readonly MessageView[];
     chosen: readonly MessageView[];
-    decoders: Decoders;
   };
-  let { open = $bindable(), feed, shown, chosen, decoders }: Props = $props();
+  let { open = $bindable(), feed, shown, chosen }: Props = $props();
   const { cluster } = getPage();
+  const model = getModel();
 
   type What = 'chosen' | 'shown' | 'all' | 'range';
   let picked = $state<What | null>(null);
@@ -66,12 +66,12 @@
     said = null;
     const controller = new AbortController();
     running = controller;
-    const form = exportEncoder(format, decoders, question.topic);
+    const form = exportEncoder(format, expectsDecoded(question, Boolean(model.current.facts.schemaRegistryUrl)));
     const how = { form, signal: controller.signal, told: (now: ExportProgress) => (progress = now) };
     try {
       const isList = what === 'chosen' || what === 'shown';
       const result = isList
-        ? await exportList(cluster.bridge, question.topic, what === 'chosen' ? chosen : shown, how)
+        ? await exportList(cluster.bridge, question, what === 'chosen' ? chosen : shown, how)
         : await exportRange(cluster.bridge, { ...question, ...rangeOf(what) }, how);
       saveBlob(name(), result.blob);
       said =
@@ -135,6 +135,12 @@
         ? 'Keys and headers are omitted, and nulls and line breaks in values can’t be recovered. To import the file again, choose JSON or CSV.'
         : 'Whole messages, byte for byte: the file can be imported again.'}
     </p>
+    {#if progress && progress.undecoded.length + progress.guessed > 0}
+      <p class="note undecoded" role="status">
+        {undecodedText(progress.undecoded)}
+        {progress.guessed > 0 ? `The format of ${plural(progress.guessed, 'record')} is a guess.` : ''}
+      </p>
+    {/if}
     {#snippet before()}
       {#if running && progress}
         <ProgressBar
@@ -171,6 +177,9 @@
     display: grid;
     grid-template-columns: 1fr 1fr;
     gap: 12px;
+  }
+  .undecoded {
+    color: var(--degraded-text);
   }
   .done {
     font-size: var(--size-table);

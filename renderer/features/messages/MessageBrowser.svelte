@@ -5,12 +5,12 @@
   import Download from '@lucide/svelte/icons/download';
   import Send from '@lucide/svelte/icons/send';
   import Upload from '@lucide/svelte/icons/upload';
-  import { type MessageView, registeredSchemasMax } from '../../../main/contract/endpoints/messages.ts';
+  import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { type FeedStart, type FeedQuery, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
-  import { RegistrySchemas } from './registry-schemas.svelte.ts';
   import { plural, pluralEstimate } from '../../text/format.ts';
+  import { zoneName } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
@@ -21,23 +21,18 @@
   import ImportDialog from './ImportDialog.svelte';
   import MessageDetails from './MessageDetails.svelte';
   import MessageFoot from './MessageFoot.svelte';
-  import { type Part, isPlainDecoder, recordOf } from './message-parts.ts';
+  import { type Part, recordOf } from './message-parts.ts';
   import MessageTable, { keyOf } from './MessageTable.svelte';
   import NoMessages from './NoMessages.svelte';
   import ProduceDialog from './ProduceDialog.svelte';
   import QueryBar, { type Begin } from './QueryBar.svelte';
   import { draftOf, emptyDraft, type RecordDraft } from './record-draft.ts';
   import { readBySchemas } from './produce/read-by-schemas.ts';
-  import { withRegistrySchemas } from '../../../main/serde/decoders/registry-decoder.ts';
-  import {
-    allDecoders,
-    toDecoderChoice,
-    type Decoder,
-    decoderNamed,
-  } from '../../../main/serde/decoders/schema-decoders.ts';
+  import { allDecoders, toDecoderChoice, decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
   import SchemasDialog from './SchemasDialog.svelte';
   import SendToDialog from './SendToDialog.svelte';
   import TopicFields from './TopicFields.svelte';
+  import UndecodedNotice from './UndecodedNotice.svelte';
   import { loadFullMessage } from './full-messages.ts';
 
   const { topic }: { topic: string } = $props();
@@ -67,24 +62,13 @@
   const expression = $derived(linked === '' ? router.query('where') : '');
   const committed = $derived(router.query('isolation') === 'committed');
   const control = $derived(router.query('control') === 'shown');
-  const registered = new RegistrySchemas(cluster.bridge);
-  // The model is a new object after every cluster update, and the route after every selection. The decoders depend on
-  // primitives only, or each of those would rebuild them and decode all rows again.
-  const hasRegistry = $derived(Boolean(model.current.facts.schemaRegistryUrl));
-  const keyDecoderId = $derived(router.query('key'));
-  const valueDecoderId = $derived(router.query('value'));
-  const byId = (decoder: Decoder): Decoder =>
-    hasRegistry
-      ? withRegistrySchemas(
-          decoder,
-          (id) => registered.find(id),
-          (guid) => registered.findByGuid(guid)?.id ?? null,
-        )
-      : decoder;
-  const choices = $derived(allDecoders(schemas.list).map(byId));
-  const keyDecoder = $derived(byId(decoderNamed(keyDecoderId, schemas.list)));
-  const valueDecoder = $derived(byId(decoderNamed(valueDecoderId, schemas.list)));
-  const decoders = $derived({ key: keyDecoder, value: valueDecoder });
+  const choices = $derived(allDecoders(schemas.list));
+  const keyDecoder = $derived(decoderNamed(router.query('key'), schemas.list));
+  const valueDecoder = $derived(decoderNamed(router.query('value'), schemas.list));
+  const decoders = $derived({
+    key: toDecoderChoice(keyDecoder, schemas.list),
+    value: toDecoderChoice(valueDecoder, schemas.list),
+  });
   let schemasFor = $state<'key' | 'value'>('value');
   let schemasOpen = $state(false);
   function chooseDecoder(part: Part, id: string): void {
@@ -98,13 +82,6 @@
   let queryBar = $state<{ clear(): void }>();
   let again = $state(0);
   const searching = $derived(text !== '' || expression !== '');
-  /** Search with the decoders of the list, so that any visible text can be found. */
-  const searchedBy = $derived({
-    key: toDecoderChoice(keyDecoder, schemas.list),
-    value: toDecoderChoice(valueDecoder, schemas.list),
-    registered: registered.known.slice(-registeredSchemasMax),
-  });
-  const schemaPreviewBytes = 65_536;
   const question = $derived.by((): FeedQuery => {
     const from: FeedStart =
       begin === 'oldest'
@@ -125,8 +102,8 @@
       text,
       expression,
       control,
-      ...(searching ? { decoders: searchedBy } : {}),
-      ...(isPlainDecoder(keyDecoder) && isPlainDecoder(valueDecoder) ? {} : { previewBytes: schemaPreviewBytes }),
+      timeZone: expression === '' ? undefined : zoneName(),
+      decoders,
     };
   });
   untrack(() => feed.recall(question));
@@ -175,8 +152,8 @@
   let marked = $state.raw<ReadonlyMap<string, MessageView>>(new Map());
   const chosen = $derived([...marked.values()]);
   $effect(() => {
-    // Clear the selection when the topic changes.
-    void topic;
+    // The selected messages belong to this topic and were decoded with these decoders.
+    void [topic, keyDecoder, valueDecoder];
     marked = new Map();
   });
   function mark(message: MessageView): void {
@@ -199,7 +176,9 @@
   /** Loads the full messages, since the list holds only previews. */
   async function whole(messages: readonly MessageView[]): Promise<readonly MessageView[]> {
     try {
-      return await Promise.all(messages.map((message) => loadFullMessage(cluster.bridge, topic, message)));
+      return await Promise.all(
+        messages.map((message) => loadFullMessage(cluster.bridge, { topic, decoders }, message)),
+      );
     } catch (error) {
       notices.refused('The message can’t be read', toRefusal(error));
       return [];
@@ -208,9 +187,12 @@
   async function produceAgain(message: MessageView): Promise<void> {
     const [read] = await whole([message]);
     if (read === undefined) return;
-    draft = await readBySchemas(draftOf(recordOf(read)), registered, {
-      key: toDecoderChoice(keyDecoder, schemas.list).schema,
-      value: toDecoderChoice(valueDecoder, schemas.list).schema,
+    // Without its schema, a part is shown and sent again as its original bytes.
+    const find = (part: Part, reference: number | string) =>
+      cluster.bridge.request('schemas.resolve', { subject: `${topic}-${part}`, reference }).catch(() => null);
+    draft = await readBySchemas(draftOf(recordOf(read)), find, {
+      key: decoders.key.schema,
+      value: decoders.value.schema,
     });
     produceOpen = true;
   }
@@ -224,12 +206,11 @@
 
 {#snippet details()}
   {#if selected}
-    {#key selectedKey}
+    {#key `${selectedKey} ${keyDecoder.id} ${valueDecoder.id}`}
       <MessageDetails
         {topic}
         message={selected}
-        {keyDecoder}
-        {valueDecoder}
+        {decoders}
         onclose={() => router.setQuery({ message: null })}
         onagain={(message) => void produceAgain(message)}
       />
@@ -279,10 +260,7 @@
     />
   {/each}
 </QueryBar>
-{#if registered.problem}<p class="problem" role="status">
-    Shown as bytes where a schema is needed: {registered.problem.message}.
-    <Button size="small" onclick={() => registered.retry()}>Try again</Button>
-  </p>{/if}
+<UndecodedNotice {feed} {searching} onagain={() => (again += 1)} />
 <SplitPane
   label="Size of the message panel"
   bind:size
@@ -295,7 +273,6 @@
       bind:this={table}
       {topic}
       {rows}
-      {decoders}
       {marked}
       {newestFirst}
       onmark={mark}
@@ -331,19 +308,12 @@
 </SplitPane>
 <ProduceDialog bind:open={produceOpen} {topic} partitionCount={partitions.length} {draft} onproduced={readNew} />
 <ImportDialog bind:open={importOpen} {topic} partitionCount={partitions.length} onimported={readNew} />
-<ExportDialog bind:open={exportOpen} {feed} shown={rows} {chosen} {decoders} />
+<ExportDialog bind:open={exportOpen} {feed} shown={rows} {chosen} />
 <SendToDialog bind:open={sendOpen} {topic} messages={chosen} />
-{#if pair}<CompareDialog bind:open={compareOpen} messages={pair} {decoders} />{/if}
+{#if pair}<CompareDialog bind:open={compareOpen} messages={pair} />{/if}
 <SchemasDialog bind:open={schemasOpen} onsaved={(name) => router.setQuery({ [schemasFor]: `schema:${name}` })} />
 
 <style>
-  .problem {
-    flex: none;
-    padding: 4px 16px;
-    background: var(--lost-soft);
-    color: var(--lost-text);
-    font-size: var(--size-table);
-  }
   .selected {
     padding: 0 8px;
     font-size: var(--size-table);

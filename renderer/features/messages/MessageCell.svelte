@@ -1,14 +1,13 @@
 <!-- The key or value cell of a message row. The value cell also shows badges for headers and transaction state. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-  import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
   import { shownName } from '../../../main/core/header-name.ts';
   import Badge from '../../ui/Badge.svelte';
-  import { cellPreview, type Part } from './message-parts.ts';
+  import { cellText, type Part } from './message-parts.ts';
 
-  type Props = { message: MessageView; part: Part; decoder: Decoder };
-  const { message, part, decoder }: Props = $props();
-  const shown = $derived(cellPreview(message, part, decoder));
+  type Props = { message: MessageView; part: Part };
+  const { message, part }: Props = $props();
+  const shown = $derived(message.decoded[part]);
 </script>
 
 {#if part === 'value' && message.control !== null}
@@ -29,8 +28,10 @@
   {/if}
   {#if shown === null && part === 'value'}<Badge tip="A null value: compaction removes its key">tombstone</Badge
     >{:else if shown === null || shown.text === ''}<span class="null">{shown === null ? 'null' : 'empty'}</span
-    >{:else}{#if shown.isHex}<span class="null" data-tip="Binary data">hex</span>{/if}<span class="mono truncate"
-      >{shown.text}</span
+    >{:else}{#if shown.problem !== null}<Badge tone="degraded" tip={shown.problem}>not decoded</Badge
+      >{:else if shown.guess !== null}<span class="null" data-tip="A guess: {shown.guess}">guess</span
+      >{:else if shown.kind === 'hex'}<span class="null" data-tip="Binary data, shown as hex">hex</span>{/if}<span
+      class="mono truncate">{cellText(shown)}</span
     >{/if}
 {/if}
 

@@ -1,14 +1,14 @@
 <!-- Details of one message: its value, key, headers and batch metadata. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+  import type { DecoderChoices, MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import { zoneText } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
-  import { bytesOfBase64 } from '../../../main/core/bytes.ts';
+  import { bytesOfBase64, hexOf } from '../../../main/core/bytes.ts';
   import { shownName } from '../../../main/core/header-name.ts';
   import HexView from '../../ui/HexView.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -17,24 +17,20 @@
   import Segmented from '../../ui/Segmented.svelte';
   import { saveBlob } from '../../ui/save-file.ts';
   import Tabs from '../../ui/Tabs.svelte';
-  import type { Decoded } from '../../../main/serde/decoders/decoders.ts';
   import { indentJson, unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
-  import { readHeader, readPart, shownText, timestampText, utcText } from './message-parts.ts';
+  import { readHeader, shownText, timestampText, utcText } from './message-parts.ts';
   import { loadFullMessage } from './full-messages.ts';
-  import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
 
   type Props = {
     topic: string;
     message: MessageView;
-    keyDecoder: Decoder;
-    valueDecoder: Decoder;
+    decoders: DecoderChoices;
     onclose: () => void;
     onagain: (message: MessageView) => void;
   };
-  const { topic, message, keyDecoder, valueDecoder, onclose, onagain }: Props = $props();
+  const { topic, message, decoders, onclose, onagain }: Props = $props();
   const { cluster, router } = getPage();
 
-  const nothing: Decoded = { text: '', kind: 'text', problem: null };
   let tab = $state('value');
   let look = $state<'pretty' | 'raw' | 'hex'>('pretty');
   /** The maximum number of characters to render. */
@@ -43,7 +39,7 @@
   const loadedAtOnceMax = 1024 * 1024;
   const full = new Loaded<MessageView>();
   const shown = $derived(full.value ?? message);
-  const load = (): Promise<void> => full.load(loadFullMessage(cluster.bridge, topic, message));
+  const load = (): Promise<void> => full.load(loadFullMessage(cluster.bridge, { topic, decoders }, message));
   untrack(() => {
     if (!message.isWhole && message.keyBytes + message.valueBytes <= loadedAtOnceMax) void load();
   });
@@ -51,12 +47,12 @@
   const partBytes = $derived(tab === 'key' ? shown.keyBytes : shown.valueBytes);
   const bytes = $derived(part === null ? new Uint8Array() : bytesOfBase64(part));
   const cut = $derived(bytes.length < partBytes);
-  const decoded = $derived<Decoded>(
-    (tab === 'key' ? readPart(shown, 'key', keyDecoder) : readPart(shown, 'value', valueDecoder)) ?? nothing,
-  );
+  const decoded = $derived(tab === 'key' ? shown.decoded.key : shown.decoded.value);
+  /** Control records are not decoded. */
+  const rawText = $derived(decoded?.text ?? hexOf(bytes));
   /** Formatting is for display only. Copy and filters use the raw text. */
-  const isPretty = $derived(look === 'pretty' && decoded.kind === 'json');
-  const text = $derived(isPretty ? indentJson(shownText(decoded), textShownMax) : decoded.text);
+  const isPretty = $derived(look === 'pretty' && decoded?.kind === 'json');
+  const text = $derived(isPretty && decoded ? indentJson(shownText(decoded), textShownMax) : rawText);
   const isLong = $derived(text.length > textShownMax);
   const shownStart = $derived.by(() => {
     const start = text.slice(0, textShownMax);
@@ -172,14 +168,14 @@
           onchange={(value) => (look = value)}
         />
         <span class="caption truncate"
-          >{part === null ? 'null' : formatBytes(partBytes)}{part === null || look === 'hex'
+          >{part === null ? 'null' : formatBytes(partBytes)}{decoded === null || look === 'hex'
             ? ''
             : `, ${decoded.kind}${decoded.note ? `, ${decoded.note}` : ''}`}</span
         >
         <span class="space"></span>
         {#if part !== null && !cut}
           <Button size="small" tip="Save the bytes to a file" onclick={save}>Save</Button>
-          <CopyButton text={decoded.text} label="Copy the {tab}" />
+          <CopyButton text={rawText} label="Copy the {tab}" />
         {/if}
       </div>
       {#if cut}
@@ -188,8 +184,10 @@
           <Button size="small" onclick={() => void load()}>{full.loading ? 'Loading…' : `Load all`}</Button>
         </div>
       {/if}
-      {#if decoded.problem && part !== null && look !== 'hex'}
-        <p class="problem">The selected decoder failed: {decoded.problem}.</p>
+      {#if decoded?.problem && look !== 'hex'}
+        <p class="problem">Could not be decoded: {decoded.problem}.</p>
+      {:else if decoded?.guess && look !== 'hex'}
+        <p class="caption padded">A guess: {decoded.guess}.</p>
       {/if}
       {#if part === null}
         <p class="none padded">

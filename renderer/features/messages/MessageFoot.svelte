@@ -47,6 +47,10 @@
           newest; {formatCount(older)} older offsets not shown{:else}all of them{/if}</span
       >
     {/if}
+    {#if searching && !isFirst && !isUnread}<span
+        >{formatCount(feed.messages.length + feed.older + feed.dropped)} of {formatCount(feed.scanned)} scanned match</span
+      >{/if}
+    {#if feed.stopped}<span class="degraded">stopped</span>{/if}
     {#if feed.failed > 0}<span class="degraded">{formatCount(feed.failed)} could not be evaluated by the filter</span
       >{/if}
     {#if feed.unanswered.length > 0}<span class="lost"

@@ -12,19 +12,18 @@
   import { formatClock, formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import MessageCell from './MessageCell.svelte';
-  import { type Decoders, timestampText } from './message-parts.ts';
+  import { timestampText } from './message-parts.ts';
 
   type Props = {
     topic: string;
     rows: readonly MessageView[];
-    decoders: Decoders;
     marked: ReadonlyMap<string, MessageView>;
     newestFirst: boolean;
     onmark: (message: MessageView) => void;
     onview: (visible: readonly MessageView[]) => void;
     empty: Snippet;
   };
-  const { topic, rows, decoders, marked, newestFirst, onmark, onview, empty }: Props = $props();
+  const { topic, rows, marked, newestFirst, onmark, onview, empty }: Props = $props();
   const { router } = getPage();
 
   let table = $state<{ follow(): void }>();
@@ -74,8 +73,8 @@
     onchange={() => onmark(row)}
   />
 {/snippet}
-{#snippet keyCell(row: MessageView)}<MessageCell message={row} part="key" decoder={decoders.key} />{/snippet}
-{#snippet valueCell(row: MessageView)}<MessageCell message={row} part="value" decoder={decoders.value} />{/snippet}
+{#snippet keyCell(row: MessageView)}<MessageCell message={row} part="key" />{/snippet}
+{#snippet valueCell(row: MessageView)}<MessageCell message={row} part="value" />{/snippet}
 
 <DataTable
   bind:this={table}

@@ -27,6 +27,14 @@
     if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older records were not searched`;
     return feed.atEnd ? ', up to the end of the log' : '';
   });
+  const unreadShownMax = 3;
+  const unread = $derived(
+    [
+      ...feed.problems.map(({ partition, message }) => `Partition ${partition}: ${message}.`),
+      ...feed.unanswered.map((partition) => `Partition ${partition}: its leader does not respond.`),
+    ].slice(0, unreadShownMax),
+  );
+  const noMatch = $derived(feed.undecoded.length > 0 ? 'No match among the decoded messages' : 'No message matches');
 </script>
 
 {#if feed.refusal}
@@ -35,12 +43,19 @@
   <EmptyState title="No leader responds"
     >The records are still there. They can be read once the partition has a leader again.</EmptyState
   >
+{:else if !feed.loading && unread.length > 0}
+  <EmptyState title="Not all partitions could be read">
+    {unread.join(' ')}
+    {searching ? `Nothing matches in the ${plural(feed.scanned, 'record')} that could be scanned.` : ''}
+  </EmptyState>
+{:else if feed.stopped}
+  <EmptyState title="Stopped">Nothing was found in the first {plural(feed.scanned, 'record')}.</EmptyState>
 {:else if begin === 'live'}
   <EmptyState title={feed.paused ? 'Paused' : 'Waiting for new messages'}>
     {feed.paused ? '' : `Following the end of ${topic}${searching ? '; only matches are shown' : ''}.`}
   </EmptyState>
 {:else if !feed.loading}
-  <EmptyState title={searching ? 'No message matches' : 'No messages here'}>
+  <EmptyState title={searching ? noMatch : 'No messages here'}>
     {searching
       ? `Looked at ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${notLookedAt}.`
       : total > 0

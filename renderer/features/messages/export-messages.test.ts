@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { base64Of, bytesOfUtf8 } from '../../../main/core/bytes.ts';
-import { decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
 import { type ExportFormat, exportEncoder } from './export-messages.ts';
 
 const encoded = (text: string): string => base64Of(bytesOfUtf8(text));
@@ -33,10 +32,22 @@ const message: MessageView = {
   control: null,
   transaction: 'none',
   internal: null,
+  decoded: { key: null, value: null, failure: null, hasFailedLookup: false },
 };
-const auto = { key: decoderNamed('auto', []), value: decoderNamed('auto', []) };
-const file = async (format: ExportFormat, messages: readonly MessageView[], decoders = auto): Promise<string> => {
-  const { before, after, part } = exportEncoder(format, decoders, 'orders');
+const withKey = (own: MessageView, key: Partial<DecodedView>): MessageView => {
+  const plain = {
+    text: '',
+    labeledText: null,
+    kind: 'json',
+    isVerbatim: false,
+    problem: null,
+    guess: null,
+    note: null,
+  };
+  return { ...own, decoded: { ...own.decoded, key: { ...plain, ...key } } };
+};
+const file = async (format: ExportFormat, messages: readonly MessageView[], isDecoded = false): Promise<string> => {
+  const { before, after, part } = exportEncoder(format, isDecoded);
   return new Blob([before, ...part(messages), after]).text();
 };
 
@@ -57,14 +68,16 @@ test('preserves digits, key order and repeated headers, and distinguishes null f
 test('the raw format writes only value bytes, while JSON and CSV add the decoded form', async () => {
   expect(await file('raw', [message])).toBe('{"b":1.10,"a":1669859068457630241}\n');
   const long = { ...message, headers: [], key: base64Of(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 42)), keyBytes: 8 };
-  const asLong = { ...auto, key: decoderNamed('int64', []) };
-  expect(await file('ndjson', [long], asLong)).toContain('"key":{"base64":"AAAAAAAAACo=","decoded":42}');
-  expect(await file('csv', [long], asLong)).toContain(',42,\r\n');
+  const asLong = withKey(long, { text: '42', kind: 'int64' });
+  expect(await file('ndjson', [asLong])).toContain('"key":{"base64":"AAAAAAAAACo=","decoded":42}');
+  expect(await file('csv', [asLong], true)).toContain(',42,\r\n');
+  const guessed = withKey(long, { text: '42', kind: 'int64', guess: 'it has 8 bytes' });
+  expect(await file('ndjson', [guessed])).toContain('"key":{"base64":"AAAAAAAAACo="}');
 });
 
 test('includes the decoded JSON of internal records, and writes out-of-range timestamps as numbers', async () => {
   const internal = { key: '{"type":"OffsetCommit"}', value: null };
   const own = { ...message, internal, key: encoded('\0\u0001billing'), value: null, timestamp: 8.64e15 + 1 };
-  const line = JSON.parse(await file('ndjson', [own])) as Record<string, unknown>;
+  const line = JSON.parse(await file('ndjson', [withKey(own, { text: internal.key })])) as Record<string, unknown>;
   expect(line).toMatchObject({ timestamp: 8.64e15 + 1, key: { decoded: { type: 'OffsetCommit' } }, value: null });
 });

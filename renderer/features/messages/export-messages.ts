@@ -2,8 +2,10 @@
 // main/serde/records/record-text.ts). The raw format holds only the values. Pure: the caller saves the file.
 
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+import { type DecoderChoice, isPlainDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
 import { csvHeader, encodeCsv, encodeJson } from '../../../main/serde/records/record-text.ts';
-import { type Decoders, decodedParts, isPlainDecoder, recordOf } from './message-parts.ts';
+import type { MessageSource } from './full-messages.ts';
+import { decodedParts, recordOf } from './message-parts.ts';
 
 export type ExportFormat = 'json' | 'ndjson' | 'csv' | 'raw';
 
@@ -23,25 +25,27 @@ export type ExportEncoder = {
   part(messages: readonly MessageView[]): readonly (string | Uint8Array<ArrayBuffer>)[];
 };
 
-export function exportEncoder(format: ExportFormat, decoders: Decoders, topic: string): ExportEncoder {
-  const json = (message: MessageView): string => encodeJson(recordOf(message), decodedParts(message, decoders));
+/** Whether a CSV file needs columns for decoded keys and values. Its header is written before any record is read. */
+export function expectsDecoded({ topic, decoders }: MessageSource, hasRegistry: boolean): boolean {
+  const decodes = (choice: DecoderChoice): boolean => !isPlainDecoder(choice) || (hasRegistry && choice.id === 'auto');
+  return topic.startsWith('__') || decodes(decoders.key) || decodes(decoders.value);
+}
+
+export function exportEncoder(format: ExportFormat, isDecoded: boolean): ExportEncoder {
+  const json = (message: MessageView): string => encodeJson(recordOf(message), decodedParts(message));
   switch (format) {
     case 'raw':
       return {
         ...bare,
         part: (messages) => messages.flatMap((message) => [new Uint8Array(recordOf(message).value ?? []), '\n']),
       };
-    case 'csv': {
-      const isDecoded = topic.startsWith('__') || !isPlainDecoder(decoders.key) || !isPlainDecoder(decoders.value);
+    case 'csv':
       return {
         ...bare,
         before: csvHeader(isDecoded),
         part: (messages) =>
-          messages.map((message) =>
-            encodeCsv(recordOf(message), isDecoded ? decodedParts(message, decoders) : undefined),
-          ),
+          messages.map((message) => encodeCsv(recordOf(message), isDecoded ? decodedParts(message) : undefined)),
       };
-    }
     case 'json':
       return {
         before: '[\n',

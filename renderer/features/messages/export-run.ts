@@ -7,12 +7,16 @@ import {
   type MessageView,
   type Position,
 } from '../../../main/contract/endpoints/messages.ts';
+import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
 import type { FeedQuery } from './message-feed.svelte.ts';
 import type { ExportEncoder } from './export-messages.ts';
 import { inLogOrder } from './log-order.ts';
-import { loadFullMessages } from './full-messages.ts';
+import { loadFullMessages, type MessageSource } from './full-messages.ts';
 
-export type ExportRange = Pick<FeedQuery, 'topic' | 'isolation' | 'text' | 'expression' | 'control' | 'decoders'> & {
+export type ExportRange = Pick<
+  FeedQuery,
+  'topic' | 'isolation' | 'text' | 'expression' | 'timeZone' | 'control' | 'decoders'
+> & {
   readonly positions: readonly Position[];
   /** The exclusive end offset of each partition. */
   readonly until: readonly Position[];
@@ -22,6 +26,9 @@ export type ExportProgress = {
   readonly scanned: number;
   readonly of: number;
   readonly bytes: number;
+  readonly undecoded: readonly UndecodedCount[];
+  /** The number of exported records whose decoded key or value is a guess. */
+  readonly guessed: number;
 };
 export type ExportResult = ExportProgress & { readonly blob: Blob; readonly ended: 'whole' | 'by hand' | 'too large' };
 type ExportOptions = {
@@ -29,7 +36,11 @@ type ExportOptions = {
   readonly signal: AbortSignal;
   readonly told: (progress: ExportProgress) => void;
 };
-type Portion = { readonly messages: readonly MessageView[]; readonly scanned: number };
+type Portion = {
+  readonly messages: readonly MessageView[];
+  readonly scanned: number;
+  readonly undecoded: readonly UndecodedCount[];
+};
 
 /** The browser holds the file until it is saved, so the export stops at this size and reports that. */
 export const exportBytesMax = 2 * 1024 * 1024 * 1024;
@@ -39,11 +50,11 @@ const scanMax = 20_000;
 
 export function exportList(
   bridge: Bridge,
-  topic: string,
+  source: MessageSource,
   messages: readonly MessageView[],
   how: ExportOptions,
 ): Promise<ExportResult> {
-  return exportAll(portionsOfList(bridge, topic, inLogOrder(messages)), messages.length, how);
+  return exportAll(portionsOfList(bridge, source, inLogOrder(messages)), messages.length, how);
 }
 
 export function exportRange(bridge: Bridge, range: ExportRange, how: ExportOptions): Promise<ExportResult> {
@@ -59,9 +70,9 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
   const pieces: Blob[] = [];
   let parts: (string | Uint8Array<ArrayBuffer>)[] = [form.before];
   let partBytes = 0;
-  let progress: ExportProgress = { messages: 0, scanned: 0, of, bytes: 0 };
+  let progress: ExportProgress = { messages: 0, scanned: 0, of, bytes: 0, undecoded: [], guessed: 0 };
   let ended: ExportResult['ended'] = 'whole';
-  for await (const { messages, scanned } of portions) {
+  for await (const { messages, scanned, undecoded } of portions) {
     if (messages.length > 0) {
       if (progress.messages > 0 && form.between !== '') parts.push(form.between);
       parts.push(...form.part(messages));
@@ -77,6 +88,8 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
       messages: progress.messages + messages.length,
       scanned: progress.scanned + scanned,
       bytes: progress.bytes + bytes,
+      undecoded: addUndecoded(progress.undecoded, undecoded),
+      guessed: progress.guessed + messages.filter(exportsGuess).length,
     };
     told(progress);
     if (signal.aborted) ended = 'by hand';
@@ -88,11 +101,14 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
 
 async function* portionsOfList(
   bridge: Bridge,
-  topic: string,
+  source: MessageSource,
   messages: readonly MessageView[],
 ): AsyncGenerator<Portion> {
-  for await (const portion of loadFullMessages(bridge, topic, messages)) {
-    yield { messages: portion, scanned: portion.length };
+  for await (const portion of loadFullMessages(bridge, source, messages)) {
+    const undecoded = portion.flatMap(({ decoded: { failure } }) =>
+      failure === null ? [] : [{ reason: failure, count: 1 }],
+    );
+    yield { messages: portion, scanned: portion.length, undecoded };
   }
 }
 
@@ -114,6 +130,10 @@ async function* portionsOfRange(bridge: Bridge, range: ExportRange): AsyncGenera
     positions = answer.positions;
     atEnd = answer.atEnd;
   }
+}
+
+function exportsGuess({ decoded }: MessageView): boolean {
+  return [decoded.key, decoded.value].some((part) => part?.kind === 'json' && part.guess !== null);
 }
 
 function startOf({ positions }: ExportRange, partition: number): number {

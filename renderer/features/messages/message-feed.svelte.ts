@@ -3,11 +3,13 @@
 
 import type { Bridge, InputOf, Refusal } from '../../../main/contract/contract.ts';
 import {
+  type DecoderChoices,
   messagesLimitMax,
   type MessageView,
   type PartitionBounds,
   type Position,
 } from '../../../main/contract/endpoints/messages.ts';
+import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import { byTime, newestMessages, type NewestQuery, type NewestState } from './newest-messages.ts';
 import type { ResponseCache } from '../../state/response-cache.ts';
@@ -29,10 +31,9 @@ export type FeedQuery = {
   readonly text: string;
   readonly expression: string;
   readonly control: boolean;
-  /** The decoders used to search keys and values. Omitted if there is no search. */
-  readonly decoders?: InputOf<'messages.read'>['decoders'];
-  /** How many bytes of each key and value to load. Schema decoders need more than a line of text does. */
-  readonly previewBytes?: number;
+  /** The zone of dates in the expression. */
+  readonly timeZone?: string | undefined;
+  readonly decoders: DecoderChoices;
 };
 
 /** Beyond this many messages, a live view drops the oldest and shows how many it dropped. */
@@ -40,7 +41,7 @@ export const messagesKeptMax = 5_000;
 const pageSize = 200;
 const scanMax = 20_000;
 const liveWaitMs = 5_000;
-const previewBytesUsual = 4_096;
+const previewBytes = 4_096;
 const retryMs = 1_000;
 
 export class MessageFeed {
@@ -56,6 +57,9 @@ export class MessageFeed {
   scanned = $state(0);
   scannedBytes = $state(0);
   failed = $state(0);
+  undecoded = $state.raw<readonly UndecodedCount[]>([]);
+  /** Whether the user cancelled the read. */
+  stopped = $state(false);
   /** The number of matches that were read but are older than the requested newest messages. */
   older = $state(0);
   dropped = $state(0);
@@ -95,6 +99,7 @@ export class MessageFeed {
     const known = this.question !== null && extendsSearch(this.question, question) ? this.#newestState : null;
     this.question = question;
     this.#newestState = null;
+    this.stopped = false;
     if (known !== null && question.from.kind === 'last') {
       this.loading = true;
       return this.#newest(number, question, question.from, known);
@@ -103,6 +108,7 @@ export class MessageFeed {
     this.scanned = 0;
     this.scannedBytes = 0;
     this.failed = 0;
+    this.undecoded = [];
     this.dropped = 0;
     this.older = 0;
     this.atEnd = false;
@@ -169,6 +175,7 @@ export class MessageFeed {
         this.scanned = state.scanned;
         this.scannedBytes = state.scannedBytes;
         this.failed = state.failed;
+        this.undecoded = state.undecoded;
         this.atEnd = true;
         if (state.isDone) this.#newestState = state;
       }
@@ -185,6 +192,7 @@ export class MessageFeed {
   async more(): Promise<void> {
     const number = this.#number;
     this.loading = true;
+    this.stopped = false;
     const count = (): number => (this.#isFromCache ? 0 : this.messages.length);
     const wanted = count() + pageSize;
     try {
@@ -199,6 +207,7 @@ export class MessageFeed {
 
   stop(): void {
     this.#number += 1;
+    this.stopped = this.loading;
     this.loading = false;
   }
 
@@ -256,6 +265,7 @@ export class MessageFeed {
       this.scanned += answer.scanned;
       this.scannedBytes += answer.scannedBytes;
       this.failed += answer.failed;
+      if (answer.undecoded.length > 0) this.undecoded = addUndecoded(this.undecoded, answer.undecoded);
       this.atEnd = answer.atEnd;
       this.refusal = null;
       if (this.#isFromCache) this.messages = [];
@@ -301,13 +311,12 @@ function endOf(question: FeedQuery, bounds: readonly PartitionBounds[]): readonl
 }
 
 function readingOf(
-  { topic, isolation, text, expression, control, decoders, previewBytes = previewBytesUsual }: FeedQuery,
+  { topic, isolation, text, expression, timeZone, control, decoders }: FeedQuery,
   positions: readonly Position[],
   until: readonly Position[],
 ): Omit<InputOf<'messages.read'>, 'limit' | 'waitMs'> {
   const range = { positions: [...positions], until: [...until] };
-  const searched = decoders === undefined ? {} : { decoders };
-  return { topic, ...range, isolation, text, expression, ...searched, control, scanMax, previewBytes };
+  return { topic, ...range, isolation, text, expression, timeZone, decoders, control, scanMax, previewBytes };
 }
 
 function mergeBounds(known: readonly PartitionBounds[], newer: readonly PartitionBounds[]): readonly PartitionBounds[] {

@@ -13,6 +13,7 @@ const newest: FeedQuery = {
   text: '',
   expression: '',
   control: false,
+  decoders: { key: { id: 'auto', schema: null }, value: { id: 'auto', schema: null } },
 };
 
 /** A fake single-partition topic that contains `log`. */
@@ -29,6 +30,7 @@ function topicOf(log: string[]): { bridge: Bridge; refuse: (message: string) => 
       scanned: log.length,
       scannedBytes: log.length,
       failed: 0,
+      undecoded: [],
       atEnd: true,
     }),
   };

@@ -1,11 +1,9 @@
 // Formats a message's key, value and headers for display. Anything that writes, exports or copies bytes must start from
 // `recordOf` instead. Pure.
 
-import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { bytesOfBase64 } from '../../../main/core/bytes.ts';
-import { type Decoded, decode } from '../../../main/serde/decoders/decoders.ts';
-import { findSchemaHeader } from '../../../main/serde/decoders/registry-decoder.ts';
-import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
+import { decode } from '../../../main/serde/decoders/decoders.ts';
 import { unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
 import { isoTime } from '../../../main/core/iso-time.ts';
 import type { DecodedParts, PlacedRecord } from '../../../main/serde/records/record-text.ts';
@@ -13,7 +11,6 @@ import type { Timestamp } from '../../../main/core/timestamp.ts';
 import { formatDateTime } from '../../text/date-time.ts';
 
 export type Part = 'key' | 'value';
-export type Decoders = Readonly<Record<Part, Decoder>>;
 
 /** Converts a message view to a record. The record is complete only if `message.isWhole`. */
 export function recordOf(message: MessageView): PlacedRecord {
@@ -30,47 +27,17 @@ export function recordOf(message: MessageView): PlacedRecord {
   };
 }
 
-/** Decodes the key or value. Returns null if it is null. */
-export function readPart(message: MessageView, part: Part, decoder: Decoder): Decoded | null {
-  const internal = message.internal?.[part] ?? null;
-  if (internal !== null) return { text: internal, kind: 'json', problem: null, note: 'by Kafka’s schema' };
-  const encoded = message[part];
-  if (encoded === null) return null;
-  const bytes = bytesOfBase64(encoded);
-  const header = findSchemaHeader(part, message.headers);
-  const named = header && decoder.withHeader ? decoder.withHeader(bytes, bytesOfBase64(header)) : bytes;
-  return decoder.decode(named, bytes.length < message[`${part}Bytes`]);
-}
-
 /** Returns the display text, with ambiguous union branches labeled. */
-export function shownText(read: Decoded): string {
-  return read.typed?.() ?? read.text;
-}
-
-/** `isHex` means that the bytes are binary and `text` is their hex form. */
-export type CellPreview = { readonly text: string; readonly isHex: boolean };
-
-/** Decodes the key or value, truncated for a list row. Returns null if it is null. */
-export function cellPreview(message: MessageView, part: Part, decoder: Decoder): CellPreview | null {
-  const encoded = message[part];
-  // Text can be truncated before decoding. Base64 encodes three bytes in four characters.
-  const signs = lineLengthMax * 4;
-  const isLong = encoded !== null && encoded.length > signs && isPlainDecoder(decoder);
-  const read = readPart(isLong ? { ...message, [part]: encoded.slice(0, signs) } : message, part, decoder);
-  if (read === null) return null;
-  const text = shownText(read).slice(0, lineLengthMax);
-  const isHex = read.kind === 'hex' && decoder.id !== 'hex';
-  return { text: /^\s*[[{"]/.test(text) ? unescapeUnicode(text) : text, isHex };
+export function shownText(decoded: DecodedView): string {
+  return decoded.labeledText ?? decoded.text;
 }
 
 const lineLengthMax = 400;
 
-/**
- * Whether the decoder shows the bytes essentially as they are. Other decoders need the whole value, and exports include
- * their output next to the bytes.
- */
-export function isPlainDecoder(decoder: Decoder): boolean {
-  return ['auto', 'text', 'json', 'hex', 'base64'].includes(decoder.id);
+/** Returns the display text, truncated for a list row. */
+export function cellText(decoded: DecodedView): string {
+  const text = shownText(decoded).slice(0, lineLengthMax);
+  return /^\s*[[{"]/.test(text) ? unescapeUnicode(text) : text;
 }
 
 export function readHeader(encoded: string | null): string | null {
@@ -88,14 +55,13 @@ export function utcText(timestamp: Timestamp): string | null {
 }
 
 /**
- * Returns the decoded key and value to export next to the bytes. A part is null if it needs no decoding or decoding
- * fails.
+ * Returns the decoded key and value to export next to the bytes. A part is null if it needs no decoding, if decoding
+ * failed, or if only its length suggests that it is a number.
  */
-export function decodedParts(message: MessageView, decoders: Decoders): DecodedParts {
-  const decoded = (part: Part): string | null => {
-    if (message.internal === null && isPlainDecoder(decoders[part])) return null;
-    const read = readPart(message, part, decoders[part]);
-    return read === null || read.problem !== null ? null : read.text;
+export function decodedParts({ decoded }: MessageView): DecodedParts {
+  const textOf = (part: DecodedView | null): string | null => {
+    if (part === null || part.isVerbatim || part.problem !== null) return null;
+    return part.guess !== null && part.kind !== 'json' ? null : part.text;
   };
-  return { key: decoded('key'), value: decoded('value') };
+  return { key: textOf(decoded.key), value: textOf(decoded.value) };
 }

@@ -25,7 +25,7 @@ async function newest(
       const messages = left
         .filter((offset) => offset >= from && offset < to)
         .map((offset) => ({ partition: 0, offset, timestamp: offset }) as MessageView);
-      const figures = { bounds: [], scanned: messages.length, scannedBytes: 0, failed: 0, problems: [] };
+      const figures = { bounds: [], scanned: messages.length, scannedBytes: 0, failed: 0, undecoded: [], problems: [] };
       return Promise.resolve({ ...figures, messages, positions: place(to), atEnd: true });
     },
   };

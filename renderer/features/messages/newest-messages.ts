@@ -8,6 +8,7 @@ import type {
   PartitionBounds,
   Position,
 } from '../../../main/contract/endpoints/messages.ts';
+import { addUndecoded } from '../../../main/contract/undecoded.ts';
 
 type Read = MessageOutputs['messages.read'];
 
@@ -33,6 +34,7 @@ export type NewestState = {
   readonly scanned: number;
   readonly scannedBytes: number;
   readonly failed: number;
+  readonly undecoded: Read['undecoded'];
   readonly isDone: boolean;
   /** How many offsets back from the end have been scanned. */
   readonly back: number;
@@ -60,6 +62,7 @@ export async function* newestMessages(
     scanned: 0,
     scannedBytes: 0,
     failed: 0,
+    undecoded: [],
     isDone: false,
     back: 0,
     bounds,
@@ -83,6 +86,7 @@ export async function* newestMessages(
         scanned: state.scanned + answer.scanned,
         scannedBytes: state.scannedBytes + answer.scannedBytes,
         failed: state.failed + answer.failed,
+        undecoded: addUndecoded(state.undecoded, answer.undecoded),
       };
       const isStuck = !answer.positions.some((one, index) => one.offset !== positions[index]?.offset);
       positions = answer.positions;

@@ -137,6 +137,20 @@ for (const [kind, prefix] of [
       await expect.poll(async () => (await column(grid, 'Topic')).toSorted()).toEqual(userTopics.toSorted());
     });
 
+    test('a filtered search covers both schema versions', async ({ page, journey }) => {
+      // No record is displayed before the search, so the engine has to look up both versions by itself.
+      await open(page, journey, 'messages/customers?from=offset&offset=1000');
+      const wanted = customers.filter(({ name, country }) => country === 'NO' || name === 'customer-7');
+      await page.getByLabel('Filter expression').fill('value.country == "NO" or value.name == "customer-7"');
+      await page.keyboard.press('Enter');
+      await page.getByRole('button', { name: 'Newest', exact: true }).click();
+      await expect(page.getByText(`${wanted.length} of ${customers.length} scanned match`)).toBeVisible();
+      for (const customer of wanted) {
+        await expect(page.getByRole('row', { name: JSON.stringify(customer) })).toBeVisible();
+      }
+      await expect(page.getByText('could not be decoded')).toBeHidden();
+    });
+
     test('records of both schema versions are decoded', async ({ page, journey }) => {
       for (const customer of [customers[29], customers[55]]) {
         await open(page, journey, `messages/customers?text=${customer?.name}`);

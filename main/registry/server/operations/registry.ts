@@ -43,7 +43,7 @@ export class Registry {
    * Returns all versions that have this id. Ids are scoped to a context: that of `subject`, or else the default one. An
    * unqualified subject is searched for in all contexts.
    */
-  withId(id: number, subject: string): readonly SchemaVersion[] {
+  findById(id: number, subject: string): readonly SchemaVersion[] {
     const name = splitSubject(subject);
     const contexts = name.context === defaultContext && name.subject !== '' ? this.state.contexts() : [name.context];
     const found = contexts.map((context) => ({ context, versions: this.state.withId(context, id) }));
@@ -51,15 +51,25 @@ export class Registry {
       versions.some((version) => version.subject === joinSubject(context, name.subject)),
     );
     const versions = (ofSubject ?? found[0])?.versions ?? [];
-    if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with id ${id}`);
     const isNamed = (version: SchemaVersion) => splitSubject(version.subject).subject === name.subject;
     return [...versions.filter(isNamed), ...versions.filter((version) => !isNamed(version))];
   }
 
+  /** Like `findById`, but throws if there is none. */
+  withId(id: number, subject: string): readonly SchemaVersion[] {
+    const versions = this.findById(id, subject);
+    if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with id ${id}`);
+    return versions;
+  }
+
+  /** Returns one version from each context that has this GUID. */
+  findByGuid(guid: string): readonly SchemaVersion[] {
+    return this.state.contexts().flatMap((context) => this.state.withGuid(context, guid.toLowerCase()).slice(0, 1));
+  }
+
+  /** Like `findByGuid`, but throws if there is none. */
   withGuid(guid: string): readonly SchemaVersion[] {
-    const versions = this.state
-      .contexts()
-      .flatMap((context) => this.state.withGuid(context, guid.toLowerCase()).slice(0, 1));
+    const versions = this.findByGuid(guid);
     if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with GUID ${guid}`);
     return versions;
   }

@@ -2,25 +2,27 @@
 // their original bytes.
 
 import type { SchemaForReading } from '../../../../main/contract/endpoints/schemas.ts';
-import { guidOf, schemaHeaders, schemaIdOf } from '../../../../main/serde/decoders/registry-decoder.ts';
+import {
+  guidOf,
+  schemaHeaders,
+  schemaIdOf,
+  type SchemaReference,
+} from '../../../../main/serde/decoders/registry-decoder.ts';
 import type { SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 import { InvalidSchema } from '../../../../main/serde/schemas/invalid-schema.ts';
 import { type HeaderDraft, type PartDraft, type RecordDraft, withSchema } from '../record-draft.ts';
 import { SchemaWriter } from './schema-writer.ts';
 
-type Schemas = {
-  find(id: number): SchemaForReading | null;
-  findByGuid(guid: string): SchemaForReading | null;
-};
+type FindSchema = (part: 'key' | 'value', reference: SchemaReference) => Promise<SchemaForReading | null>;
 
 /** `own` holds the saved schemas that the user chose as decoders, if any. */
 export async function readBySchemas(
   draft: RecordDraft,
-  schemas: Schemas,
+  findSchema: FindSchema,
   own: Readonly<Record<'key' | 'value', SavedSchema | null>> = { key: null, value: null },
 ): Promise<RecordDraft> {
-  const key = await readPart('key', draft, schemas, own.key);
-  const value = await readPart('value', draft, schemas, own.value);
+  const key = await readPart('key', draft, findSchema, own.key);
+  const value = await readPart('value', draft, findSchema, own.value);
   const names = new Map<HeaderDraft | null, 'key' | 'value'>([
     [value.header, 'value'],
     [key.header, 'key'],
@@ -36,7 +38,7 @@ export async function readBySchemas(
 async function readPart(
   name: 'key' | 'value',
   draft: RecordDraft,
-  schemas: Schemas,
+  findSchema: FindSchema,
   own: SavedSchema | null,
 ): Promise<{ readonly part: PartDraft; readonly header: HeaderDraft | null }> {
   const part = draft[name];
@@ -46,7 +48,7 @@ async function readPart(
   const naming = header?.value.given?.bytes ?? null;
   const guid = naming && guidOf(naming);
   if (naming !== null && guid !== null) {
-    const schema = schemas.findByGuid(guid);
+    const schema = await findSchema(name, guid);
     const writer = schema && (await usable(() => SchemaWriter.load({ ...schema, guid })));
     const read = writer === null ? part : withSchema(part, writer, naming);
     return read === part ? unread : { part: read, header };
@@ -59,7 +61,7 @@ async function readPart(
     const read = writer === null ? part : withSchema(part, writer);
     if (read !== part) return { part: read, header: null };
   }
-  const schema = id === null ? null : schemas.find(id);
+  const schema = id === null ? null : await findSchema(name, id);
   const writer = schema && (await usable(() => SchemaWriter.load(schema)));
   return writer === null ? unread : { part: withSchema(part, writer), header: null };
 }

@@ -56,7 +56,7 @@ test('keeps the union branch of an edited record when another branch has the sam
 test('decodes a record with its schemas for producing it again', async () => {
   const value = Uint8Array.from(Buffer.from('000000010202020a0178', 'hex'));
   const draft = { key: emptyPart(true), value: draftOfBytes(value, false), headers: [], partition: null };
-  const shown = await readBySchemas(draft, { find: (id) => (id === 258 ? proto : null), findByGuid: () => null });
+  const shown = await readBySchemas(draft, (_, id) => Promise.resolve(id === 258 ? proto : null));
   expect(shown.value).toMatchObject({ text: '{\n  "s": "x"\n}', message: 's.B' });
   expect(shown.key.schema).toBeNull();
   expect(bytesOfPart(shown.value)).toBe(value);
@@ -73,7 +73,7 @@ function besideHeader(value: string, header: string): Promise<RecordDraft> {
   const trace = { key: 'trace', value: bytesOf('31') };
   const headers = [{ key: '__value_schema_id', value: bytesOf(header) }, trace];
   const draft = draftOf({ key: null, value: bytesOf(value), headers });
-  return readBySchemas(draft, { find: () => null, findByGuid: (one) => (one === guid ? proto : null) });
+  return readBySchemas(draft, (_, one) => Promise.resolve(one === guid ? proto : null));
 }
 const sent = (draft: RecordDraft): readonly string[] => {
   const [key, value] = [encodePart(draft.key), encodePart(draft.value)];
@@ -121,7 +121,7 @@ test('a saved schema writes unframed messages and decodes reused ones', async ()
 
   const again = async (value: string): Promise<RecordDraft> => {
     const draft = draftOf({ key: null, value: bytesOf(value), headers: [] });
-    return readBySchemas(draft, { find: () => null, findByGuid: () => null }, { key: null, value: saved });
+    return readBySchemas(draft, () => Promise.resolve(null), { key: null, value: saved });
   };
   const bare = await again('0a0178');
   expect(bare.value).toMatchObject({ text: '{\n  "s": "x"\n}', message: 's.B' });

@@ -9,7 +9,7 @@ import type { MessageWriter } from '../../../../main/serde/schemas/message-write
 import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
 import { printJson } from '../../../../main/serde/json/json-tree.ts';
 import { framingBytes, pretty } from '../../../../main/serde/decoders/decoders.ts';
-import { withRegistrySchemas } from '../../../../main/serde/decoders/registry-decoder.ts';
+import { decodeWithSchema, schemaIdOf, withHeaderFraming } from '../../../../main/serde/decoders/registry-decoder.ts';
 import {
   decoderNamed,
   parseProtobufFraming,
@@ -140,14 +140,10 @@ export class SchemaWriter {
     const { schema } = this;
     const { id } = schema;
     if (id === null) return this.#readBare(bytes);
-    const decoder = withRegistrySchemas(
-      decoderNamed('auto', []),
-      () => schema,
-      () => id,
-    );
-    const named = header === null ? bytes : (decoder.withHeader?.(bytes, header) ?? bytes);
-    const { text, kind, note } = decoder.decode(named);
-    if (kind !== 'json' || note === undefined || note === null) return null;
+    const named = withHeaderFraming(bytes, header);
+    if (schemaIdOf(named) === null) return null;
+    const { text, kind } = decodeWithSchema({ ...schema, id }, named);
+    if (kind !== 'json') return null;
     const { message, from } = this.#startOf(named);
     const payload = header === null ? bytes.subarray(from) : bytes;
     return { text: pretty(this.#writer.toEdit(payload) ?? text), message, payload };

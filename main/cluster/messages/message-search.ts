@@ -1,0 +1,130 @@
+// The one service that reads, decodes and filters records for all clients: the page, exports and MCP. It takes a range,
+// a filter and decoder choices, looks up every schema that the records refer to, and counts what it cannot decode.
+
+import type { InputOf } from '../../contract/contract.ts';
+import type { MessageOutputs, MessageView, RawMessageView } from '../../contract/endpoints/messages.ts';
+import { addUndecoded, type UndecodedCount } from '../../contract/undecoded.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import type { StoredRecord } from '../../wire/records/record.ts';
+import { compileMatch } from './match.ts';
+import type { MessageReader, RecordSelector } from './message-reader.ts';
+import { messageView } from './message-view.ts';
+import { controlRecordParts, RecordDecoder, type SchemaTable } from './record-decoder.ts';
+import { RecordMatcher } from './record-judge.ts';
+import { SchemaCache, type SchemaSource } from './schema-cache.ts';
+import type { PartitionBatches, Verdicts } from './verdicts.ts';
+
+type Query = Pick<InputOf<'messages.read'>, 'topic' | 'text' | 'expression' | 'timeZone' | 'decoders' | 'previewBytes'>;
+
+export class MessageSearch {
+  readonly #reader: MessageReader;
+  readonly #matcher: RecordMatcher;
+  readonly #schemas: SchemaCache;
+
+  constructor(reader: MessageReader, clock: Clock, registry: SchemaSource) {
+    this.#reader = reader;
+    this.#matcher = new RecordMatcher(clock);
+    this.#schemas = new SchemaCache(registry, clock);
+  }
+
+  /** Throws FilterError, before anything is fetched, if the expression is invalid. */
+  async read(input: InputOf<'messages.read'>): Promise<MessageOutputs['messages.read']> {
+    compileMatch(input);
+    const search = new Search(input, this.#matcher, this.#schemas);
+    const result = await this.#reader.read(input, search);
+    const messages = await search.decoded(result.messages);
+    return { ...result, messages, failed: search.failed, undecoded: search.undecoded };
+  }
+
+  /** Returns one untruncated record, or null if it no longer exists. */
+  async one({ topic, partition, offset, decoders }: InputOf<'messages.one'>): Promise<MessageView | null> {
+    const found = await this.#reader.lookup(topic, [{ partition, offset }]).find({ partition, offset });
+    if (found === null) return null;
+    const query = { topic, text: '', expression: '', decoders, previewBytes: Infinity };
+    const search = new Search(query, this.#matcher, this.#schemas);
+    const view = messageView({ topic, partition, transaction: found.transaction }, found.batch, found.record, Infinity);
+    search.collected(view, found.record);
+    const [message = null] = await search.decoded([view]);
+    return message;
+  }
+}
+
+/** The state of one read. */
+class Search implements RecordSelector {
+  readonly isFiltering: boolean;
+  /** The number of records on which the expression threw. */
+  failed = 0;
+  undecoded: readonly UndecodedCount[] = [];
+  readonly #query: Query;
+  readonly #matcher: RecordMatcher;
+  readonly #cache: SchemaCache;
+  readonly #table: SchemaTable;
+  readonly #decoder: RecordDecoder;
+  #verdicts: Verdicts = new Map();
+  /** Collected records that are not decoded yet. They keep their fetch response in memory. */
+  readonly #pending = new Map<RawMessageView, StoredRecord>();
+  readonly #decoded = new Map<RawMessageView, MessageView['decoded']>();
+
+  constructor(query: Query, matcher: RecordMatcher, cache: SchemaCache) {
+    this.isFiltering = query.text !== '' || query.expression.trim() !== '';
+    this.#query = query;
+    this.#matcher = matcher;
+    this.#cache = cache;
+    this.#table = cache.tableFor(query.topic);
+    this.#decoder = new RecordDecoder(query.topic, query.decoders, this.#table);
+  }
+
+  async examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void> {
+    await this.#decodePending();
+    if (!this.isFiltering) return;
+    const { topic, text, expression, timeZone, decoders } = this.#query;
+    const request = { topic, text, expression, timeZone, decoders, schemas: this.#table, pieces, wantedMax };
+    for (;;) {
+      const { verdicts, missing, examined } = await this.#matcher.judge(request);
+      this.#verdicts = verdicts;
+      if (missing !== null) await this.#cache.resolve(topic, this.#table, missing);
+      // Callers take a read without progress as stuck, so try again if the very first record lacked its schema.
+      if (missing === null || examined > 0) return;
+    }
+  }
+
+  selects(partition: number, offset: number): boolean | null {
+    if (!this.isFiltering) return true;
+    const verdicts = this.#verdicts.get(partition);
+    if (verdicts === undefined || offset >= verdicts.endOffset) return null;
+    const outcome = verdicts.outcomes.get(offset);
+    if (outcome === undefined) return false;
+    if (outcome.verdict === 'failed') this.failed += 1;
+    // A match is counted when it is decoded for display.
+    if (outcome.verdict !== 'yes') this.#countUndecoded(outcome.failure);
+    return outcome.verdict === 'yes';
+  }
+
+  collected(view: RawMessageView, record: StoredRecord): void {
+    if (view.control === null) this.#pending.set(view, record);
+  }
+
+  /** Adds the decoded key and value to collected messages. Control records have neither. */
+  async decoded(views: readonly RawMessageView[]): Promise<readonly MessageView[]> {
+    await this.#decodePending();
+    return views.map((view) => ({ ...view, decoded: this.#decoded.get(view) ?? controlRecordParts }));
+  }
+
+  async #decodePending(): Promise<void> {
+    const { topic, previewBytes } = this.#query;
+    const decoder = this.#decoder;
+    for (let missing; (missing = decoder.missingSchemas(this.#pending.values())) !== null;) {
+      await this.#cache.resolve(topic, this.#table, missing);
+    }
+    for (const [view, record] of this.#pending) {
+      const decoded = decoder.view(record, previewBytes);
+      this.#decoded.set(view, decoded);
+      this.#countUndecoded(decoded.failure);
+    }
+    this.#pending.clear();
+  }
+
+  #countUndecoded(reason: string | null): void {
+    if (reason !== null) this.undecoded = addUndecoded(this.undecoded, [{ reason, count: 1 }]);
+  }
+}

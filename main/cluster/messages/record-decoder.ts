@@ -1,0 +1,166 @@
+// Decodes the keys and values of one topic with the user's decoder choices and the registry schemas looked up so far.
+// Searching and displaying both go through it, so a search sees exactly what the list shows. Pure.
+
+import type { DecodedView, DecoderChoices, MessageView } from '../../contract/endpoints/messages.ts';
+import { hexOf, readableText } from '../../core/bytes.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import type { Decoded } from '../../serde/decoders/decoders.ts';
+import {
+  decodeFramed,
+  findSchemaHeader,
+  type RecordPart,
+  type SchemaLookup,
+  type SchemaReference,
+  schemaReferenceOf,
+} from '../../serde/decoders/registry-decoder.ts';
+import { type Decoder, decoderOf, isPlainDecoder } from '../../serde/decoders/schema-decoders.ts';
+import type { StoredRecord } from '../../wire/records/record.ts';
+import { internalRecord } from './internal-records.ts';
+
+/** Lookup results for a topic's keys or values. If `others` is set, it applies to every schema that is not listed. */
+export type PartSchemas = { readonly known: Map<SchemaReference, SchemaLookup>; others: SchemaLookup | null };
+/** Plain data, so that it can be sent to the worker thread. */
+export type SchemaTable = Readonly<Record<RecordPart, PartSchemas>>;
+export type MissingSchemas = Readonly<Record<RecordPart, Set<SchemaReference>>>;
+
+export const controlRecordParts: MessageView['decoded'] = {
+  key: null,
+  value: null,
+  failure: null,
+  hasFailedLookup: false,
+};
+export const recordParts = ['key', 'value'] as const;
+/** The number of schemas per part that are looked up before decoding continues. */
+const missingMax = 50;
+const automatic = { id: 'auto', schema: null };
+const noRegistry: SchemaLookup = {
+  status: 'no-registry',
+  reason: 'it starts with a schema id, but no schema registry is known for this cluster',
+};
+
+export function withoutRegistry(): SchemaTable {
+  return { key: { known: new Map(), others: noRegistry }, value: { known: new Map(), others: noRegistry } };
+}
+
+export class RecordDecoder {
+  readonly #topic: string;
+  readonly #decoders: Readonly<Record<RecordPart, Decoder>>;
+  readonly #schemas: SchemaTable;
+
+  constructor(topic: string, choices?: DecoderChoices, schemas = withoutRegistry()) {
+    this.#topic = topic;
+    this.#decoders = { key: decoderOf(choices?.key ?? automatic), value: decoderOf(choices?.value ?? automatic) };
+    this.#schemas = schemas;
+  }
+
+  /** Whether the table has a lookup result for every schema of the record. It must before the record is decoded. */
+  isReady(record: StoredRecord): boolean {
+    return this.#missing('key', record) === null && this.#missing('value', record) === null;
+  }
+
+  /** Returns a bounded number of the schemas that the records need, or null if they need none. */
+  missingSchemas(records: Iterable<StoredRecord>): MissingSchemas | null {
+    const missing: MissingSchemas = { key: new Set(), value: new Set() };
+    for (const record of records) {
+      for (const part of recordParts) {
+        const reference = this.#missing(part, record);
+        if (reference !== null && missing[part].add(reference).size >= missingMax) return missing;
+      }
+    }
+    return missing.key.size + missing.value.size === 0 ? null : missing;
+  }
+
+  /** Decodes for a search. Returns null if the key or value is null. */
+  decode(part: RecordPart, record: StoredRecord): Decoded | null {
+    const bytes = record[part];
+    if (bytes === null) return null;
+    const internal = this.#internal(part, record);
+    if (internal !== null) return internal;
+    const isUnframed = this.#decoders[part].id === 'auto' && this.#reference(part, record) === null;
+    // Skip the check for JSON. A text search does not need it, and an expression parses the text anyway.
+    const text = isUnframed ? readableText(bytes) : null;
+    return text === null ? this.#decodeBytes(part, record, bytes) : { text, kind: 'text', problem: null };
+  }
+
+  /** Decodes for display. If a part has more than `previewBytes` bytes, its text is cut to that many characters. */
+  view(record: StoredRecord, previewBytes: number): MessageView['decoded'] {
+    const [key, value] = [this.#view('key', record, previewBytes), this.#view('value', record, previewBytes)];
+    // Binary keys, such as hashes, are common and are shown in full as hex. Only a failed decoder counts for them.
+    const failure = (value && this.failureOf('value', value)) ?? (key?.problem ? this.failureOf('key', key) : null);
+    const hasFailed = (part: RecordPart): boolean => {
+      const reference = this.#reference(part, record);
+      return reference !== null && this.#lookup(part, reference)?.status === 'failed';
+    };
+    return { key, value, failure, hasFailedLookup: failure !== null && recordParts.some(hasFailed) };
+  }
+
+  #view(part: RecordPart, record: StoredRecord, previewBytes: number): DecodedView | null {
+    const bytes = record[part];
+    if (bytes === null) return null;
+    const decoder = this.#decoders[part];
+    const internal = this.#internal(part, record);
+    const isBare = internal === null && isPlainDecoder(decoder) && this.#reference(part, record) === null;
+    const isCut = bytes.length > previewBytes;
+    // Text can be cut before it is decoded. Binary formats need all bytes.
+    const start = isBare && isCut ? decoder.decode(bytes.subarray(0, previewBytes), true) : null;
+    const isStartEnough = start !== null && (decoder.id !== 'auto' || start.kind === 'text' || start.kind === 'json');
+    const decoded = internal ?? (isStartEnough ? start : this.#decodeBytes(part, record, bytes));
+    const cut = (text: string): string => (isCut ? text.slice(0, previewBytes) : text);
+    return {
+      text: cut(decoded.text),
+      labeledText: decoded.typed === undefined ? null : cut(decoded.typed()),
+      kind: decoded.kind,
+      isVerbatim: isBare && isVerbatim(decoded),
+      problem: decoded.problem,
+      guess: decoded.guess ?? null,
+      note: decoded.note ?? null,
+    };
+  }
+
+  /** Returns why a key or value counts as not decoded, without details that differ from record to record, or null. */
+  failureOf(part: RecordPart, { kind, problem }: Pick<DecodedView, 'kind' | 'problem'>): string | null {
+    const { id, label } = this.#decoders[part];
+    const name = part === 'key' ? 'Key' : 'Value';
+    if (problem === null) return id === 'auto' && kind === 'hex' ? `${name}: binary data in an unknown format` : null;
+    return `${name}: ${id === 'auto' ? problem.replace(/: at byte \d.*/s, '') : `not readable as ${label}`}`;
+  }
+
+  #decodeBytes(part: RecordPart, record: StoredRecord, bytes: Buffer): Decoded {
+    const reference = this.#reference(part, record);
+    const lookup = reference === null ? null : this.#lookup(part, reference);
+    try {
+      if (lookup === null) return this.#decoders[part].decode(bytes);
+      return decodeFramed({ topic: this.#topic, part, bytes, header: findSchemaHeader(part, record.headers) }, lookup);
+    } catch (error) {
+      // One record that overwhelms a decoder must not make the rest of the topic unreadable.
+      return { text: hexOf(bytes), kind: 'hex', problem: errorMessage(error) };
+    }
+  }
+
+  #internal(part: RecordPart, record: StoredRecord): Decoded | null {
+    const text = internalRecord(this.#topic, record)?.[part] ?? null;
+    return text === null ? null : { text, kind: 'json', problem: null, note: 'by Kafka’s schema' };
+  }
+
+  /** Only the automatic decoder uses the registry. The keys of Kafka's own topics merely resemble framing. */
+  #reference(part: RecordPart, record: StoredRecord): SchemaReference | null {
+    const bytes = record[part];
+    if (bytes === null || this.#decoders[part].id !== 'auto' || this.#topic.startsWith('__')) return null;
+    return schemaReferenceOf(bytes, findSchemaHeader(part, record.headers));
+  }
+
+  #lookup(part: RecordPart, reference: SchemaReference): SchemaLookup | null {
+    const { known, others } = this.#schemas[part];
+    return known.get(reference) ?? others;
+  }
+
+  #missing(part: RecordPart, record: StoredRecord): SchemaReference | null {
+    const reference = this.#reference(part, record);
+    return reference !== null && this.#lookup(part, reference) === null ? reference : null;
+  }
+}
+
+/** Decoders that interpret the bytes return a typed value, a note or a guess. */
+function isVerbatim({ value, note, guess }: Decoded): boolean {
+  return value === undefined && (note ?? null) === null && guess === undefined;
+}

@@ -1,0 +1,127 @@
+// Looks up the registry schemas that records refer to, and caches the results. Schema ids are unique only within a
+// registry context, so each lookup names the topic's subject, from which the registry determines the context.
+
+import type { EndpointHandlers } from '../../contract/host.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import type { RecordPart, SchemaLookup, SchemaReference } from '../../serde/decoders/registry-decoder.ts';
+import { ClusterError } from '../cluster-error.ts';
+import {
+  type MissingSchemas,
+  type PartSchemas,
+  recordParts,
+  type SchemaTable,
+  withoutRegistry,
+} from './record-decoder.ts';
+
+/** Returns the cluster's registry, or null while it has none. */
+export type SchemaSource = () => Pick<EndpointHandlers, 'schemas.resolve'> | null;
+
+type Entry = {
+  readonly subject: string;
+  readonly reference: SchemaReference;
+  readonly lookup: SchemaLookup;
+  readonly expiresMs: number;
+};
+
+export const cachedSchemasMax = 1000;
+const cachedCharactersMax = 16 * 1024 * 1024;
+/** An id can change its meaning when a schema is deleted permanently or the registry's topic is recreated. */
+const foundTtlMs = 60_000;
+/** Short, so that a schema shows up soon after it is registered or its registry comes back. */
+const notFoundTtlMs = 1000;
+const lookupsAtOnce = 8;
+/** Binary data that only resembles framing can contain any number of ids. They must not flood the registry. */
+const unknownPerReadMax = 100;
+const tooManyUnknown: SchemaLookup = {
+  status: 'unknown',
+  reason: `its schema was not looked up, because ${unknownPerReadMax} other ids are not in the registry`,
+};
+
+export class SchemaCache {
+  readonly #source: SchemaSource;
+  readonly #clock: Clock;
+  /** In insertion order, so the first entry is the one to evict. */
+  readonly #entries = new Map<string, Entry>();
+  #characters = 0;
+
+  constructor(source: SchemaSource, clock: Clock) {
+    this.#source = source;
+    this.#clock = clock;
+  }
+
+  /** Returns the cached results for a topic. A read keeps its table, so eviction does not affect a read in progress. */
+  tableFor(topic: string): SchemaTable {
+    if (this.#source() === null) return withoutRegistry();
+    const nowMs = this.#clock.monotonicMs();
+    const schemasOf = (part: RecordPart): PartSchemas => {
+      const wanted = `${topic}-${part}`;
+      const own = [...this.#entries.values()].filter(
+        ({ subject, expiresMs }) => subject === wanted && expiresMs > nowMs,
+      );
+      return { known: new Map(own.map(({ reference, lookup }) => [reference, lookup])), others: null };
+    };
+    return { key: schemasOf('key'), value: schemasOf('value') };
+  }
+
+  /** Adds a result for every missing schema to the table. A failed lookup is a result too. */
+  async resolve(topic: string, table: SchemaTable, missing: MissingSchemas): Promise<void> {
+    await Promise.all(
+      recordParts.map((part) => this.#resolvePart(`${topic}-${part}`, table[part], [...missing[part]])),
+    );
+  }
+
+  async #resolvePart(subject: string, schemas: PartSchemas, references: readonly SchemaReference[]): Promise<void> {
+    for (let from = 0; from < references.length && schemas.others === null; from += lookupsAtOnce) {
+      const batch = references.slice(from, from + lookupsAtOnce);
+      const results = await Promise.all(
+        batch.map(async (reference) => {
+          const lookup = await this.#request(subject, reference);
+          schemas.known.set(reference, lookup);
+          this.#remember(subject, reference, lookup);
+          return lookup;
+        }),
+      );
+      const unknown = [...schemas.known.values()].filter(({ status }) => status === 'unknown');
+      // If a whole batch fails, the registry is probably down. Each further batch would wait for the same timeout.
+      const isDown = results.length === lookupsAtOnce && results.every(({ status }) => status === 'failed');
+      if (isDown)
+        schemas.others = { status: 'failed', reason: 'its schema was not looked up after other lookups failed' };
+      else if (unknown.length >= unknownPerReadMax) schemas.others = tooManyUnknown;
+    }
+  }
+
+  async #request(subject: string, reference: SchemaReference): Promise<SchemaLookup> {
+    const registry = this.#source();
+    if (registry === null) return { status: 'failed', reason: 'the schema registry has stopped' };
+    try {
+      const schema = await registry['schemas.resolve']({ subject, reference });
+      if (schema !== null) return { status: 'found', schema };
+      return { status: 'unknown', reason: `schema ${reference} is not in the registry` };
+    } catch (error) {
+      if (!(error instanceof ClusterError)) throw error;
+      return { status: 'failed', reason: `schema ${reference} could not be loaded: ${error.message}` };
+    }
+  }
+
+  #remember(subject: string, reference: SchemaReference, lookup: SchemaLookup): void {
+    const key = `${reference} ${subject}`;
+    const expiresMs = this.#clock.monotonicMs() + (lookup.status === 'found' ? foundTtlMs : notFoundTtlMs);
+    this.#evict(key);
+    this.#entries.set(key, { subject, reference, lookup, expiresMs });
+    this.#characters += sizeOf(lookup);
+    for (const oldest of this.#entries.keys()) {
+      if (this.#entries.size <= cachedSchemasMax && this.#characters <= cachedCharactersMax) break;
+      this.#evict(oldest);
+    }
+  }
+
+  #evict(key: string): void {
+    const entry = this.#entries.get(key);
+    if (entry !== undefined) this.#characters -= sizeOf(entry.lookup);
+    this.#entries.delete(key);
+  }
+}
+
+function sizeOf(lookup: SchemaLookup): number {
+  return lookup.status === 'found' ? lookup.schema.text.length : 0;
+}

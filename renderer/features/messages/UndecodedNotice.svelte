@@ -1,0 +1,56 @@
+<!-- Reports records that could not be decoded, and reloads the list when their schema registry is back. -->
+<script lang="ts">
+  import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+  import { getPage } from '../../state/context.ts';
+  import Button from '../../ui/Button.svelte';
+  import type { MessageFeed } from './message-feed.svelte.ts';
+  import { undecodedText } from './undecoded-text.ts';
+
+  type Props = { feed: MessageFeed; searching: boolean; onagain: () => void };
+  const { feed, searching, onagain }: Props = $props();
+  const { cluster } = getPage();
+  const checkIntervalMs = 2000;
+
+  const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
+  // Reloading a live view would drop its rows.
+  const waiting = $derived(feed.question?.live ? undefined : feed.messages.find(awaitsRegistry));
+  $effect(() => {
+    if (waiting === undefined || feed.question === null) return;
+    const { topic, decoders } = feed.question;
+    const input = { topic, partition: waiting.partition, offset: waiting.offset, decoders };
+    let isActive = true;
+    const check = async (): Promise<void> => {
+      // The notice already reports the failure, so a failed check only means checking again.
+      const message = await cluster.bridge.request('messages.one', input).catch(() => null);
+      if (!isActive) return;
+      if (message !== null && !awaitsRegistry(message)) onagain();
+      else timer = setTimeout(() => void check(), checkIntervalMs);
+    };
+    let timer = setTimeout(() => void check(), checkIntervalMs);
+    return () => {
+      isActive = false;
+      clearTimeout(timer);
+    };
+  });
+</script>
+
+{#if feed.undecoded.length > 0}
+  <p class="undecoded" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>
+    <span>{undecodedText(feed.undecoded)}{searching ? ' The search may have missed matches among them.' : ''}</span>
+    <Button size="small" onclick={onagain}>Try again</Button>
+  </p>
+{/if}
+
+<style>
+  .undecoded {
+    display: flex;
+    flex: none;
+    align-items: center;
+    gap: 8px;
+    margin: 0;
+    padding: 4px 16px;
+    background: var(--degraded-soft);
+    color: var(--degraded-text);
+    font-size: var(--size-table);
+  }
+</style>
