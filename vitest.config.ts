@@ -27,6 +27,7 @@ export default defineConfig({
             'build/**/*.test.ts',
             'tests/conformance/**/*.test.ts',
             'tests/fuzz/**/*.test.ts',
+            'tests/reading/**/*.test.ts',
             'tests/scenarios/**/*.test.ts',
             'tests/simulation/**/*.test.ts',
           ],

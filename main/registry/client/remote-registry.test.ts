@@ -49,6 +49,20 @@ test('registers, checks, lists, reads and deletes schemas, and describes their c
   expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 });
 
+test('resolves an id in the context of the subject, and in the default context for other subjects', async () => {
+  const { url } = await startRegistry();
+  const handlers = openRegistry(accessTo(url));
+  await handlers['schemas.register'](sent('refunds-value', avro(id)));
+  await handlers['schemas.register'](sent(':.staging:payments-value', avro(id, note)));
+  const subjectOf = async (subject: string, reference: number | string) =>
+    (await handlers['schemas.resolve']({ subject, reference }))?.subject;
+  expect(await subjectOf('payments-value', 1)).toBe(':.staging:payments-value');
+  expect(await subjectOf('dead-letters-value', 1)).toBe('refunds-value');
+  expect(await subjectOf('payments-value', 25)).toBeUndefined();
+  const { guid } = await handlers['schemas.forWriting']({ subject: ':.staging:payments-value' });
+  expect(await subjectOf('payments-value', guid ?? '')).toBe(':.staging:payments-value');
+});
+
 test('returns a schema with its references inlined', async () => {
   const { url } = await startRegistry();
   const handlers = openRegistry(accessTo(url, { login: 'bearer' }, { registryPassword: 'my-token' }));

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import type { SchemaForReading } from '../../contract/endpoints/schemas.ts';
+import { nodeClock } from '../../runtime/node/node-clock.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { cachedSchemasMax, SchemaCache } from './schema-cache.ts';
+
+const schemaOf = (id: number): SchemaForReading => ({
+  id,
+  kind: 'AVRO',
+  text: '"int"',
+  subject: 'a-value',
+  version: id,
+});
+
+function setUp(find: (id: number) => SchemaForReading | null) {
+  const state = { nowMs: 0, requests: 0 };
+  const registry = {
+    'schemas.resolve': ({ reference }: { reference: number | string }) => {
+      state.requests += 1;
+      return find(Number(reference));
+    },
+  };
+  const cache = new SchemaCache(() => registry, { ...nodeClock(), monotonicMs: () => state.nowMs });
+  const resolve = async (count: number) => {
+    const table = cache.tableFor('a');
+    const value = new Set(Array.from({ length: count }, (_, index) => index + 1));
+    await cache.resolve('a', table, { key: new Set(), value });
+    return table.value;
+  };
+  return { state, cache, resolve };
+}
+
+test('the cache is bounded and separate for each subject, and a read keeps the schemas it needs', async () => {
+  const { cache, resolve } = setUp(schemaOf);
+  expect((await resolve(cachedSchemasMax + 50)).known.size).toBe(cachedSchemasMax + 50);
+  expect(cache.tableFor('a').value.known.size).toBe(cachedSchemasMax);
+  expect([cache.tableFor('a').key.known.size, cache.tableFor('b').value.known.size]).toEqual([0, 0]);
+});
+
+test('an unknown id is forgotten sooner than a schema', async () => {
+  const { state, cache, resolve } = setUp((id) => (id === 1 ? schemaOf(id) : null));
+  await resolve(2);
+  state.nowMs += 5000;
+  expect([...cache.tableFor('a').value.known.keys()]).toEqual([1]);
+});
+
+test('a read stops looking up ids once many are unknown', async () => {
+  const { state, resolve } = setUp(() => null);
+  expect((await resolve(5000)).others).toMatchObject({ status: 'unknown' });
+  expect(state.requests).toBeLessThan(120);
+});
+
+test('a registry that is down is reported as such and is not asked for every id', async () => {
+  const { state, resolve } = setUp(() => {
+    throw new ClusterError('REGISTRY_UNREACHABLE', 'it does not respond', null);
+  });
+  const { known, others } = await resolve(50);
+  expect(known.get(1)).toEqual({ status: 'failed', reason: 'schema 1 could not be loaded: it does not respond' });
+  expect([others?.status, state.requests]).toEqual(['failed', 8]);
+});

@@ -1,0 +1,128 @@
+// A simulated broker with a schema registry, and the three clients that read from it: the page's feed, an export and
+// the MCP tool.
+
+/// <reference types="svelte" />
+
+import { vi } from 'vitest';
+import { connectInProcess } from '../../app/cli/in-process.ts';
+import { readMessages } from '../../app/cli/mcp/find-records.ts';
+import { SimulatedCluster } from '../../main/broker/simulated/simulated-cluster.test-kit.ts';
+import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
+import { Messages } from '../../main/cluster/messages/messages.ts';
+import type { Bridge } from '../../main/contract/contract.ts';
+import type { EndpointHandlers } from '../../main/contract/host.ts';
+import { LoggedRegistry } from '../../main/registry/server/logged-registry.ts';
+import { schemaHandlers } from '../../main/registry/server/schema-screens.ts';
+import { framed } from '../../main/serde/schemas/framing.ts';
+import { messageWriter, writeJson } from '../../main/serde/schemas/message-writer.ts';
+import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
+import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
+import { exportEncoder } from '../../renderer/features/messages/export-messages.ts';
+import { exportRange } from '../../renderer/features/messages/export-run.ts';
+import { type FeedQuery, MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
+import { ResponseCache } from '../../renderer/state/response-cache.ts';
+
+// Without Svelte's compiler, the feed's reactive fields are plain fields.
+const identity = <Value>(value: Value): Value => value;
+vi.stubGlobal('$state', Object.assign(identity, { raw: identity }));
+
+export type Written = {
+  readonly key?: Uint8Array;
+  readonly value: Uint8Array | null;
+  readonly partition?: number;
+  readonly timestamp?: number;
+};
+export type Readers = Awaited<ReturnType<typeof startReaders>>;
+type ExportedLine = {
+  readonly partition: number;
+  readonly offset: number;
+  readonly value: { decoded?: unknown } | null;
+};
+
+const auto = { id: 'auto', schema: null };
+const base64 = (bytes?: Uint8Array | null): string | null => (bytes ? Buffer.from(bytes).toString('base64') : null);
+
+export async function startReaders() {
+  // Loading the codecs takes real time, during which the virtual clock would advance.
+  await prepareCompression();
+  const cluster = new SimulatedCluster(1, 1, { 'min.insync.replicas': '1', 'default.replication.factor': '1' });
+  await cluster.startAll();
+  const { world } = cluster;
+  const runtime = world.runtimeFor(200);
+  const connect = () => new ClusterClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'test' });
+  const registry = new LoggedRegistry(connect(), runtime.clock);
+  await world.settle(registry.open(), 30_000);
+  const schemas = schemaHandlers(registry);
+  const handlers = { ...schemas, ...new Messages(connect(), runtime, () => schemas).handlers() } as EndpointHandlers;
+  const client = connectInProcess({ handlers, subscribe: () => () => undefined });
+  const request: Bridge['request'] = (endpoint, input) => world.settle(client.request(endpoint, input), 60_000);
+  const bridge: Bridge = { request, subscribe: client.subscribe };
+
+  /** Registers a schema, and returns a function that writes framed JSON values with it. */
+  async function register(subject: string, kind: 'AVRO' | 'PROTOBUF', text: string) {
+    await request('schemas.setLevel', { subject, level: 'NONE' });
+    const { id } = await request('schemas.register', { subject, kind, text, references: [] });
+    const writer = messageWriter({ kind, text }).writing(null);
+    return (value: unknown): Uint8Array => framed(id, writer.places, writeJson(writer, JSON.stringify(value)));
+  }
+
+  async function createTopic(topic: string, written: readonly Written[], numPartitions = 1): Promise<void> {
+    const topics = [{ name: topic, numPartitions, replicationFactor: 1 }];
+    await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+    await cluster.until(1, topic, (all) => all.every(({ leaderId }) => leaderId === 1));
+    const records = written.map(({ key, value, partition = 0, timestamp = null }) => {
+      return { partition, key: base64(key), value: base64(value), headers: [], timestamp };
+    });
+    await request('messages.produceMany', { topic, compression: 'none', acks: -1, records });
+  }
+
+  /** Searches as the Messages screen does with Newest. */
+  async function page(topic: string, expression: string, more: Partial<FeedQuery> = {}) {
+    const feed = new MessageFeed(bridge, new ResponseCache(bridge));
+    const query: FeedQuery = {
+      topic,
+      partitions: null,
+      from: { kind: 'last', count: 200, back: 100_000 },
+      live: false,
+      isolation: 'read_uncommitted',
+      text: '',
+      expression,
+      control: false,
+      decoders: { key: auto, value: auto },
+      ...more,
+    };
+    await feed.ask(query);
+    if (feed.refusal !== null) throw new Error(feed.refusal.message);
+    return { feed, query };
+  }
+
+  /** Runs one search through all three clients. */
+  async function search(topic: string, expression: string, timeZone = 'UTC') {
+    const { feed, query } = await page(topic, expression, { timeZone });
+    const positions = feed.bounds.map(({ partition, logStartOffset }) => ({ partition, offset: logStartOffset }));
+    const until = feed.bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
+    const options = { form: exportEncoder('json', true), signal: new AbortController().signal, told: () => undefined };
+    const exported = await exportRange(bridge, { ...query, positions, until }, options);
+    const lines = JSON.parse(await exported.blob.text()) as readonly ExportedLine[];
+    const mcp = await readMessages(request, { topic, count: 100, expression, timeZone });
+    return { feed, exported, lines, mcp };
+  }
+
+  return { register, createTopic, page, search, request };
+}
+
+/** Returns the sorted "partition-offset" names of what each client found. */
+export function placesFound({ feed, lines, mcp }: Awaited<ReturnType<Readers['search']>>) {
+  const placesOf = (records: readonly { readonly partition: number; readonly offset: number }[]) =>
+    records.map(({ partition, offset }) => `${partition}-${offset}`).sort();
+  return { page: placesOf(feed.messages), export: placesOf(lines), mcp: placesOf(mcp.records) };
+}
+
+export function everywhere(places: readonly string[]): ReturnType<typeof placesFound> {
+  return { page: places.toSorted(), export: places.toSorted(), mcp: places.toSorted() };
+}
+
+export function avroRecord(name: string, fields: Readonly<Record<string, unknown>>): string {
+  const list = Object.entries(fields).map(([field, type]) => ({ name: field, type }));
+  return JSON.stringify({ type: 'record', name, fields: list });
+}
