@@ -2,7 +2,7 @@
 // a filter and decoder choices, looks up every schema that the records refer to, and counts what it cannot decode.
 
 import type { InputOf } from '../../contract/contract.ts';
-import type { MessageOutputs, MessageView, RawMessageView } from '../../contract/endpoints/messages.ts';
+import type { DecodedView, MessageOutputs, MessageView, RawMessageView } from '../../contract/endpoints/messages.ts';
 import { addUndecoded, type UndecodedCount } from '../../contract/undecoded.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
@@ -14,7 +14,10 @@ import { RecordMatcher } from './record-judge.ts';
 import { SchemaCache, type SchemaSource } from './schema-cache.ts';
 import type { PartitionBatches, Verdicts } from './verdicts.ts';
 
-type Query = Pick<InputOf<'messages.read'>, 'topic' | 'text' | 'expression' | 'timeZone' | 'decoders' | 'previewBytes'>;
+type Query = Pick<
+  InputOf<'messages.read'>,
+  'topic' | 'text' | 'expression' | 'timeZone' | 'decoders' | 'previewBytes' | 'omitVerbatim'
+>;
 
 export class MessageSearch {
   readonly #reader: MessageReader;
@@ -111,14 +114,18 @@ class Search implements RecordSelector {
   }
 
   async #decodePending(): Promise<void> {
-    const { topic, previewBytes } = this.#query;
+    const { topic, previewBytes, omitVerbatim = false } = this.#query;
     const decoder = this.#decoder;
     for (let missing; (missing = decoder.missingSchemas(this.#pending.values())) !== null;) {
       await this.#cache.resolve(topic, this.#table, missing);
     }
     for (const [view, record] of this.#pending) {
       const decoded = decoder.view(record, previewBytes);
-      this.#decoded.set(view, decoded);
+      const { key, value } = decoded;
+      this.#decoded.set(
+        view,
+        omitVerbatim ? { ...decoded, key: unlessVerbatim(key), value: unlessVerbatim(value) } : decoded,
+      );
       this.#countUndecoded(decoded.failure);
     }
     this.#pending.clear();
@@ -127,4 +134,8 @@ class Search implements RecordSelector {
   #countUndecoded(reason: string | null): void {
     if (reason !== null) this.undecoded = addUndecoded(this.undecoded, [{ reason, count: 1 }]);
   }
+}
+
+function unlessVerbatim(part: DecodedView | null): DecodedView | null {
+  return part === null || part.isVerbatim || part.problem !== null ? null : part;
 }

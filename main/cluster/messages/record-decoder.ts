@@ -4,6 +4,7 @@
 import type { DecodedView, DecoderChoices, MessageView } from '../../contract/endpoints/messages.ts';
 import { hexOf, readableText } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
+import { isInternalTopic } from '../../core/internal-topics.ts';
 import type { Decoded } from '../../serde/decoders/decoders.ts';
 import {
   decodeFramed,
@@ -145,7 +146,7 @@ export class RecordDecoder {
   /** Only the automatic decoder uses the registry. The keys of Kafka's own topics merely resemble framing. */
   #reference(part: RecordPart, record: StoredRecord): SchemaReference | null {
     const bytes = record[part];
-    if (bytes === null || this.#decoders[part].id !== 'auto' || this.#topic.startsWith('__')) return null;
+    if (bytes === null || this.#decoders[part].id !== 'auto' || isInternalTopic(this.#topic)) return null;
     return schemaReferenceOf(bytes, findSchemaHeader(part, record.headers));
   }
 

@@ -127,6 +127,8 @@ export const messageInputs = {
     timeZone: v.optional(timeZone),
     /** Both default to `auto`. */
     decoders: v.optional(decoderChoices),
+    /** Leaves out decoded parts that only spell out the bytes, which more than halves the responses of an export. */
+    omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
   }),
@@ -237,7 +239,7 @@ export type DecodedView = {
 
 export type MessageView = RawMessageView & {
   readonly decoded: {
-    /** A part is null if it is null in the record, or if the record is a control record. */
+    /** A part is null if it is null in the record or omitted as verbatim, and in a control record. */
     readonly key: DecodedView | null;
     readonly value: DecodedView | null;
     /** The reason under which the record is counted in `undecoded`, or null if it is not. */

@@ -123,6 +123,7 @@ async function* portionsOfRange(bridge: Bridge, range: ExportRange): AsyncGenera
       scanMax,
       waitMs: 0,
       previewBytes: wholeRecordBytes,
+      omitVerbatim: true,
     });
     yield { ...answer, messages: inLogOrder(answer.messages) };
     const isStuck = answer.scanned === 0 && !moved(positions, answer.positions);
