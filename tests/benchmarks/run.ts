@@ -19,6 +19,7 @@ import { latencyPart } from './parts/latency.ts';
 import { pausesPart } from './parts/pauses.ts';
 import { partitionsPart } from './parts/partitions.ts';
 import { recoveryPart } from './parts/recovery.ts';
+import { searchPart } from './parts/search.ts';
 import { startPart } from './parts/start.ts';
 import { steadyPart } from './parts/steady.ts';
 import { throughputPart } from './parts/throughput.ts';
@@ -39,6 +40,7 @@ const parts: readonly Part[] = [
   steadyPart,
   compactionPart,
   recoveryPart,
+  searchPart,
 ];
 
 const usage = `usage: npm run bench -- [options]
@@ -51,6 +53,7 @@ const usage = `usage: npm run bench -- [options]
   --megabytes 500       MB of record values per throughput case, after --warm-up 200
   --idle-seconds 20  --latency-seconds 30  --rate 1000  --failovers 2
   --topics 10  --partitions 1000   size of the partitions part
+  --search-records 1000000         size of the search part
   --json FILE           save every sample as JSON
   --write-docs          write the figures to docs/reports: benchmarks.md, or the selected parts' own page`;
 
@@ -68,6 +71,7 @@ const optionTypes = {
   failovers: { type: 'string', default: '2' },
   topics: { type: 'string', default: '10' },
   partitions: { type: 'string', default: '1000' },
+  'search-records': { type: 'string', default: '1000000' },
   json: { type: 'string' },
   'write-docs': { type: 'boolean' },
   help: { type: 'boolean' },
@@ -105,6 +109,7 @@ async function main(): Promise<number> {
     failovers: Number(values.failovers),
     topics: Number(values.topics),
     partitions: Number(values.partitions),
+    searchRecords: Number(values['search-records']),
   };
   const libs = values['kafka-libs'];
   const products = new Map<ClusterName, (configs: Configs) => Promise<Cluster>>();

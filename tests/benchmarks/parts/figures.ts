@@ -4,7 +4,7 @@ import type { ProfileName } from '../../../main/cluster/supervisor/profiles.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { Observer } from '../observer.ts';
 
-export type Unit = 'ms' | 's' | 'MB' | 'MB/s' | '% of a core' | 'CPU s/GB' | 'CPU s';
+export type Unit = 'ms' | 's' | 'MB' | 'MB/s' | '% of a core' | 'CPU s/GB' | 'CPU s' | 'records/s';
 
 export type Figure = {
   readonly key: string;
@@ -24,6 +24,7 @@ export type PartOptions = {
   readonly failovers: number;
   readonly topics: number;
   readonly partitions: number;
+  readonly searchRecords: number;
 };
 
 export type PartInput = {
