@@ -4,7 +4,7 @@
 import { register } from 'node:module';
 import { defineConfig } from '@playwright/test';
 import { electronBinary } from './build/starting/electron-binary.mjs';
-import { chromiumArguments, chromiumPath } from './tests/e2e/chromium.ts';
+import { chromiumArguments, chromiumPath } from './tests/support/chromium.ts';
 
 // Compile the app modules that specs import with the same hooks as Vitest, whose cache is usually warm. Playwright's
 // own compiler needs half a minute of CPU time for them.

@@ -5,7 +5,7 @@
 
 import { spawn } from 'node:child_process';
 import { chromium, type Page } from '@playwright/test';
-import { chromiumArguments, chromiumPath } from '../e2e/chromium.ts';
+import { chromiumArguments, chromiumPath } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
 import { writeFigures } from '../support/reports.ts';
 

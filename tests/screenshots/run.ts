@@ -1,5 +1,5 @@
 // `npm run screenshots` captures every screen of the app on a real cluster, in the dark and light themes, and updates
-// the images that the docs use in docs/images. Requires `npm run build` and Chromium (see tests/e2e/chromium.ts).
+// the images that the docs use in docs/images. Requires `npm run build` and Chromium (see tests/support/chromium.ts).
 //
 // Options:
 // - `--to DIR`: output directory (default test-results/screenshots)
@@ -12,7 +12,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
-import { chromiumArguments, chromiumPath } from '../e2e/chromium.ts';
+import { chromiumArguments, chromiumPath } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
 import { fillAccess, fillCluster } from './cluster-content.ts';

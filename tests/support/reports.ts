@@ -4,7 +4,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { join } from 'node:path';
-import { projectRoot } from '../benchmarks/clusters/cluster.ts';
+import { fileURLToPath } from 'node:url';
+
+const projectRoot = fileURLToPath(new URL('../..', import.meta.url));
 
 const marks = { begin: '<!-- figures -->', end: '<!-- end of figures -->' };
 

@@ -7,7 +7,7 @@
 import { parseArgs } from 'node:util';
 import { chromium, expect } from '@playwright/test';
 import { apiVersionsApi } from '../../main/wire/protocol/messages/api-versions.ts';
-import { chromiumArguments, chromiumPath } from '../e2e/chromium.ts';
+import { chromiumArguments, chromiumPath } from '../support/chromium.ts';
 import { ClusterPage } from '../e2e/pages/cluster-page.ts';
 import { eventually } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';

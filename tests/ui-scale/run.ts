@@ -13,7 +13,7 @@ import { parseArgs } from 'node:util';
 import { chromium, type CDPSession, type Page } from '@playwright/test';
 import { pause } from '../benchmarks/clusters/cluster.ts';
 import { cpuSeconds, machineCpuPercent } from '../benchmarks/processes.ts';
-import { chromiumArguments, chromiumPath } from '../e2e/chromium.ts';
+import { chromiumArguments, chromiumPath } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
 import { goInPage } from '../support/go-in-page.ts';
 import { writeFigures } from '../support/reports.ts';

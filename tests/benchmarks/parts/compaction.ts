@@ -4,7 +4,7 @@
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import { pause } from '../clusters/cluster.ts';
-import { CompactedLog } from '../load/compacted-log.ts';
+import { CompactedLog } from './compacted-log.ts';
 import { connectClient } from '../observer.ts';
 import { cpuSeconds } from '../processes.ts';
 import type { Figure, Part, PartInput } from './figures.ts';

@@ -5,7 +5,7 @@ import { consumerGroupHeartbeatApi } from '../../../main/wire/protocol/messages/
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { until, type Node } from '../clusters/cluster.ts';
 import { longestWaitMs } from '../load/bystander.ts';
-import { CompactedLog } from '../load/compacted-log.ts';
+import { CompactedLog } from './compacted-log.ts';
 import { connectClient } from '../observer.ts';
 import type { Figure, Part, PartInput } from './figures.ts';
 

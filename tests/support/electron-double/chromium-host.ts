@@ -11,7 +11,7 @@ import {
   type Request as PageRequest,
   type Route,
 } from '@playwright/test';
-import { chromiumArguments, chromiumPath } from '../../e2e/chromium.ts';
+import { chromiumArguments, chromiumPath } from '../chromium.ts';
 import type { DoubleProtocol, DoubleSession } from './session.ts';
 
 /** The callbacks through which a window controls and observes its page. */

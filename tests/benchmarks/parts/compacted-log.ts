@@ -7,7 +7,7 @@ import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { until, type Node } from '../clusters/cluster.ts';
 import { connectClient } from '../observer.ts';
-import type { PartInput } from '../parts/figures.ts';
+import type { PartInput } from './figures.ts';
 
 const patienceMs = 120_000;
 const keys = 2000;

@@ -3,8 +3,8 @@
 
 import { advertisedByKafka, apis } from '../../main/wire/protocol/api-keys.ts';
 import { apiVersionsApi } from '../../main/wire/protocol/messages/api-versions.ts';
-import { readRequestedVersions } from '../compatibility/asked-versions.ts';
-import { RawClient } from './raw-client.ts';
+import { readRequestedVersions } from './asked-versions.ts';
+import { RawClient } from '../support/raw-client.ts';
 
 type Ranges = ReadonlyMap<number, string>;
 
