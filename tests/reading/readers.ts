@@ -111,7 +111,7 @@ export async function startReaders() {
   return { register, createTopic, page, search, request };
 }
 
-/** Returns the sorted "partition-offset" names of what each client found. */
+/** Returns the sorted "partition-offset" names of the records that each client found. */
 export function placesFound({ feed, lines, mcp }: Awaited<ReturnType<Readers['search']>>) {
   const placesOf = (records: readonly { readonly partition: number; readonly offset: number }[]) =>
     records.map(({ partition, offset }) => `${partition}-${offset}`).sort();

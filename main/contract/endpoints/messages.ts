@@ -231,7 +231,7 @@ export type DecodedView = {
   readonly isVerbatim: boolean;
   /** Why decoding failed. */
   readonly problem: string | null;
-  /** What was assumed, if the format was inferred from weak evidence. */
+  /** The assumption made, if the format was inferred from weak evidence. */
   readonly guess: string | null;
   /** Extra information, such as the schema's subject and version. */
   readonly note: string | null;
