@@ -274,7 +274,7 @@ test('a topic without a live leader is not treated as empty and replaced', async
   await client.refresh(['drill-payments']);
   const leader = client.leaderOf('drill-payments', 1);
   await engine.supervisor.kill(leader);
-  await expect(removeEarlierTopic(client, runtime.clock, 'drill-payments')).rejects.toThrow(/nobody can tell/);
+  await expect(removeEarlierTopic(client, runtime.clock, 'drill-payments')).rejects.toThrow(/its contents are unknown/);
   await engine.supervisor.start(leader);
   expect((await readAll(kafka, 'drill-payments')).map(({ value }) => value)).toEqual(['a payment of ours']);
 });

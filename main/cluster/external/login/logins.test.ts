@@ -175,7 +175,7 @@ test('AWS keys from the form, the environment or a named profile sign the login'
   const settings = settingsFor(bootstrap, { mechanism: 'AWS_MSK_IAM', awsRegion: 'eu-west-1', user: 'AKIDFORM' });
   expect(await loginOf(settings, { password: 'form/secret' })).toContain('logged in as AKIDFORM');
   expect(await loginOf(settings, { password: 'form/secret', sessionToken: 'a+b/c==' })).toContain('logged in');
-  expect(await loginOf(settings, { password: 'guessed' })).toContain('refused');
+  expect(await loginOf(settings, { password: 'guessed' })).toContain('the token was rejected');
   const variables = { AWS_ACCESS_KEY_ID: 'AKIDENV', AWS_SECRET_ACCESS_KEY: 'env+secret', AWS_SESSION_TOKEN: 'now' };
   const fromEnvironment = { ...settings, loginFrom: { from: 'environment', variable: '' } } as const;
   expect(await loginOf(fromEnvironment, {}, { variables })).toContain('logged in as AKIDENV');

@@ -218,7 +218,7 @@ describe('incomplete TLS handshakes', () => {
     const silent = await Promise.all(Array.from({ length: 256 }, () => byteClient(server.port)));
     sockets.push(...silent.map(({ socket }) => socket));
     await ask(server);
-    expect(await problem()).toMatch(/too many handshakes at once/);
+    expect(await problem()).toMatch(/too many concurrent handshakes/);
     await Promise.race(silent.map((client) => client.untilClosed()));
   });
 
