@@ -7,18 +7,32 @@ const node = { id: 3, role: 'leader', epoch: 7, votedFor: null, logEndOffset: 9,
 const external: ExternalFacts = { environment: 'test', isReadOnly: true, everyMs: 2000, lookedWallMs: 0, gaps: [] };
 
 test.each([
-  ['a quorum that its cluster does not report', external, none, 'not reported', false, ''],
-  ['controllers that are dead', { ...external, isControllerSilent: true }, none, 'no controller', true, ''],
-  ['a controller of old', external, { ...none, leaderId: 2 }, 'broker 2 is the controller', false, ''],
+  ['an external cluster that does not report its quorum', external, none, 'not reported', false, ''],
   [
-    'a leader elsewhere',
+    'an external cluster whose controllers do not respond',
+    { ...external, isControllerSilent: true },
+    none,
+    'no controller',
+    true,
+    '',
+  ],
+  [
+    'an external cluster in ZooKeeper mode',
+    external,
+    { ...none, leaderId: 2 },
+    'broker 2 is the controller',
+    false,
+    '',
+  ],
+  [
+    'an external cluster with a quorum leader',
     external,
     { ...none, leaderId: 3, epoch: 7, nodes: [node] },
     'node 3 leads',
     false,
     ', epoch 7',
   ],
-  ['a cluster of ours without a leader', null, none, 'no leader', true, ', epoch 0'],
-])('%s', (_name, facts, quorum, leader, isLeaderless, epoch) => {
+  ['a local cluster without a quorum leader', null, none, 'no leader', true, ', epoch 0'],
+])('describeQuorum summarizes %s', (_name, facts, quorum, leader, isLeaderless, epoch) => {
   expect(describeQuorum({ external: facts, quorum })).toEqual({ leader, isLeaderless, epoch });
 });

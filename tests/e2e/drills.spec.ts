@@ -45,7 +45,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await expectAccessible(page, 'live');
   const verdict = page.getByTestId('verdict');
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
-  await expect(verdict).toContainText('You said “No”. No');
+  await expect(verdict).toContainText('Correct: No (');
   await expect(verdict).toContainText('drill-payments-0');
   const evidence = page.getByRole('region', { name: 'Evidence' });
   await expectAccessible(page, 'run');

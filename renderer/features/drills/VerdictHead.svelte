@@ -87,7 +87,7 @@
   {#if !verdict.incident}
     <Outcome isWell={verdict.passed} word={verdict.passed ? 'Passed' : 'Failed'} text={verdict.summary} />
   {/if}
-  <Tiles label="Answers to clients compared with the logs" {tiles} />
+  <Tiles label="Client results compared with the logs" {tiles} />
   {#if lesson !== undefined || timeouts !== null}
     <div class="lesson">
       {#if lesson !== undefined}<p><strong>{lesson}</strong></p>{/if}
@@ -104,9 +104,9 @@
               <dd>
                 {#if question.predicted !== null}
                   <StateGlyph shape={isRight ? 'disc' : 'half'} tone={isRight ? 'ok' : 'degraded'} size={10} />
-                  You said “{question.predicted}”{isRight ? '.' : '. It was'}
+                  {isRight ? 'Correct:' : `You predicted “${question.predicted}”. Actual:`}
                 {/if}
-                <strong>{question.actual}</strong> <span class="because">{question.because}</span>
+                <strong>{question.actual}</strong> <span class="because">({question.because})</span>
               </dd>
             </div>
           {/each}

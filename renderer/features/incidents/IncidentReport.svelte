@@ -49,7 +49,7 @@
       <Tiles label="Time since the failure" {tiles} />
       {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
       {#if said !== undefined && onCall?.diagnosedAtMs === null}
-        <p>You said: {choiceText(causes[said.cause], [said.place])}.</p>
+        <p>Your diagnosis: {choiceText(causes[said.cause], [said.place])}.</p>
       {/if}
       <p class="why">{report.why}</p>
       <p class="why"><b>Fix</b> {report.cure}</p>
