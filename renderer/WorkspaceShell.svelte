@@ -166,7 +166,8 @@
         <GenerationBar />
       {/if}
       <!--
-        A single ScreenFrame serves the cluster list and the cluster's screens, because it caches the loaded views.
+        Use one ScreenFrame for both the cluster list and the cluster's screens, so that its cache of loaded views
+        survives switching between them.
       -->
       <ScreenFrame />
       {#if !ofAll}<StatusBar />{/if}

@@ -1,5 +1,5 @@
-// Builds the renderer into dist/renderer as static files that both shells serve. The output has no inline scripts or
-// styles, as the strict content security policy requires.
+// Builds the renderer into dist/renderer as static files, which both Electron and the browser server use. The output
+// has no inline scripts or styles, as the strict content security policy requires.
 
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
@@ -7,7 +7,8 @@ import { defineConfig, type Plugin } from 'vite';
 import { localSockets, pagePolicy } from '../main/contract/page-policy.ts';
 
 /**
- * Adds the policy to builds only, because the dev server injects inline styles. The shells also send it as a header.
+ * Adds the content security policy to production builds only, because the dev server injects inline styles. Electron
+ * and the browser server also send it as a header.
  */
 function contentSecurityPolicy(): Plugin {
   const content = pagePolicy(localSockets);

@@ -3,9 +3,12 @@
 
 import { randomBytes } from 'node:crypto';
 
-/** Long enough for a browser that has to start and restore many tabs. */
+/** How long a code stays valid. This allows for a browser that has to start and restore many tabs. */
 const validMs = 5 * 60_000;
-/** Beyond this limit, the oldest code is dropped. Only a holder of the token or the terminal can create codes. */
+/**
+ * The maximum number of unused codes. Beyond it, the oldest is dropped. Creating a code requires the token or access to
+ * the terminal.
+ */
 const codesMax = 64;
 
 export class EntryCodes {
@@ -24,7 +27,7 @@ export class EntryCodes {
     return code;
   }
 
-  /** Returns true at most once per code, and only before it expires. */
+  /** Consumes a code. Returns false if it is unknown, expired or already used. */
   redeem(code: string): boolean {
     const endsMs = this.#endsMs.get(code) ?? 0;
     this.#endsMs.delete(code);

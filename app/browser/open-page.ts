@@ -8,10 +8,13 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** The entry file is removed after this time, by which the browser has read it. */
+/** The redirect file is deleted after this time, which is long enough for the browser to read it. */
 const keptMs = 60_000;
 
-/** Best effort, since the terminal also prints a URL. Returns a function that removes the entry file. */
+/**
+ * Opens the URL in the default browser through a redirect file, and returns a function that deletes the file. Failing
+ * to open the browser is not an error, because the terminal also prints a URL.
+ */
 export function openInBrowser(urlForOnce: string): () => void {
   const { path, remove } = writeEntryFile(urlForOnce);
   const address = pathToFileURL(path).href;
@@ -41,7 +44,10 @@ export function writeEntryFile(urlForOnce: string): { path: string; remove(): vo
   return { path, remove: () => rmSync(isOwn ? directory : path, { recursive: true, force: true }) };
 }
 
-/** Browsers installed as a snap have a private `/tmp` and can read only non-hidden files in the home directory. */
+/**
+ * Chooses the directory for the redirect file. Browsers installed as a snap have a private `/tmp` and can read only
+ * non-hidden files in the home directory.
+ */
 function entryDirectory(): { directory: string; isOwn: boolean } {
   const home = homedir();
   if (process.platform === 'linux' && existsSync(join(home, 'snap'))) return { directory: home, isOwn: false };

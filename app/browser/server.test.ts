@@ -66,7 +66,7 @@ test('serves the page for 127.0.0.1 and rejects a foreign Host header', async ()
   expect((await get('/', { host: `evil.example:${url.port}` })).status).toBe(403);
 });
 
-test.each(['/../server.ts', '/%2e%2e/%2e%2e/etc/passwd', '/missing.js'])('%s is not served', async (path) => {
+test.each(['/../server.ts', '/%2e%2e/%2e%2e/etc/passwd', '/missing.js'])('does not serve the path %s', async (path) => {
   expect((await get(path)).status).toBe(404);
 });
 
@@ -119,7 +119,7 @@ test('accepts a WebSocket only with the right Origin, Host and token', async () 
   expect(await connect(token, url.origin, `evil.example:${url.port}`)).toBe('refused');
 });
 
-test('requests over the socket are validated: unknown endpoints and bad input are refused with a reason', async () => {
+test('rejects WebSocket requests with an unknown endpoint or invalid input, and gives the reason', async () => {
   const socket = new WebSocket(`ws://127.0.0.1:${url.port}/api${url.search}`, { origin: url.origin });
   await new Promise((resolve) => socket.on('open', resolve));
   const answers = new Map<number, unknown>();
@@ -198,7 +198,7 @@ const next = (socket: WebSocket) =>
 
 const closed = (socket: WebSocket) => new Promise<number>((resolve) => socket.once('close', resolve));
 
-test('ignores malformed messages, resists prototype pollution, and closes the socket on invalid JSON or an oversized message', async () => {
+test('survives malformed, malicious and oversized WebSocket messages', async () => {
   const socket = await session();
   const wrong = [
     null,
@@ -261,7 +261,7 @@ test('limits the number of pending requests and of sessions', async () => {
   for (const each of sockets) each.terminate();
 });
 
-test('keeps one subscription per channel, and disconnects and unsubscribes a client that stops reading', async () => {
+test('disconnects a client that stops reading and removes its subscriptions', async () => {
   const socket = await session();
   for (let count = 0; count < 50; count++) socket.send(JSON.stringify({ type: 'subscribe', channel: 'cluster.delta' }));
   socket.send(JSON.stringify({ type: 'request', id: 1, endpoint: 'nothing', input: {} }));

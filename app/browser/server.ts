@@ -23,7 +23,10 @@ export type UiServer = {
   close(): Promise<void>;
 };
 
-/** A client with more unread pushes than this is disconnected. It resynchronizes when it reconnects. */
+/**
+ * A client is disconnected when more than this many bytes of pushed updates are waiting for it. It resynchronizes when
+ * it reconnects.
+ */
 const bufferedBytesMax = 16 * 1024 * 1024;
 const sessionsMax = 32;
 
@@ -46,8 +49,8 @@ export async function serveUi(app: AppApi, options: { port: number; rendererDir:
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') return void answer(405, 'GET only.');
     if (request.method === 'GET' && address?.pathname === '/' && address.searchParams.has('token')) {
-      // The URL may be from before a restart of the app. Open the page anyway, since the browser may have the current
-      // token.
+      // A URL with a wrong token may date from before the app restarted. Redirect to the page without a code, because
+      // the browser may have stored the current token.
       const location = hasToken(address, token) ? `/?code=${codes.issue()}` : '/';
       return void response.writeHead(303, { ...headers, location }).end();
     }

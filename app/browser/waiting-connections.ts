@@ -4,7 +4,7 @@
 import type { Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 
-/** Ample for a page, which loads a few dozen files. */
+/** The maximum number of unauthenticated connections. Loading the page takes only a few dozen requests. */
 const connectionsMax = 256;
 
 /** Returns a function that exempts a connection from the limit once it has presented the token. */

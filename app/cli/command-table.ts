@@ -8,7 +8,7 @@ export type Command = {
   /** Each form of the command: the words after its name, and their description. */
   readonly forms: readonly (readonly [synopsis: string, description: string])[];
   readonly options: Options;
-  /** Whether it accepts words other than options. */
+  /** Whether the command accepts positional arguments. */
   readonly takesArguments?: boolean;
   /** Preformatted text that follows the options in the help. */
   readonly appendix?: string;
@@ -53,7 +53,7 @@ const upOptions = {
   json: flag('prints one line of JSON: the addresses once the cluster is ready, or the error'),
 };
 
-/** The address of a Kafka cluster and the login to use there. */
+/** The command-line options that give a Kafka cluster's address and credentials. */
 export const connectionOptions = {
   bootstrap: value('HOST:PORT[,…]', 'address of a Kafka cluster'),
   protocol: value('NAME', 'PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL (default: inferred from the other options)'),

@@ -24,7 +24,7 @@ export function endSignal({ process, nowMs }: Environment = thisProcess): EndSig
     resolveAsked();
   };
   const receive = (): void => {
-    // The brokers exit on their own when their IPC channel closes.
+    // A second signal exits without stopping the brokers. They exit on their own when their IPC channel closes.
     if (askedMs !== null && nowMs() - askedMs > sameKeyMs) process.exit(130);
     now();
   };

@@ -8,7 +8,10 @@ import { configs, hostNames, integer, ownHostName, profile, securedAccess, text,
 import type { Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
-/** `keptDir` is the data directory, unless --ephemeral without --data calls for a temporary one. */
+/**
+ * Builds the engine options. `keptDir` is used as the data directory, except that --ephemeral without --data creates a
+ * temporary one.
+ */
 export function engineOptions(parsed: Parsed, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;
   const brokers = integer(parsed, 'brokers');

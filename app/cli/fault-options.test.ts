@@ -15,7 +15,7 @@ function faultFrom(command: string): Fault | string {
 const link = { brokerId: 1, peer: 'brokers', direction: 'both' };
 
 // Version 0.1 accepted these command lines, so they must keep working.
-describe('commands of the first version', () => {
+describe('command lines from version 0.1', () => {
   test.each([
     ['cut', { kind: 'cut', ...link }],
     ['cut --peer 2 --direction out', { kind: 'cut', brokerId: 1, peer: 2, direction: 'out' }],
@@ -57,7 +57,7 @@ describe('commands of the first version', () => {
     ['clock-skew --offset-ms=-5000', { kind: 'clock-skew', brokerId: 1, offsetMs: -5000, rate: 1 }],
     ['clock-skew --rate 1.5', { kind: 'clock-skew', brokerId: 1, offsetMs: 0, rate: 1.5 }],
     ['power-loss --torn', 'power-loss'],
-  ])('fault add %s', (command, fault) => {
+  ])('parses "fault add %s"', (command, fault) => {
     expect(faultFrom(command)).toEqual(fault);
   });
 });
@@ -72,11 +72,11 @@ test.each([
   ['hold --api Fetch --message both', '--message must be request or answer, not "both"'],
   ['disk-error --on read,delete', '--on takes read, write, sync, separated by commas, not "delete"'],
   ['delay --ms soon', '--ms must be a number, not "soon"'],
-])('fault add %s is refused: %s', (command, message) => {
+])('rejects "fault add %s" with the error: %s', (command, message) => {
   expect(() => faultFrom(command)).toThrow(message);
 });
 
-test('the help names every kind', () => {
+test('the help lists every fault kind', () => {
   const help = helpFor('fault');
   for (const kind of faultKindNames) expect(help).toMatch(new RegExp(`^  ${kind} `, 'm'));
 });

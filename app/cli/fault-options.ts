@@ -15,7 +15,10 @@ import { text } from './options.ts';
 import { flag, value, type Options, type Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
-/** A one-off action rather than a fault kind, because it leaves nothing to heal. */
+/**
+ * `fault add` accepts a power loss, but it is a one-off action rather than a fault kind, because it leaves nothing to
+ * heal.
+ */
 const powerLoss = 'power-loss';
 
 type Given = FaultKind | typeof powerLoss;
@@ -64,7 +67,10 @@ export function optionsText(kind: FaultKind): string {
   return [own.join(needsOne === true ? ' and/or ' : ' '), ...place].filter((each) => each !== '').join(' ');
 }
 
-/** Throws UsageError if the kind is unknown or does not accept one of the given options. */
+/**
+ * Parses the name of a fault kind. Throws UsageError if the kind is unknown or does not accept one of the given
+ * options.
+ */
 export function kindOf(name: string, parsed: Parsed): Given {
   const known: readonly Given[] = [...faultKindNames, powerLoss];
   const kind = known.find((each) => each === name);

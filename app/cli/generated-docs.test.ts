@@ -16,13 +16,13 @@ async function formatted(text: string, path: string): Promise<string> {
   return prettier.format(text, { ...(await prettier.resolveConfig(path)), filepath: path });
 }
 
-test('docs/drill.schema.json is the schema that drill files are checked against (-u writes it)', async () => {
+test('docs/drill.schema.json matches the schema that validates drill files', async () => {
   const path = pathOf('drill.schema.json');
   const schema = toJsonSchema(drillSchema, { typeMode: 'input', errorMode: 'ignore' });
   await expect(await formatted(JSON.stringify(schema, null, 2), path)).toMatchFileSnapshot(path);
 });
 
-test('docs/FAULTS.md has the kinds of faults with their options and settings (-u writes them)', async () => {
+test('docs/FAULTS.md lists every fault kind with its options and settings', async () => {
   const path = pathOf('FAULTS.md');
   const cell = (text: string) => text.replaceAll('|', '\\|');
   const rows = faultKindNames.map((kind) => {

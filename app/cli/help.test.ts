@@ -33,7 +33,7 @@ test.each([
   ['--port --json', '--port needs a value; write --port=--json if that is the value'],
   ['--json=yes', '--json takes no value'],
   ['3', 'unexpected argument "3"'],
-])('up %s is a usage error', (args, message) => {
+])('"up %s" is rejected with a usage error', (args, message) => {
   expect(() => parse(args.split(' '), commands.up)).toThrow(new UsageError(message));
 });
 
@@ -43,7 +43,7 @@ test('a usage error is two lines even if it quotes a value with a line break', (
   );
 });
 
-test('bash completes commands, their verbs and their options', () => {
+test('bash completion offers commands, subcommands and options', () => {
   const complete = (...words: string[]) => {
     const script = `${completion('bash')}
       COMP_WORDS=(${words.map((each) => `'${each}'`).join(' ')}); COMP_CWORD=${words.length - 1}; _highwater; echo "\${COMPREPLY[@]}"`;

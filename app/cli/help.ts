@@ -27,7 +27,7 @@ export function helpFor(name: string | undefined): string {
   ].join('\n');
 }
 
-/** Two lines: what is wrong, and where to get help. */
+/** Formats a usage error as two lines: what is wrong, and where to get help. */
 export function usageErrorText({ message }: UsageError, name: string | undefined): string {
   const help = isCommandName(name) ? `"highwater help ${name}" for its usage` : '"highwater help" for the commands';
   return `highwater: ${message.replaceAll(/\s*\n\s*/g, ' ')}\n  Run ${help}.`;
@@ -57,7 +57,10 @@ function wordsOf({ forms, options }: Command): string {
   return [...subcommands, ...Object.keys(options).map((name) => `--${name}`)].join(' ');
 }
 
-/** `eval "$(highwater completion bash)"`, or zsh, or fish with `| source`. */
+/**
+ * Returns the completion script for bash, zsh or fish. Load it with `eval "$(highwater completion bash)"`, or in fish
+ * with `| source`.
+ */
 export function completion(shell: string | undefined): string {
   const names = Object.keys(commands).join(' ');
   if (shell === 'fish') {

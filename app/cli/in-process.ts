@@ -1,5 +1,5 @@
-// Returns a client for a cluster hosted in this process. Requests pass through a session, so they are validated like
-// the page's.
+// Returns a client for a cluster hosted in this process. Its requests are validated in the same way as those from the
+// UI.
 
 import { errorOfRefusal } from '../../main/cluster/cluster-error.ts';
 import { ContractClient } from '../../main/contract/client.ts';

@@ -24,13 +24,13 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
   probe: () => import('./commands/probe.ts'),
 };
 
-// Saves 2 MB per native codec. Must be set before a command loads them (see runtime/node/node-processes.ts).
+// Disabling mimalloc's transparent huge pages saves 2 MB per native codec. This must happen before a command loads the
+// codecs (see runtime/node/node-processes.ts).
 process.env['MIMALLOC_ALLOW_THP'] ??= '0';
 
 silenceLibraryWarnings();
 keepTerminalSafe(console);
 
-/** Sets the exit code. */
 async function main(argv: string[]): Promise<void> {
   process.exitCode = await runCommand(argv);
 }

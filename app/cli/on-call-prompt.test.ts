@@ -21,7 +21,7 @@ function desk() {
   return { terminal, onCall, printed, done };
 }
 
-test('records each diagnosis with its kind and target, and rejects an unknown target', async () => {
+test('records each diagnosis with its cause and target, and rejects an unknown target', async () => {
   const { terminal, onCall, printed } = desk();
   await terminal.answer('cause slow-disk broker 1');
   await terminal.answer('cause quota checkout');

@@ -1,5 +1,5 @@
-// Opens a cluster behind the same endpoints that the app's screens use: the one at `--bootstrap`, or the local one that
-// runs in the data directory.
+// Connects to the cluster at `--bootstrap`, or else to the local cluster that runs in the data directory. The result
+// offers the same endpoints that the app's screens use.
 
 import type { ConnectionSecrets, ExternalSettings } from '../../main/contract/connection-views.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
@@ -25,7 +25,10 @@ export type OpenedCluster = {
   readonly registryUrl: string | null;
 };
 
-/** `registryUrl` overrides the registry that a local cluster reports. */
+/**
+ * Connects to the cluster that the command line selects. `registryUrl` overrides the schema registry that a local
+ * cluster reports.
+ */
 export async function openCluster(
   parsed: Parsed,
   { readOnly, registryUrl }: { readonly readOnly: boolean; readonly registryUrl?: string | undefined },
@@ -56,7 +59,10 @@ function forTerminal(error: unknown, bootstrap: string | undefined): unknown {
   return new ClusterError(error.code, error.message, advice, error);
 }
 
-/** Connection options imply an external cluster. Without this check, the local one would be used silently. */
+/**
+ * Rejects connection options without --bootstrap. They imply an external cluster, but the local one would be used
+ * silently.
+ */
 function requireBootstrapFor(parsed: Parsed): void {
   if (text(parsed, 'bootstrap') !== undefined) return;
   const other = Object.keys(connectionOptions).find((name) => text(parsed, name) !== undefined);

@@ -60,7 +60,7 @@ it('ignores empty directory variables and rejects an empty --data', () => {
   expect(dataDir(none)).toBe(resolve('kafka-data'));
 });
 
-it('warns about spaces, comments, quotes and repeated names in a users file, without printing passwords', () => {
+it('warns about likely mistakes in a users file without printing passwords', () => {
   const file = join(folder, 'spaces');
   writeFileSync(file, 'alice:made-up \nbob : made-up\ncarol:made-up # admin\ndave:"made-up"\ndave:made up#1\n');
   const printed = vi.spyOn(console, 'error').mockImplementation(() => undefined);

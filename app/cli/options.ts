@@ -136,6 +136,6 @@ function linesOf(file: string): string[] {
 const distDir = join(dirname(fileURLToPath(import.meta.url)), '..');
 
 export const brokerScript = join(distDir, 'broker', 'process.js');
-/** The drill files that come with Highwater. */
+/** The directory of the drill files that ship with Highwater. */
 export const drillDirectory = join(distDir, 'drills');
 export const rendererDir = join(distDir, 'renderer');

@@ -23,7 +23,10 @@ export function repeated(placeholder: string, help: string): Option {
   return { type: 'string', placeholder, multiple: true, help };
 }
 
-/** Throws UsageError. The checks are those of `parseArgs` in strict mode, whose own messages take up to three lines. */
+/**
+ * Parses a command line and throws UsageError if it is invalid. It repeats the checks of `parseArgs` in strict mode,
+ * because the error messages of `parseArgs` take up to three lines.
+ */
 export function parse(
   args: string[],
   { options, takesArguments = false }: { readonly options: Options; readonly takesArguments?: boolean },

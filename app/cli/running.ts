@@ -1,4 +1,4 @@
-// Reaches the cluster that runs in a data directory, through the contract.
+// Connects to the control port of the cluster that runs in a data directory.
 
 import { ClusterDirectory } from '../../main/cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
@@ -8,7 +8,10 @@ import type { ClusterView } from '../../main/contract/views.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 
-/** A connection for any number of requests and subscriptions. The caller closes it. Throws ClusterError. */
+/**
+ * Opens a connection for any number of requests and subscriptions. The caller must close it. Throws ClusterError on
+ * failure.
+ */
 export async function connectToRunningCluster(dataDir: string): Promise<ControlConnection> {
   const runtime = nodeRuntime();
   const running = new ClusterDirectory(dataDir, runtime.disk).readRunner(nodeProcesses());
@@ -22,7 +25,7 @@ export async function connectToRunningCluster(dataDir: string): Promise<ControlC
   return connectControl(runtime, { ...running, dataDir });
 }
 
-/** Sends one request on a connection of its own. */
+/** Sends one request on a new connection. */
 export async function requestRunningCluster<Name extends ClusterEndpoint>(
   dataDir: string,
   endpoint: Name,

@@ -2,12 +2,12 @@
 
 import { nearest } from '../../main/core/nearest.ts';
 
-/** The command line is invalid: exit code 2. */
+/** Reports an invalid command line. The process exits with code 2. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** The end of a message about a misspelled name, or an empty string if no known name is close. */
+/** Returns a "did you mean" suggestion to append to an error message, or an empty string if no known name is close. */
 export function didYouMean(written: string, names: readonly string[], format = (name: string) => `"${name}"`): string {
   const near = nearest(written, names);
   return near === null ? '' : `; did you mean ${format(near)}?`;
@@ -21,7 +21,10 @@ export function unknownSubcommand(command: string, written: string | undefined, 
   );
 }
 
-/** Errors that carry advice. They are matched by name, because each command is a bundle chunk of its own. */
+/**
+ * Whether the error is a ClusterError. It compares the name instead of using `instanceof`, because each command is
+ * bundled as a separate chunk.
+ */
 export function isRefusal(error: unknown): error is Error & { code: string; advice: string | null } {
   return error instanceof Error && error.name === 'ClusterError';
 }

@@ -1,5 +1,5 @@
 // Finds likely mistakes in the lines of a `--users-file`. Names and passwords are used exactly as written, because any
-// character can be part of them, so these mistakes would otherwise show only as a failed login. Pure.
+// character can be part of them. Without a warning, such a mistake would show up only as a failed login.
 
 const suspects: readonly (readonly [RegExp, string])[] = [
   [/^\s|^[^:]*\s:/, 'the space around the name is part of the name'],

@@ -6,7 +6,7 @@ import { pageHeaders, rendererFile } from '../renderer-files.ts';
 
 export const pageOrigin = 'app://highwater';
 
-/** Must be called before the app is ready. */
+/** Registers the app:// scheme. It must be called before Electron's app is ready. */
 export function registerAppScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: 'app', privileges: { standard: true, secure: true, supportFetchAPI: true } },

@@ -67,8 +67,8 @@ export class AppWindow {
     window.on('page-title-updated', (event) => event.preventDefault());
     window.on('close', () => onClose(placementOnClose(window, bounds)));
     window.on('closed', onClosed);
-    // Do not block the end of the session: Windows would ask the user whether to wait. Acknowledged records are safe
-    // either way.
+    // Do not block a Windows shutdown or logout, because Windows would ask the user whether to wait. Acknowledged
+    // records are safe even if the brokers are killed.
     window.on('query-session-end', onSessionEnd);
     window.webContents.on('render-process-gone', (_event, details) => {
       if (details.reason !== 'clean-exit') this.#recover(window, details.reason);

@@ -43,7 +43,9 @@ export class AppWindows {
     this.#open(workspaceId, address ?? this.#addressOf(workspaceId, '#/cluster'));
   }
 
-  /** Like `show`, for the workspace that `currentId` names. */
+  /**
+   * Brings the current workspace's window (see `currentId`) to the front, and navigates to `hash` unless it is null.
+   */
   showCurrent(hash: string | null = null): void {
     this.show(this.currentId, hash);
   }

@@ -7,7 +7,10 @@ import type { MenuActions } from './menu.ts';
 
 type ClusterActions = Pick<MenuActions, 'copyBootstrap' | 'openDataDirectory' | 'openBrokerLogs'>;
 
-/** `shown` returns the cluster that the actions currently apply to, and its last known bootstrap address. */
+/**
+ * Builds the menu and tray actions. `shown` returns the cluster that they currently apply to, and its last known
+ * bootstrap address.
+ */
 export function clusterActions(
   shown: () => { readonly workspace: WorkspaceView | null; readonly lastBootstrap: string | null },
 ): ClusterActions {

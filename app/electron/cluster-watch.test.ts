@@ -28,7 +28,7 @@ test('raises an alert for a broker that exits unexpectedly, but not for one that
   expect(alertsOf(died(true))).toEqual([]);
 });
 
-test('raises an alert with the verdict and a link to the run only when a drill has ended', () => {
+test('raises an alert with the verdict when a drill ends, but not while it runs', () => {
   const progress = { runId: 'r-1', title: 'A leader crashes', state: 'running', isOver: false } as DrillProgress;
   expect(drillAlert(progress)).toBeNull();
   expect(drillAlert({ ...progress, state: 'failed', isOver: true })).toEqual({

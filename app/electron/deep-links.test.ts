@@ -37,7 +37,7 @@ test('finds a link among other command-line arguments', () => {
   expect(findDeepLink(['/usr/bin/highwater'])).toBeNull();
 });
 
-test("puts a drill file's name and text into the route, and accepts only YAML files as drills", () => {
+test("a drill file's route contains its name and text, and only YAML files count as drills", () => {
   const text = 'name: mine\ntitle: "Half & half"\n';
   const hash = drillFileHash('my drill.yaml', text);
   expect(readRoute(hash)).toMatchObject({ screen: 'drills', query: { file: 'my drill.yaml', source: text } });

@@ -6,6 +6,6 @@ test.each([
   ['provider: github\nhost: git.example\nowner: acme\nrepo: hw\n', 'https://git.example/acme/hw/releases/latest'],
   ['provider: generic\nurl: https://downloads.example/hw/\n', 'https://downloads.example/hw/'],
   ['provider: s3\nbucket: releases\n', null],
-])('the download page for %j is %s', (config, url) => {
+])('the update config %j gives the download page %s', (config, url) => {
   expect(downloadPageUrl(config)).toBe(url);
 });

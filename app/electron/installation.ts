@@ -41,7 +41,7 @@ async function isSignedWithCertificate(executable: string): Promise<boolean> {
     // codesign lists the certificate chain as Authority lines. An ad-hoc signature has none.
     return /^Authority=/m.test(stderr);
   } catch (error) {
-    // codesign also fails if the executable is not signed at all.
+    // codesign also fails for an unsigned executable, so treat any failure as "not signed with a certificate".
     console.error('updates will not be installed, because the signature could not be read:', errorMessage(error));
     return false;
   }

@@ -1,5 +1,5 @@
-// Serves the contract over Electron IPC, with the same messages as the WebSocket transport and one session per window.
-// Only the main frame of the app's own page gets responses.
+// Serves the engine's API over Electron IPC, with the same messages as the WebSocket transport and one session per
+// window. Only the main frame of the app's own page gets responses.
 
 import { ipcMain, type IpcMainEvent, type WebContents } from 'electron';
 import { openSession, type AppApi, type HostSession } from '../../main/contract/host.ts';

@@ -5,7 +5,10 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { app } from 'electron';
 
-/** Must be called before the app is ready, because Chromium opens its session directory at that point. */
+/**
+ * Returns the directory for machine-local data. It must be called before Electron's app is ready, because Chromium
+ * opens its session directory at that point.
+ */
 export function prepareLocalDataDir(): string {
   const userData = app.getPath('userData');
   const local = process.env['LOCALAPPDATA'];

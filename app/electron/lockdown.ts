@@ -14,7 +14,10 @@ export type LockdownOptions = {
   onFileDropped(url: string): void;
 };
 
-/** Must be called after the app is ready and before the first window opens. */
+/**
+ * Installs the restrictions on every page. It must be called after Electron's app is ready and before the first window
+ * opens.
+ */
 export function lockDown(options: LockdownOptions): void {
   lockDownSession(session.defaultSession);
   app.on('web-contents-created', (_event, contents) => lockDownContents(contents, options));

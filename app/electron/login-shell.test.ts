@@ -44,7 +44,7 @@ describe.skipIf(process.platform === 'win32')('readLoginShellEnvironment', () =>
     );
   });
 
-  test('kills a shell that prints without end', async () => {
+  test('kills a shell that prints output endlessly', async () => {
     const profile = `echo $$ > "$HOME/pid"; trap '' TERM PIPE; while :; do printf '%100000s' x; done`;
     await expect(readWithProfile(profile)).rejects.toThrow('/bin/sh printed more than');
     await expect.poll(() => nodeProcesses().isAlive(savedPid()), { timeout: 30_000 }).toBe(false);

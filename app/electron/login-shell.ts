@@ -13,8 +13,9 @@ const defaultTimeoutMs = 10_000;
 const outputCharactersMax = 4_000_000;
 
 /**
- * Runs this executable as plain Node. Going through /bin/sh, with the arguments in variables, keeps the command valid
- * in shells with other quoting rules, and hides ELECTRON_RUN_AS_NODE from programs that the startup files run.
+ * The command that prints the environment by running this executable as plain Node. It goes through /bin/sh and passes
+ * its arguments in variables, so that it works whatever quoting rules the user's shell has. This also hides
+ * ELECTRON_RUN_AS_NODE from programs that the shell's startup files run.
  */
 const printCommand = `/bin/sh -c 'ELECTRON_RUN_AS_NODE=1 exec "$HIGHWATER_ENV_EXECUTABLE" -p "$HIGHWATER_ENV_SCRIPT"'`;
 

@@ -66,11 +66,13 @@ async function start(): Promise<void> {
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
   serveApp(join(distDir, 'renderer'));
-  // Load the shell's variables only after the data directories are chosen, so that they never depend on its timing.
+  // Load the login shell's variables only after the data directories are chosen, so that the choice never depends on
+  // how fast the shell responds.
   hostContract(withUserEnvironment(workspaces, loadUserEnvironment()), isAppUrl);
   shell = new Shell({ engine, workspaces, distDir });
   for (const open of early) open(shell);
-  // Also open a window if the app was launched with a file that is not a drill, which showed only an error box.
+  // Make sure that a window opens. If the app was launched with a file that is not a drill, only an error box has been
+  // shown so far.
   if (BrowserWindow.getAllWindows().length === 0) shell.openArguments(args, process.cwd());
   await startHomeCluster(workspaces, engine, options.demo);
 }

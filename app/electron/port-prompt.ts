@@ -8,7 +8,10 @@ import { prepareApp, type AppOptions } from '../../main/host/app.ts';
 import { freePortRange } from '../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 
-/** Returns null if the user chooses to quit. */
+/**
+ * Prepares the app, and offers free ports if the home cluster's ports are in use. Returns null if the user chooses to
+ * quit.
+ */
 export async function prepareAppWithPortPrompt(
   options: AppOptions,
 ): Promise<Awaited<ReturnType<typeof prepareApp>> | null> {

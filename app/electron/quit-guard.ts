@@ -1,8 +1,8 @@
 // Intercepts quitting: asks what to do with the running brokers, shuts them down cleanly, and then lets the app exit.
 // "Keep running" closes the windows and leaves the app in the tray, because brokers never outlive their supervisor.
 //
-// The phases are running, asking, stopping and stopped. Asking returns to running if the user cancels or keeps the app
-// in the tray, and is skipped when there is nothing to ask or no user to respond.
+// The phases are `running`, `asking`, `stopping` and `stopped`. The guard returns from `asking` to `running` if the
+// user cancels or keeps the app in the tray. It skips `asking` when no confirmation is needed or no user can respond.
 
 import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
 import type { ShellSettings } from './shell-settings.ts';

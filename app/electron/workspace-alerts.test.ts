@@ -49,7 +49,7 @@ function following(...workspaces: [string, WorkspaceView['state']][]): { app: Fa
   return { app, told: alerts };
 }
 
-test('reports dead brokers and finished drills of any cluster, with the cluster name and a link', () => {
+test('raises an alert with the cluster name and a link when a broker dies or a drill ends', () => {
   const { app, told: alerts } = following(['home', 'running'], ['dev', 'running']);
   app.push('cluster.delta', 'dev', { number: 1, events: [{ entry: died }] });
   app.push('drill.progress', 'dev', { isOver: true, state: 'passed', title: 'A leader dies', runId: 'r' });
@@ -86,7 +86,7 @@ test('subscribes once to a new cluster and unsubscribes from a deleted one', () 
   expect(alerts).toHaveLength(1);
 });
 
-test('reports a cluster failure once with its reason, and ignores clusters that had already failed', () => {
+test('raises one alert when a cluster fails, and none for a cluster that had already failed', () => {
   const { app, told: alerts } = following(['home', 'starting'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);

@@ -41,7 +41,8 @@ const common = {
 
 /**
  * Builds every Node entry point and resolves with the paths of all bundled modules. `isPackage` omits the source maps
- * and the desktop app. npm would otherwise pack the app, because package.json names it as `main` for Electron.
+ * and the desktop app. If the desktop app were built, npm would always pack it, because package.json names it as `main`
+ * for Electron.
  */
 export async function bundle({ isPackage = false } = {}) {
   for (const name of ['cli', 'broker', 'electron', 'embed.js', 'embed.js.map', 'embed.cjs', 'embed.cjs.map'])

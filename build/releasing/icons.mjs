@@ -39,8 +39,8 @@ await draw(readFileSync(join(root, 'renderer/icon.svg'), 'utf8'), 1024, 'icon.pn
 for (const [name, drawing] of Object.entries(pictures)) {
   for (const scale of [1, 2]) {
     const suffix = scale === 1 ? '' : '@2x';
-    // macOS uses black template images, which the menu bar tints. Other systems get an icon with its own background,
-    // which works on both light and dark panels.
+    // macOS uses black template images, which the menu bar tints. Other systems get an icon with a filled background,
+    // which is visible on both light and dark panels.
     await draw(tray(drawing, '#000', ''), 16 * scale, `tray/${name}Template${suffix}.png`);
     await draw(
       tray(`<g transform="translate(2 2) scale(.75)">${drawing}</g>`, '#5db8f0', plate),

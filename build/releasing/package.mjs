@@ -29,7 +29,10 @@ export function packageOptions(env, platform, { homepage }) {
   ];
 }
 
-/** GitHub passes an unset secret as an empty string, which electron-builder would treat as a signing key. */
+/**
+ * Removes empty signing variables. GitHub passes an unset secret as an empty string, which electron-builder would treat
+ * as a signing key.
+ */
 export function withoutEmptyKeys(/** @type {NodeJS.ProcessEnv} */ env) {
   return Object.fromEntries(
     Object.entries(env).filter(([name, value]) => value !== '' || !/^(WIN_)?CSC_|^APPLE_/.test(name)),

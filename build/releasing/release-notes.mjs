@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { root } from '../root.mjs';
 
 /**
- * Throws if the version's section is missing or empty.
+ * Returns the changelog's section for a version. Throws if it is missing or empty.
  * @param {string} changelog
  * @param {string} version
  */

@@ -25,7 +25,10 @@ export async function downloadElectron(root) {
   return reason;
 }
 
-/** Updates a single line in a terminal. Otherwise prints one line per 25 %. */
+/**
+ * Returns a function that prints the download progress: as one updating line in a terminal, and otherwise as a new line
+ * every 25 %.
+ */
 function progressPrinter(version) {
   const megabytes = (bytes) => (bytes / 1e6).toFixed(0);
   const { stderr } = process;
@@ -50,7 +53,10 @@ function cachedFailure(file, version) {
   }
 }
 
-/** Electron's installer uses a proxy only if that is enabled explicitly, and it does not read npm's proxy settings. */
+/**
+ * Adds the proxy variables to the installer's environment. Electron's installer uses a proxy only if that is enabled
+ * explicitly, and it does not read npm's proxy settings.
+ */
 function withProxy(env) {
   const npmProxies = {
     HTTP_PROXY: env.npm_config_proxy,

@@ -26,11 +26,11 @@ function installed(packages: Record<string, { version: string }>): void {
   lock('node_modules/.package-lock.json', packages);
 }
 
-test('a fresh clone is not installed', () => {
+test('a fresh clone needs its dependencies installed', () => {
   expect(isInstalled(root)).toBe(false);
 });
 
-test('optional packages for other platforms may be missing', () => {
+test('missing optional packages for other platforms do not trigger an install', () => {
   installed({ 'node_modules/a': { version: '1.2.3' } });
   expect(isInstalled(root)).toBe(true);
 });
@@ -45,7 +45,7 @@ test('a missing package needs an install', () => {
   expect(isInstalled(root)).toBe(false);
 });
 
-test('an update that fails offline keeps the installed packages and reports that', async () => {
+test('a failed offline update keeps the installed packages and prints a message about it', async () => {
   // Reserve a port and close it again, so that connections to the registry are refused.
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

@@ -103,7 +103,7 @@ test('the first start downloads Electron and shows progress, and the second need
   expect(requests).toHaveLength(1);
 });
 
-test('a refused download opens the browser, explains how to install Electron, and is not retried', async () => {
+test('a download that the server refuses falls back to the browser and is not retried', async () => {
   respond = (response) => response.writeHead(403).end();
   const output = await start(['--brokers', '1']);
   expect(output).toMatch(
@@ -162,7 +162,7 @@ test('an archive with the wrong checksum is not unpacked', async () => {
   expect(existsSync(join(root, 'node_modules/electron/dist'))).toBe(false);
 });
 
-test('opens the browser with --browser, without a display, and when Electron exits immediately', async () => {
+test('falls back to the browser if requested, if there is no display, or if Electron exits immediately', async () => {
   expect(await start(['--browser', '--brokers', '1'])).toBe('browser: --brokers 1\n');
   expect(await start([], { DISPLAY: '', WAYLAND_DISPLAY: '' })).toContain('Opening the browser: no display was found.');
   expect(requests).toHaveLength(0);

@@ -4,7 +4,7 @@ const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', f
 const tests = '\\.test\\.ts$';
 const main = (...places) => `^main/(${places.join('|')})/`;
 
-/** The messages that a broker and its supervisor exchange. */
+/** This file defines the messages that a broker and its supervisor exchange. */
 const brokerContract = '^main/broker/contract\\.ts$';
 
 /**
@@ -146,13 +146,14 @@ module.exports = {
           '^main/(cluster|registry|rehearsal/clients|rehearsal/presets)/',
           '^main/host/(engine|embed)\\.ts$',
           '^main/wire/records/compression/',
-          // Loads pure functions (checksums, LZ4) lazily, with `require`.
+          // This file may import Node modules, because it only uses `require` to lazily load pure functions (checksums,
+          // LZ4).
           '^main/wire/records/native-library\\.ts$',
-          // Loads the regular expression engine lazily, on first use.
+          // This file is exempt because it only loads the regular expression engine lazily, on first use.
           '^main/wire/protocol/topic-regex\\.ts$',
-          // Computes a checksum with node:zlib.
+          // This file is exempt because it only uses node:zlib to compute a checksum.
           '^main/wire/records/legacy\\.ts$',
-          // These are deterministic, like compression: salts and nonces come from the Runtime.
+          // These files are exempt because their cryptography is deterministic: salts and nonces come from the Runtime.
           '^main/wire/net/sasl/(scram-keys|web-token)\\.ts$',
           '^main/wire/net/tls/key-stores/',
         ],

@@ -12,7 +12,8 @@ export const sharedStages = {
       '--log-level=warn',
       ...paths,
     ]),
-  // TypeScript 7 applies the same rules ten times faster. TypeScript 6 is installed for tools that use its API.
+  // Check types with TypeScript 7, which is ten times faster. TypeScript 6 is installed only for tools that use its
+  // API.
   types: () => check('types (tsc)', process.execPath, ['node_modules/@typescript/native/bin/tsc', '-p', '.']),
   // svelte-check translates the Svelte files into .svelte-check/, where TypeScript 7 reads them.
   'renderer-types': () =>

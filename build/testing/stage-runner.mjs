@@ -7,7 +7,10 @@ import { join } from 'node:path';
 import { root } from '../root.mjs';
 import { playwrightOutcome, vitestOutcome } from './test-outcomes.mjs';
 
-/** CI keeps only the end of the output. This many failures fit there with their causes. */
+/**
+ * The maximum number of failures in the summary. CI keeps only the end of the output, and this many fit there with
+ * their causes.
+ */
 const listedFailuresMax = 12;
 const results = join(root, 'test-results');
 let passed = 0;
@@ -23,7 +26,7 @@ function canUseSharedMemory() {
   const requiredBytes = 8 * 2 ** 30;
   if (!existsSync('/dev/shm') || freemem() < requiredBytes) return false;
   const { bavail, bsize } = statfsSync('/dev/shm');
-  // Some tests write executables and run them.
+  // /dev/shm must not be mounted noexec, because some tests write executables and run them.
   const isExecutable = !/ \/dev\/shm \S+ \S*noexec/.test(readFileSync('/proc/mounts', 'utf8'));
   return bavail * bsize > requiredBytes && isExecutable;
 }

@@ -15,7 +15,9 @@ function causeOf(message) {
     .slice(0, causeLinesMax);
 }
 
-/** A skipped test counts as failed, and so does a file that failed outside its tests. */
+/**
+ * Summarizes a Vitest JSON report. A skipped test counts as failed, and so does a file that failed outside its tests.
+ */
 export function vitestOutcome(report, root) {
   const failures = report.testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = relative(root, name).replaceAll('\\', '/');
@@ -30,7 +32,7 @@ export function vitestOutcome(report, root) {
   return { passed: report.numPassedTests, failures };
 }
 
-/** A test that was skipped, or that passed only on a retry, counts as failed. */
+/** Summarizes a Playwright JSON report. A test that was skipped, or that passed only on a retry, counts as failed. */
 export function playwrightOutcome(report) {
   const specsOf = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsOf)];
   const failures = specsOf(report).flatMap(({ file, line, title, tests }) =>

@@ -5,7 +5,10 @@ import { sharedStages } from './shared-stages.mjs';
 import { bin, check, playwright, runStages, vitest } from './stage-runner.mjs';
 
 const requested = process.argv.slice(2);
-/** The two halves of the `pages` stage, which can be requested separately: on a fixture, and on real clusters. */
+/**
+ * The two Playwright projects of the `pages` stage, which can also be run separately. `page` uses the fixture cluster
+ * and `browser` uses real clusters.
+ */
 const pageProjects = { page: ['--project=page'], browser: ['--project=browser', '--project=electron*'] };
 const isRequested = (name) =>
   requested.length === 0 ||
@@ -36,7 +39,7 @@ const stages = {
     vitest('simulated clusters', 'simulation', ['--project', 'unit', 'tests/simulation/', allCores], {
       isBackground: true,
     }),
-  // Both halves share one Playwright run, because loading the specs' imports takes as long as several tests.
+  // Run both projects in one Playwright process, because loading the specs' imports takes as long as several tests.
   pages: () => {
     const isWhole = requested.includes('pages');
     const projects = Object.entries(pageProjects).flatMap(([name, args]) => (isWhole || isRequested(name) ? args : []));

@@ -24,7 +24,7 @@ export type FixtureServer = {
   readonly cluster: FixtureCluster;
   /** Disconnects all pages. While `refusing` is true, they cannot reconnect. */
   disconnect(refusing: boolean): void;
-  /** Runs `act` and drops the next delta, as a faulty host would. The page must detect the gap. */
+  /** Runs `act` and drops the next cluster delta, to test that the page detects a gap in the sequence. */
   skipDelta(act: () => void): void;
   /** Stops or resumes the cluster's clock, for screenshots. */
   freeze(frozen: boolean): void;

@@ -25,7 +25,10 @@ export class FixtureViews {
     this.#world = world;
   }
 
-  /** The large scenario (10,000 partitions on three brokers) reports the pauses and latencies of a loaded cluster. */
+  /**
+   * Whether this is the large scenario (10,000 partitions on three brokers), which reports the pauses and latencies of
+   * a busy cluster.
+   */
   get #isBusy(): boolean {
     return this.#world.scenario === 'large';
   }

@@ -1,4 +1,5 @@
-// The renderer's interface to the engine: the request bridge that both shells provide, and its connection state.
+// The renderer's interface to the engine: requests, subscriptions and the connection state. Both Electron and the
+// browser implement it.
 
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { Bridge, Refusal } from '../../main/contract/contract.ts';
@@ -19,7 +20,10 @@ export type EngineLink = {
   retry(): void;
 };
 
-/** The error for a request that was refused. Its `refusal` is shown to the user unchanged. */
+/**
+ * The error thrown when the engine rejects a request. Its `refusal` (code, message and advice) is shown to the user
+ * unchanged.
+ */
 export class RequestRefused extends Error {
   readonly refusal: Refusal;
   constructor(refusal: Refusal) {

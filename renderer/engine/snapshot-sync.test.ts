@@ -15,7 +15,7 @@ test('requests a snapshot when the link connects', () => {
   expect(new SnapshotSync().connected()).toEqual({ do: 'request-snapshot' });
 });
 
-test('applies newer deltas that arrive before the snapshot on top of it, and drops older ones', () => {
+test('buffers deltas until the snapshot arrives, then applies only those that are newer', () => {
   const sync = new SnapshotSync();
   sync.connected();
   for (const number of [4, 5, 6]) expect(sync.delta(delta(number))).toEqual({ do: 'nothing' });

@@ -18,7 +18,9 @@ export class SnapshotSync {
   #buffer: ClusterDelta[] = [];
   #waiting = false;
 
-  /** Call on every connect and reconnect. The copy may be stale, so a snapshot is requested. */
+  /**
+   * Call this on every connect and reconnect. The local copy may be stale, so the returned step requests a snapshot.
+   */
   connected(): SyncStep {
     return this.#restart();
   }

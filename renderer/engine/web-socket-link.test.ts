@@ -56,7 +56,7 @@ function connected() {
   return { world, link, seen, receive };
 }
 
-test('resolves a request on a response and rejects it with RequestRefused on a refusal', async () => {
+test('resolves a request with its response, or rejects it with RequestRefused if the engine refuses it', async () => {
   const { world, link, receive } = connected();
   const first = link.bridge.request('broker.kill', { brokerId: 1 });
   const second = link.bridge.request('broker.start', { brokerId: 1 });
@@ -118,7 +118,7 @@ test('stops reconnecting when the host rejects the token', () => {
   expect(world.sockets).toHaveLength(1);
 });
 
-test('reports a rejection when the host serves files but keeps refusing the WebSocket', async () => {
+test('reports that the page was rejected when the host serves HTTP but keeps refusing the WebSocket', async () => {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: Connection[] = [];
@@ -134,7 +134,7 @@ test('reports a rejection when the host serves files but keeps refusing the WebS
   expect(world.sockets).toHaveLength(2);
 });
 
-test('retries immediately, without reporting a rejection, when the host comes up just after a failed attempt', async () => {
+test('retries immediately when the host starts just after a failed connection attempt', async () => {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
   const seen: Connection[] = [];

@@ -65,18 +65,21 @@ export class Actions {
     );
   }
 
-  /** Throws on refusal, so that the dialog can show the error beside its fields. */
+  /** Adds a broker. Throws if the request is refused, so that the dialog can show the error beside its fields. */
   async addBroker(input: InputOf<'broker.add'>): Promise<void> {
     const { brokerId } = await this.#bridge.request('broker.add', input);
     this.#notices.done(`Broker ${brokerId} has joined.`);
   }
 
-  /** Throws on refusal, like `addBroker`. The cluster view reports the progress of the removal. */
+  /** Starts removing a broker, and throws if the request is refused. The cluster view reports the progress. */
   async removeBroker(brokerId: number): Promise<void> {
     await this.#bridge.request('broker.remove', { brokerId });
   }
 
-  /** Cancels the replica moves of a broker change, or dismisses a failed change. Completed moves are not reverted. */
+  /**
+   * Cancels the replica moves for adding or removing a broker, or dismisses their failure. Completed moves are not
+   * reverted.
+   */
   async cancelMoves(): Promise<void> {
     await this.#requestOrNotify('broker.cancelMoves', {}, 'The replica moves could not be stopped');
   }
@@ -92,12 +95,15 @@ export class Actions {
     await this.#requestOrNotify('fault.clear', { faultId }, 'The fault could not be healed');
   }
 
-  /** Shows no notice on success, because the Requests screen displays the hold and its progress. */
+  /**
+   * Adds a fault that holds the next matching message. It shows no notice on success, because the Requests screen
+   * displays the hold.
+   */
   async holdMessage(fault: MessageHold): Promise<void> {
     await this.#requestOrNotify('fault.add', { fault }, 'The message could not be held');
   }
 
-  /** Drops the message that a hold has caught. */
+  /** Discards the protocol message that a hold fault has intercepted. */
   async dropMessage(faultId: string): Promise<void> {
     await this.#requestOrNotify('fault.drop', { faultId }, 'The message could not be dropped');
   }
@@ -193,7 +199,7 @@ export class Actions {
     }
   }
 
-  /** Throws on refusal, so that the dialog can show the error beside its fields. */
+  /** Creates a topic. Throws if the request is refused, so that the dialog can show the error beside its fields. */
   async createTopic(input: InputOf<'topic.create'>): Promise<void> {
     await this.#bridge.request('topic.create', input);
     this.#notices.done(`Topic ${input.topic} was created.`);

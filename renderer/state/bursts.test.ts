@@ -47,19 +47,19 @@ test('starts a new burst for an event of the same kind that occurs much later', 
   expect(toBursts([anEvent(0, 0, shrunk(0)), anEvent(1, 5_000, shrunk(1))], all)).toHaveLength(2);
 });
 
-test('a burst keeps its key while it grows', () => {
+test('a burst of events keeps its key when more events are added', () => {
   const first = anEvent(0, 0, shrunk(0));
   const [alone] = toBursts([first], all);
   const [grown] = toBursts([first, anEvent(1, 20, shrunk(1))], all);
   expect(grown?.key).toBe(alone?.key);
 });
 
-test('times events from the preceding fault, even when faults are filtered out', () => {
+test("reports each event's delay since the preceding fault, even when faults are filtered out", () => {
   const bursts = toBursts([anEvent(0, 100, killed), anEvent(1, 712, elected(0, 1))], new Set(['leader'] as const));
   expect(bursts.map((burst) => burst.sinceFaultMs)).toEqual([612]);
 });
 
-test('does not time an event from a fault that happened long before', () => {
+test('reports no delay for an event long after the last fault', () => {
   expect(toBursts([anEvent(0, 0, killed), anEvent(1, 60_000, elected(0, 1))], all)[1]?.sinceFaultMs).toBeNull();
 });
 
@@ -128,7 +128,7 @@ test('narrate describes the latest significant event and its delay after the fau
   expect(narrate([])).toBeNull();
 });
 
-test('narrate describes a fault without a delay since the previous fault', () => {
+test('narrate describes a fault without mentioning the time since the previous fault', () => {
   expect(narrate([anEvent(0, 0, killed), anEvent(1, 2_000, { ...killed, brokerId: 3 })])?.sentence).toBe(
     'Broker 3 was killed (SIGKILL). The cluster finds out when its session ends.',
   );

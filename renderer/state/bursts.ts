@@ -75,7 +75,7 @@ export class FaultFinder {
     return newest;
   }
 
-  /** Updates internal state, so call it exactly once per event, in order. */
+  /** Whether the entry is a fault. This updates internal state, so call it exactly once per event, in order. */
   isFault(entry: JournalEntry): boolean {
     switch (entry.kind) {
       case 'process.killed':
@@ -88,7 +88,7 @@ export class FaultFinder {
         this.#expectedToExit.delete(entry.brokerId);
         return false;
       case 'process.exited':
-        // The exit of a killed or stopped process is part of that earlier fault.
+        // The exit of a killed or stopped process is not a new fault, because the kill or stop was already counted.
         return !entry.wanted && !this.#expectedToExit.has(entry.brokerId);
       default:
         return false;

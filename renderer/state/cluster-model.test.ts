@@ -4,7 +4,7 @@ import { eventsMax } from '../../main/contract/views.ts';
 import { modelOf, applyDelta } from './cluster-model.ts';
 import { anEvent, aPartition, aTopic, aView } from './fixtures.test-data.ts';
 
-test('sorts partitions by number, and topics as user topics, then drill and lab topics, then internal topics', () => {
+test('sorts partitions by number, and user topics before drill, lab and internal topics', () => {
   const names = ['drill-payments', 'lab-compaction', 'orders', 'a'];
   const topics = [aTopic('__consumer_offsets', 1, true), ...names.map((name) => aTopic(name, 1))];
   const model = modelOf(aView({ topics }));
@@ -33,7 +33,7 @@ test('keeps the identity of objects that a delta does not change', () => {
   expect(after.events).toBe(before.events);
 });
 
-test('applies a figures delta only to the partition it names, and ignores unknown topics', () => {
+test("applies a partition's metrics update only to that partition, and ignores unknown topics", () => {
   const before = modelOf(aView());
   const moved = aPartition('orders', 1, { logEndOffset: 120, highWatermark: 110, messagesInPerSecond: 4.26 });
   const after = applyDelta(before, {
@@ -76,7 +76,7 @@ test('keeps only the new partitions of a topic that is deleted and recreated in 
   expect(model.partitions.get('orders')?.map((partition) => partition.leader)).toEqual([3]);
 });
 
-test('splits the key of a removed partition at its last dash', () => {
+test('removes a partition whose topic name contains dashes', () => {
   const model = applyDelta(
     modelOf(aView({ topics: [aTopic('a-1', 2)], partitions: [aPartition('a-1', 0), aPartition('a-1', 1)] })),
     { number: 1, removedPartitions: ['a-1-0'] },

@@ -3,7 +3,7 @@ import { modelOf } from './cluster-model.ts';
 import { clusterStatus } from './cluster-status.ts';
 import { aPartition, aView } from './fixtures.test-data.ts';
 
-test('is degraded with an under-replicated partition, and unavailable without a controller or a partition leader', () => {
+test('the cluster is degraded if under-replicated, and unavailable without a controller or partition leader', () => {
   expect(clusterStatus(modelOf(aView()))).toBe('ready');
   expect(clusterStatus(modelOf(aView({ partitions: [aPartition('orders', 0, { inSyncReplicas: [1] })] })))).toBe(
     'degraded',
@@ -14,7 +14,7 @@ test('is degraded with an under-replicated partition, and unavailable without a 
   expect(clusterStatus(modelOf(aView({ partitions: [aPartition('orders', 0, { leader: -1 })] })))).toBe('unavailable');
 });
 
-test('is unavailable with a leaderless partition, even if the engine reports only degraded', () => {
+test('the cluster is unavailable with a leaderless partition, even if the engine reports only degraded', () => {
   const partitions = [aPartition('orders', 0, { leader: -1 })];
   expect(clusterStatus(modelOf(aView({ state: 'degraded', partitions })))).toBe('unavailable');
   expect(clusterStatus(modelOf(aView({ state: 'degraded' })))).toBe('degraded');

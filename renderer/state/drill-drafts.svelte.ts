@@ -6,7 +6,10 @@ import { formatCount } from '../text/format.ts';
 
 export type DrillDraft = {
   readonly source: string;
-  /** Summary of the last valid version of the file, or null if it has never been valid. */
+  /**
+   * The maximum number of samples kept for an incident. It can run for a long time, so older samples and timeline marks
+   * are dropped.
+   */
   readonly summary: DrillSummary | null;
   readonly problems: readonly string[];
 };

@@ -1,6 +1,6 @@
-// Writes generated messages, with one run per topic. The page requests one portion at a time, and the engine delays
-// each response to pace the run. Timer throttling in a hidden tab therefore cannot slow a run down, and a run stops
-// when the page closes.
+// Writes generated messages, with one run per topic. The page requests one batch at a time, and the engine delays each
+// response to pace the run. Timer throttling in a hidden tab therefore cannot slow a run down, and a run stops when the
+// page closes.
 
 import type { Bridge, InputOf, Refusal } from '../../main/contract/contract.ts';
 import { type GenerationBatch, runGeneration } from '../../main/serde/generator/generation-run.ts';
@@ -20,7 +20,7 @@ export class Generation {
   readonly choices: GenerationOptions;
   written = $state(0);
   failed = $state(0);
-  /** Error message of the latest failure. It is cleared by the next successful portion. */
+  /** Error message of the latest failure. It is cleared by the next successful batch. */
   problem = $state<string | null>(null);
   /** Measured write rate over the last `rateOverMs`, or null until it is known. */
   perSecond = $state<number | null>(null);

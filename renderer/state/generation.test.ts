@@ -39,7 +39,7 @@ test('a run keeps to its rate and duration, and numbers its messages consecutive
   expect(asked.map(({ from }) => from)).toEqual([0, 1, 51, 101, 151]);
 });
 
-test('start throws if the first message is refused, while later refusals count as failures and the run continues', async () => {
+test('start throws if the first message is rejected, but later rejections only count as failures', async () => {
   const refused = engine(() => true);
   await expect(refused.generations.start({ topic: 'orders', plan, perSecond: 100, forMs: null })).rejects.toThrow(
     'no broker',

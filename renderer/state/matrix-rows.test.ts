@@ -31,7 +31,7 @@ test('lists each topic above its partitions and hides internal topics by default
   expect(keys({ showInternal: true })).toContain('__consumer_offsets-0');
 });
 
-test('hides the partitions of a folded topic unless a filter is set', () => {
+test('hides the partitions of a collapsed topic unless a filter is set', () => {
   const folded = new Set(['orders']);
   expect(keys({ folded })).toEqual(['orders', 'payments', 'payments-0']);
   expect(keys({ folded, filter: 'orders-1' })).toEqual(['orders', 'orders-1']);
@@ -46,7 +46,7 @@ test('shows an internal topic that matches the filter', () => {
   expect(keys({ filter: '__consumer' })).toEqual(['__consumer_offsets', '__consumer_offsets-0']);
 });
 
-test('keeps only the partitions that meet the selected condition', () => {
+test('keeps only the partitions that match the selected health filter', () => {
   expect(keys({ condition: 'under-replicated' })).toEqual(['orders', 'orders-1']);
   expect(keys({ condition: 'offline' })).toEqual(['payments', 'payments-0']);
 });
@@ -93,7 +93,7 @@ test('misplacedPartitions finds partitions whose preferred leader is in sync but
   expect(misplacedPartitions(new Map([['orders', some]]))).toEqual(new Map([['orders', [1]]]));
 });
 
-test('the empty-list message names the filter and the condition', () => {
+test('the empty-list message names the text filter and the health filter', () => {
   expect(emptyListTitle('topic', 'orders', 'all')).toBe('No topic matches “orders”');
   expect(emptyListTitle('partition', 'orders', 'offline')).toBe('Nothing without a leader matches “orders”');
   expect(emptyListTitle('partition', '', 'offline')).toBe('Every partition has a leader');

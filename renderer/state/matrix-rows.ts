@@ -38,7 +38,7 @@ export function matrixRows(
   const rows: MatrixRow[] = [];
   const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
   for (const topic of topics) {
-    // Hidden internal topics are still shown when they match the text filter or a health condition is selected.
+    // Hidden internal topics are still shown when they match the text filter or a health filter is selected.
     if (
       topic.internal &&
       !choice.showInternal &&
@@ -52,7 +52,7 @@ export function matrixRows(
         words.every((word) => names(topic.topic, partition.partition).includes(word)),
     );
     if (matching.length === 0 && (words.length > 0 || choice.condition !== 'all')) continue;
-    // Ignore folding while a filter is set, so that matches are visible.
+    // Expand collapsed topics while a filter is set, so that matches are visible.
     const folded = choice.folded.has(topic.topic) && words.length === 0;
     rows.push({ kind: 'topic', key: topic.topic, topic, folded });
     if (folded) continue;
@@ -65,7 +65,7 @@ export function matrixRows(
 
 /**
  * Returns a key that changes when the topics, their partition counts or their replication factors change. Unless a
- * health condition is selected, the rows only need recomputing when it changes.
+ * health filter is selected, the rows need recomputing only when this key changes.
  */
 export function matrixShape(
   topics: readonly TopicView[],

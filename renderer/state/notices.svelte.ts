@@ -23,7 +23,7 @@ export class Notices {
   #nextId = 1;
   /** Whether a notice is hovered or has keyboard focus. */
   #isHeld = false;
-  /** Ids of the notices that expired during a hold. */
+  /** Ids of the notices that expired while a notice was hovered or focused. */
   readonly #overdue = new Set<number>();
 
   /** Shows a success notice. It replaces any notice with the same subject, whose undo action may no longer apply. */
@@ -110,7 +110,7 @@ export class ClusterNotices implements Notifier {
   leave(): void {
     this.#hasLeft = true;
     this.#all.withdraw(({ action }) => this.#undoActions.has(action));
-    // A hovered notice that is removed with the page fires no pointer-leave event, so release the hold here.
+    // A hovered notice that is removed with the page fires no pointer-leave event, so resume automatic dismissal here.
     this.#all.hold(false);
   }
 

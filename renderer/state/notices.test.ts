@@ -28,7 +28,7 @@ test('reports a timeout as an unknown outcome, not as a failure', () => {
   expect(notices.list).toMatchObject([{ title: 'Outcome unknown (TIMED_OUT)', detail: message }]);
 });
 
-test('does not dismiss a success notice while it is held', () => {
+test('does not dismiss a success notice while it is hovered or focused', () => {
   const notices = new Notices();
   notices.done('Broker 1 was killed.');
   notices.hold(true);
@@ -38,7 +38,7 @@ test('does not dismiss a success notice while it is held', () => {
   expect(titles(notices)).toHaveLength(0);
 });
 
-test('removes undo notices when the cluster page is left, and prefixes later notices with the cluster name', () => {
+test("leaving a cluster's page removes its undo notices, and later notices name the cluster", () => {
   const all = new Notices();
   const shop = new ClusterNotices(all, () => 'Shop');
   const back = { label: 'Start broker 1', run: () => undefined };
@@ -50,7 +50,7 @@ test('removes undo notices when the cluster page is left, and prefixes later not
   expect(titles(all)).toEqual(['Topic a could not be deleted (POLICY_VIOLATION)', 'Billing has stopped.']);
   shop.done('5 of 5 messages written to b.', back);
   expect(all.list.at(-1)).toMatchObject({ title: 'Shop: 5 of 5 messages written to b.', action: null });
-  // Leaving the page released the hold, so the success notices expire.
+  // Leaving the page resumed automatic dismissal, so the success notices expire.
   vi.runAllTimers();
   expect(titles(all)).toHaveLength(1);
 });

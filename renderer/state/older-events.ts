@@ -1,4 +1,5 @@
-// The page's journal drops elections and rebalances when many other events occur. The engine keeps them longer.
+// Restores election and rebalance events that the page has dropped from its bounded event list. The engine keeps these
+// events longer.
 
 import type { JournalEvent } from '../../main/contract/views.ts';
 import { timeOf } from './bursts.ts';

@@ -7,7 +7,7 @@ test.each([
   ['—', [null, null]],
   ['—', [0, null]],
   ['0', []],
-])('%s is the sum of %j', (text, rates) => {
+])('the sum is shown as %s for the rates %j', (text, rates) => {
   expect(rateText(rateSum(rates))).toBe(text);
 });
 

@@ -12,7 +12,7 @@ export type Route = {
   readonly screen: ScreenName;
   /** Path segments within the screen, for example `['orders', '3']` for a partition. */
   readonly path: readonly string[];
-  /** Filters, tabs, selections. */
+  /** The query parameters, which hold filters, tabs and selections. */
   readonly query: Query;
 };
 

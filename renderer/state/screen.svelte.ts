@@ -1,4 +1,5 @@
-// UI state of a cluster's page: folded topics, selections and open dialogs. Most filters are stored in the URL instead.
+// UI state of a cluster's page: collapsed topics, selections and open dialogs. Most filters are stored in the URL
+// instead.
 
 import { families, type Family } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
@@ -23,7 +24,7 @@ export class Screen {
   brokerToRemove = $state<number | null>(null);
   /** The topics for which the delete confirmation is open. */
   topicsToDelete = $state.raw<readonly string[]>([]);
-  /** The subject of the open reassignment dialog, or null if it is closed. */
+  /** The topics or the broker that the open reassignment dialog applies to, or null if the dialog is closed. */
   move = $state.raw<MoveRequest | null>(null);
 
   toggleFold(topic: string): void {
@@ -46,7 +47,7 @@ export class Screen {
     this.families = new Set(families);
   }
 
-  /** Selects an event and unhides its family if that is filtered out. */
+  /** Selects an event, and shows its category if the filter hides it. */
   revealEvent(id: string, family: Family): void {
     if (!this.families.has(family)) this.toggleFamily(family);
     this.selectedEvent = id;

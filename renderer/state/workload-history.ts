@@ -3,7 +3,7 @@
 import type { WorkloadView } from '../../main/contract/views.ts';
 
 export const historySpanMs = 60_000;
-/** Enough for 60 s at up to 20 deltas per second. */
+/** The ring buffer's capacity, which covers 60 s at up to 20 cluster updates per second. */
 const samplesMax = 1_200;
 
 export class WorkloadHistory {
@@ -31,7 +31,7 @@ export class WorkloadHistory {
     this.#count = 0;
   }
 
-  /** Index 0 is the oldest sample kept. */
+  /** Returns the time of a sample. Index 0 is the oldest sample kept. */
   atMs(index: number): number {
     return this.#atMs[this.#slot(index)] ?? 0;
   }

@@ -60,7 +60,8 @@ export class WorkspaceActions {
     if (file !== undefined) saveFile(file.fileName, 'application/json', file.text);
   }
 
-  // This method and the next three throw on refusal, because the dialogs that call them display the error.
+  // Sends a request and throws if it is refused, so that the calling dialog can display the error. The next three
+  // methods do the same.
 
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>): Promise<OutputOf<Name>> {
     return this.#bridge.request(endpoint, input);

@@ -11,7 +11,7 @@ test('parses one NAME = SUBJECT VERSION reference per line', () => {
   expect(readReferences('customers 2')).toEqual({ problem: '“customers 2” is not NAME = SUBJECT VERSION.' });
 });
 
-test('reports that a subject follows the default compatibility level only if it has no other settings', () => {
+test('describes a subject as using the default compatibility level only if it has no settings of its own', () => {
   expect(levelRemovedText('orders', { level: null })).toBe('orders follows the default now.');
   const other = { level: null, builtInLevel: 'BACKWARD' };
   expect(levelRemovedText('orders', other)).toBe(

@@ -32,7 +32,10 @@ export function levelText({ level, builtInLevel }: Levels, forAll: string | null
   return level ?? `${forAll ?? ''} (default)`.trimStart();
 }
 
-/** Returns the notice shown after a subject's own level is removed. `now` is what the registry reports afterwards. */
+/**
+ * Returns the notice shown after a subject's own compatibility level is removed. `now` holds the levels that the
+ * registry reports afterwards.
+ */
 export function levelRemovedText(subject: string, now: Levels | null): string {
   if (now?.level === null && now.builtInLevel === undefined) return `${subject} follows the default now.`;
   const inForce = now?.level ?? now?.builtInLevel;

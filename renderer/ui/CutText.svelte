@@ -4,7 +4,9 @@
 -->
 <script lang="ts">
   const { text }: { text: string } = $props();
-  /** Shorter names fit everywhere this component is used. */
+  /**
+   * Only names of about this length or more are split for truncation. Shorter ones fit wherever this component is used.
+   */
   const longFrom = 24;
   const end = $derived(Math.max(0, text.lastIndexOf('-')));
 </script>

@@ -24,8 +24,8 @@
     readonly mono?: boolean;
     readonly quiet?: boolean;
     /**
-     * The column is hidden when the table is too narrow, rightmost first. Use it for values that the row's details
-     * repeat.
+     * If true, the column is hidden when the table is too narrow, starting with the rightmost such column. Use it for
+     * values that the row's details also show.
      */
     readonly spare?: boolean;
     /** Makes the column sortable. Null values sort last. */
@@ -103,7 +103,10 @@
   let widened = $state.raw<ReadonlyMap<string, number>>(new Map());
   let focused = $state(false);
   let activeKey = $state<string | number | null>(null);
-  /** The row order when the pointer entered the table, or null while the pointer is outside. */
+  /**
+   * The row order when the pointer entered the table, which is kept so that rows do not move under the pointer. Null
+   * while the pointer is outside.
+   */
   let held = $state.raw<ReadonlyMap<string | number, number> | null>(null);
 
   const sortColumn = $derived(columns.find((column) => column.id === sort?.column && column.sortBy));
@@ -144,7 +147,10 @@
   const growing = $derived(
     fitting.some((column) => column.grow) ? fitting.filter(({ grow }) => grow) : fitting.slice(-1),
   );
-  /** If only the name column grew, it would push the values to the far side of a wide screen, so all columns share. */
+  /**
+   * If only the name column grew, it would push the values to the far side of a wide screen. In that case, all columns
+   * share the extra width.
+   */
   const isShared = $derived(growing.length === 1 && growing[0] === fitting[0] && fitting.length > 1);
   const template = $derived(
     fitting
@@ -172,7 +178,7 @@
     if (!keepPlace || !scroller) return;
     const place = firstShown;
     const top = untrack(() => scrollTop);
-    // Keep the position when scrolled down, and also at the top if a row is selected.
+    // Keep the same rows in view if the user has scrolled down or selected a row.
     if (place !== null && (top > rowHeight || untrack(() => current) !== null)) {
       const index = list.findIndex((row) => keyOf(row) === place.key);
       const last = headHeight + list.length * rowHeight - untrack(() => viewHeight);
@@ -201,7 +207,8 @@
     revealed = key;
     untrack(() => {
       const top = scrollToRow(index, scrollTop, viewHeight, rowHeight, headHeight);
-      // Scroll away from the very top, where incoming rows would push the selected row out of view again.
+      // Scroll at least one row down from the top, because at the top incoming rows would push the selected row out of
+      // view again.
       const least = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
       if (top !== null || scrollTop < least) scroller?.scrollTo({ top: Math.max(top ?? 0, least) });
     });
@@ -475,7 +482,7 @@
     cursor: col-resize;
     z-index: 1;
   }
-  /* Keep the last handle inside the table, so that it does not cause horizontal scrolling. */
+  /* Keep the last column's resize handle inside the table, so that it does not cause horizontal scrolling. */
   .heading:last-child .handle {
     right: 0;
   }

@@ -31,7 +31,8 @@
     <Dialog.Portal>
       <Dialog.Overlay class="dialog-overlay" />
       <!--
-        The overlay already blocks text selection. The library's own guard would restyle the whole page on every click.
+        The overlay already blocks text selection, so disable the dialog library's own blocking, which restyles the
+        whole page on every click.
       -->
       <Dialog.Content
         onOpenAutoFocus={focusFirst}

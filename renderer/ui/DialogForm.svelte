@@ -26,7 +26,7 @@
     danger?: boolean;
     columns?: 1 | 2;
     refusal?: Refusal | null;
-    /** Refusal codes that a field displays itself, and that the form's error box therefore omits. */
+    /** Error codes that a field displays itself, and that the form's error box therefore omits. */
     shownByFields?: readonly string[];
     children: Snippet;
     before?: Snippet;

@@ -1,4 +1,4 @@
-<!-- A page header with breadcrumbs, a title, key facts and actions. -->
+<!-- A page header with breadcrumbs, a title, a summary line and actions. -->
 <script lang="ts" module>
   export type Crumb = { readonly label: string; readonly href: string };
 </script>
@@ -8,7 +8,7 @@
 
   type Props = { title: string; crumbs?: readonly Crumb[]; facts?: Snippet; actions?: Snippet; mono?: boolean };
   const { title, crumbs = [], facts, actions, mono = false }: Props = $props();
-  /** Shorter titles fit on every screen. */
+  /** The length from which a title may be truncated. Shorter titles fit on every screen. */
   const longFrom = 40;
   const givesWay = $derived((crumbs.at(-1)?.label.length ?? 0) >= longFrom / 2);
 </script>
@@ -43,7 +43,10 @@
     gap: 8px;
     color: var(--text-3);
   }
-  /* When space is short, shrink a long last breadcrumb before the facts. Shrinking a short one would gain little. */
+  /*
+   * When space is short, shrink a long last breadcrumb before the summary line. Shrinking a short one would gain
+   * little.
+   */
   .gives {
     flex: 0 8 auto;
     min-width: 0;
@@ -70,7 +73,7 @@
     font-weight: 600;
     flex: none;
   }
-  /* Shrink a long title before the facts, because a truncated fact is useless. */
+  /* Shrink a long title before the summary line, because truncated values in the summary are useless. */
   .long {
     flex: 0 10000 auto;
     min-width: 240px;

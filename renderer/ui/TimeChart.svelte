@@ -82,7 +82,7 @@
     times.map((time) => time / 1000),
     ...series.map((one) => one.values as (number | null)[]),
   ]);
-  /** A key of all the options that require recreating the chart when they change. */
+  /** A string built from all the chart options that uPlot cannot update. The chart is recreated when it changes. */
   const form = $derived(
     JSON.stringify([
       theme,

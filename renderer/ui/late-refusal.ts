@@ -1,4 +1,4 @@
-// Context for reporting a refusal that arrives after its form was closed. WorkspaceShell sets it.
+// Svelte context for reporting a request's error when it arrives after its form was closed. WorkspaceShell sets it.
 
 import { createContext } from 'svelte';
 import type { Refusal } from '../../main/contract/contract.ts';

@@ -5,7 +5,7 @@ test('returns the visible rows plus a few beyond each edge', () => {
   expect(visibleRowWindow(2_600, 520, 26, 10_000)).toEqual({ first: 94, end: 126 });
 });
 
-test('clamps the window to the list', () => {
+test('clamps the rendered row range to the length of the list', () => {
   expect(visibleRowWindow(0, 520, 26, 3)).toEqual({ first: 0, end: 3 });
   expect(visibleRowWindow(90_000, 520, 26, 3)).toEqual({ first: 3, end: 3 });
 });

@@ -44,14 +44,15 @@
         for (const endpoint of constants) void cluster.responses.request(endpoint, {}).catch(() => undefined);
       }
     };
-    // A loaded machine may never be idle, hence the timeout.
+    // Set a timeout, because a busy machine may never become idle.
     const asked = requestIdleCallback(fetchAll, { timeout: 2_000 });
     return () => cancelIdleCallback(asked);
   });
   // In a window narrower than the app's minimum width, scroll back to the left when the screen changes.
   $effect(() => {
     void entry;
-    // Wider windows do not scroll, and calling scrollTo would force a layout of the partly built screen.
+    // Scroll only in narrow windows. Wider ones have no horizontal scrolling, and scrollTo would force a layout of the
+    // partly built screen.
     if (matchMedia('(max-width: 959px)').matches) document.getElementById('app')?.scrollTo({ left: 0 });
   });
   $effect(() => {
@@ -107,7 +108,7 @@
   }
   .waiting {
     margin: auto;
-    /* Delay the message, because the screen almost always loads before it could be read. */
+    /* Delay the loading message, because the screen almost always loads before the message could be read. */
     animation: appear 0s 400ms both;
   }
   @keyframes appear {

@@ -36,7 +36,10 @@ export async function run(args: string[]): Promise<number> {
   return report.ok ? 0 : 1;
 }
 
-/** Throws UsageError for invalid options, or ClusterError for an invalid address. */
+/**
+ * Builds the connection settings from the command line. Throws UsageError for invalid options, or ClusterError for an
+ * invalid address.
+ */
 export function settingsOf(parsed: Parsed): ConnectionSettings & { readonly credentials: PasswordCredentials | null } {
   const bootstrap = text(parsed, 'bootstrap');
   if (bootstrap === undefined) throw new UsageError('doctor needs --bootstrap host:port');

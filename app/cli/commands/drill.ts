@@ -158,7 +158,7 @@ function writeReports(record: DrillRunRecord, parsed: Parsed): void {
   }
 }
 
-/** Prints each step with its result when it ends. */
+/** Prints each drill step and its result as soon as the step ends. */
 class StepPrinter {
   #ended = -1;
   #state: string | null = null;

@@ -21,7 +21,7 @@ export async function run(args: string[]): Promise<number> {
     case 'list':
       return list(parsed, rest, asJson);
     case 'heal':
-    // The name of `heal` in Highwater 0.1.0.
+    // `clear` is an alias of `heal`, kept from Highwater 0.1.0.
     case 'clear':
       return heal(parsed, rest, asJson, verb);
     case 'drop':
@@ -81,7 +81,7 @@ async function heal(parsed: Parsed, ids: readonly string[], asJson: boolean, ver
   return 0;
 }
 
-/** Drops the message that a hold has caught. */
+/** Discards the protocol message that a hold fault has intercepted. */
 async function drop(parsed: Parsed, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
   if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give the id of one');

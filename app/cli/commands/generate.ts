@@ -61,7 +61,7 @@ function keysOf(parsed: Parsed): Omit<Plan, 'value'> {
   };
 }
 
-/** Returns the value plan from --template or --schema, or null if neither was given. */
+/** Returns how to generate record values according to --template or --schema, or null if neither was given. */
 function filePart(parsed: Parsed): Plan['value'] | null {
   const given = ['subject', 'schema', 'template'].filter((name) => text(parsed, name) !== undefined);
   if (given.length > 1) throw new UsageError(`--${given.join(' and --')} exclude each other`);
@@ -105,7 +105,8 @@ function readWithinLimit(file: string): Uint8Array {
 }
 
 /**
- * Returns the value plan for --subject, or for TOPIC-value if that subject exists. Falls back to the example template.
+ * Returns how to generate record values from the schema of --subject, or of TOPIC-value if that subject exists. Falls
+ * back to the example template.
  */
 async function registryPart(
   parsed: Parsed,

@@ -1,5 +1,5 @@
-// `highwater probe`: runs a user's program against a temporary cluster and disturbs it at each of its requests. Exits
-// with 0 if it kept the expected guarantee, 1 if not, and 2 for a usage error.
+// `highwater probe`: runs a user's program against a temporary cluster and injects a fault at each of its requests.
+// Exits with 0 if the program kept the expected delivery guarantee, 1 if not, and 2 for a usage error.
 
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';

@@ -30,7 +30,10 @@ export function run(args: string[]): Promise<number> {
   return withFailureLine(args, () => runCluster(parse(args, commands.up)));
 }
 
-/** With --json, also prints a failure as a line on stdout. The message for people still goes to stderr. */
+/**
+ * Runs `action`. If it fails and --json was given, also prints the error as a JSON line on stdout. The human-readable
+ * message still goes to stderr.
+ */
 export async function withFailureLine(args: string[], action: () => Promise<number>): Promise<number> {
   try {
     return await action();
@@ -40,7 +43,10 @@ export async function withFailureLine(args: string[], action: () => Promise<numb
   }
 }
 
-/** The signal to shut down: Ctrl-C, and the events that --with-parent and --with-stdin add. */
+/**
+ * Returns the shutdown signal. It fires on Ctrl-C, when the parent exits (--with-parent) or when stdin closes
+ * (--with-stdin).
+ */
 export function shutdownSignal(parsed: Parsed): ReturnType<typeof endSignal> {
   const end = endSignal();
   if (parsed.values['with-parent'] === true) watchParentExit(() => end.now());
@@ -89,7 +95,8 @@ export async function prepareClusters(
     if (severity === 'warning') console.error(`highwater: ${message}`);
   }
   const isRootEphemeral = engine.ephemeral === true;
-  // The directory is created only with the first workspace, so that a killed cluster leaves no empty one behind.
+  // Only compute the path here. The directory is created with the first workspace, so that a killed cluster leaves no
+  // empty directory behind.
   const root = isRootEphemeral ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`) : workspacesDir();
   try {
     return await prepareApp({ engine, root, isRootEphemeral });
@@ -114,12 +121,15 @@ function failureLine(error: unknown): string {
   return JSON.stringify({ error: { code, message, advice: null } });
 }
 
-/** The fields of the ready line that do not depend on a cluster. */
+/** Returns the fields of the --json ready line that describe this process rather than a cluster. */
 export function processFields(): { version: string; kafkaVersion: string; supervisorPid: number } {
   return { version: __HIGHWATER_VERSION__, kafkaVersion, supervisorPid: process.pid };
 }
 
-/** The --json ready line. Other programs parse it, so its fields must stay stable. */
+/**
+ * Returns the JSON line that --json prints when the cluster is ready. Other programs parse it, so its fields must stay
+ * stable.
+ */
 export function readyLine(engine: Engine, readyMs: number, uiUrl: string | null): string {
   const view = engine.view();
   return JSON.stringify({

@@ -29,7 +29,7 @@ export function securedLines(secured: SecuredView | null): string[] {
   ];
 }
 
-/** Warns about a certificate that has expired or expires within `soonDays`. */
+/** Returns a warning if the certificate has expired or expires within `soonDays`. */
 function expiryLines(endsMs: number | null): string[] {
   if (endsMs === null) return [];
   const days = Math.floor((endsMs - Date.now()) / dayMs);

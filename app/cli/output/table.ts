@@ -1,4 +1,4 @@
-// A plain text table: columns as wide as their widest cell.
+// Formats a plain-text table in which each column is as wide as its widest cell.
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = head.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0)));

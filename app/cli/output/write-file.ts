@@ -6,7 +6,7 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { makeDirectories } from '../../../main/runtime/node/make-directories.ts';
 
-/** Creates missing directories. Throws ClusterError. */
+/** Writes a file, creating missing directories. Throws ClusterError on failure. */
 export function writeFile(path: string, content: string): void {
   try {
     makeDirectories(dirname(resolve(path)));

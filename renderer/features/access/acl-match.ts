@@ -12,7 +12,10 @@ export function matchesResource(acl: AclView, { type, name }: Resource): boolean
   return acl.resourceName === name || acl.resourceName === '*';
 }
 
-/** Allowing any of the listed operations also allows the key's operation. Deny entries imply nothing. */
+/**
+ * For each operation, the operations that imply it. For example, allowing Read also allows Describe. Deny entries imply
+ * nothing.
+ */
 const implied: Readonly<Partial<Record<AclView['operation'], readonly AclView['operation'][]>>> = {
   Describe: ['Read', 'Write', 'Delete', 'Alter'],
   DescribeConfigs: ['AlterConfigs'],

@@ -22,7 +22,7 @@
   import { isExternalBroker } from '../../state/actions.ts';
   import { brokerMenu, brokerMenuNotes } from './broker-menu.ts';
 
-  /** Shorter pauses are not noticeable, so they are not shown. */
+  /** The shortest event-loop pause that the card shows. Users would not notice shorter ones. */
   const pauseShownFromMs = 50;
 
   // `controller` is the crown icon's label, or null if this broker is not the controller. It comes from the quorum

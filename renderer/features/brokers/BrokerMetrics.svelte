@@ -24,7 +24,7 @@
   );
   const times = $derived(samples.list.map((sample) => sample.wallMs));
   const spanMs = samplesMax * sampleIntervalMs;
-  /** External clusters are sampled at each poll. */
+  /** The expected interval between samples. An external cluster is sampled once per poll. */
   const everyMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
   const common = $derived({ spanMs, everyMs, syncKey: 'broker', height: 150 });
 </script>

@@ -31,7 +31,7 @@ function cluster(brokers: readonly BrokerView[]): ClusterModel {
   );
 }
 
-test('counts leader moves, leaderless partitions, shrunk ISRs and uncommitted records', () => {
+test('counts the partitions and records that losing a broker would affect', () => {
   expect(blastRadius(cluster([broker(1), broker(2), broker(3)]), 1)).toEqual({
     moved: 1,
     leaderless: 1,
@@ -43,7 +43,7 @@ test('counts leader moves, leaderless partitions, shrunk ISRs and uncommitted re
   });
 });
 
-test('predicts the loss of the majority when one of three voters is already down', () => {
+test('predicts that the quorum loses its majority when one of three voters is already down', () => {
   const model = cluster([broker(1), broker(2, 'killed'), broker(3)]);
   expect(blastRadius(model, 3)).toMatchObject({ losesMajority: true, moved: 1, leaderless: 0 });
 });

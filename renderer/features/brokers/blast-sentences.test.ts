@@ -12,7 +12,7 @@ const nothing: BlastRadius = {
   losesMajority: false,
 };
 
-test('lists only the effects that apply, most severe first', () => {
+test('lists only the effects of a broker loss that apply, most severe first', () => {
   expect(blastSentences(nothing)).toEqual(['No effect on other brokers or clients.']);
   expect(blastSentences({ ...nothing, moved: 1200, leaderless: 1, isController: true })).toEqual([
     'The active controller: another one is elected.',

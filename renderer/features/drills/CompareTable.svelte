@@ -1,4 +1,4 @@
-<!-- Compares the verdicts of two runs, showing only the measures that differ. -->
+<!-- Compares the verdicts of two drill runs, showing only the metrics that differ. -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { measureLabel, measureText } from '../../../main/rehearsal/timeline/measure-words.ts';
@@ -7,7 +7,7 @@
 
   const isAlike = (a: string, b: string): boolean =>
     [one, other].every(({ measures }) => (measures[a] ?? null) === (measures[b] ?? null));
-  /** Skip a per-client measure that equals the overall measure in both runs, as it does with a single client. */
+  /** Skip a per-client metric that equals the overall metric in both runs, as it does with a single client. */
   const isSaidTwice = (name: string): boolean => name.includes('.') && isAlike(name, name.split('.', 1)[0] ?? name);
   const rows = $derived(
     [...new Set([...Object.keys(one.measures), ...Object.keys(other.measures)])]

@@ -1,5 +1,6 @@
 <!--
-  The drill library: a list of all drills, and the selected drill's story, steps, prediction questions and Run button.
+  The drill library: a list of all drills, and the selected drill's description, steps, prediction questions and Run
+  button.
 -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
@@ -43,7 +44,7 @@
   const lastRunOf = (of: string): DrillRunSummary | undefined => runs.find((run) => run.drill === of);
   const lastRun = $derived(drill === undefined ? undefined : lastRunOf(drill.name));
   const problems = $derived(draft?.problems ?? []);
-  /** A file that has never been a valid drill has no story to show, so open it in the editor. */
+  /** A file that has never been a valid drill has no description to show, so open it in the editor. */
   const editing = $derived(router.query('edit') !== '' || drill === undefined);
   let answers = $state.raw<ReadonlyMap<string, string>>(new Map());
   let refusal = $state.raw<Refusal | null>(null);

@@ -157,7 +157,7 @@
     fill-opacity: 0.2;
     stroke: var(--text-3);
   }
-  /* Epochs are identified by the number in the span or its tooltip, not only by color. */
+  /* Each epoch's number appears in its bar or tooltip, so that color is not the only way to tell epochs apart. */
   rect.term {
     fill: color-mix(in srgb, var(--tone) 16%, var(--surface-1));
     stroke: var(--tone);

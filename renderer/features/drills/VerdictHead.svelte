@@ -77,13 +77,13 @@
         ]),
   ]);
   const outage = $derived(longestOutage(verdict));
-  /** Show the drill's lesson only if it passed. An incident has its own report instead. */
+  /** Show the drill's lesson only if the drill passed. An incident has its own report instead. */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
   const timeouts = $derived(timeoutsText(verdict.shortTimeouts));
 </script>
 
 <section aria-label="Verdict" data-testid="verdict">
-  <!-- An incident's own report shows its outcome. -->
+  <!-- Omit the outcome for an incident, because the incident report already shows it. -->
   {#if !verdict.incident}
     <Outcome isWell={verdict.passed} word={verdict.passed ? 'Passed' : 'Failed'} text={verdict.summary} />
   {/if}

@@ -33,7 +33,7 @@ const partition: ElectionRecord = {
 };
 const wait: Gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1142, toMs: 4788 };
 
-it('the phases add up to the longest wait, including a controller election', () => {
+it('the election phases add up to the longest producer wait, including a controller election', () => {
   const outage = longestOutage({ elections: [quorum, partition], gaps: [{ ...wait, toMs: 1500 }, wait] });
   expect(outage?.title).toBe('The longest wait, for writes to payments-0');
   expect(outage?.phases.map(({ name, ms, setting }) => [name, ms, setting])).toEqual([
@@ -47,13 +47,13 @@ it('the phases add up to the longest wait, including a controller election', () 
   expect(outage?.ms).toBe(wait.toMs - 1141);
 });
 
-it('includes time spent waiting before the fault as an earlier phase', () => {
+it('shows the time that a record waited before the fault as a separate phase', () => {
   const outage = longestOutage({ elections: [partition], gaps: [{ ...wait, fromMs: 941 }] });
   expect(outage?.phases[0]).toMatchObject({ name: 'earlier', ms: 200 });
   expect(outage?.ms).toBe(wait.toMs - 941);
 });
 
-it('falls back to the longest election if no election ended the longest wait', () => {
+it('falls back to the longest election if the longest producer wait was not ended by an election', () => {
   const elsewhere = { ...wait, partition: 'payments-1' };
   expect(longestOutage({ elections: [partition], gaps: [elsewhere] })).toMatchObject({
     title: 'From the fault to the first write at the new leader of payments-0',

@@ -56,10 +56,14 @@ export type Outage = { readonly title: string; readonly ms: number; readonly pha
 type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
 
 /**
- * A wait is attributed to a fault if they start within this time. The wait only starts when the next record is sent.
+ * A producer's wait is attributed to a fault if the two start within this interval. They do not start together, because
+ * the wait begins only when the next record is sent.
  */
 const togetherMs = 250;
-/** A record sent less than this long before the fault was simply in flight, so it gets no "earlier" phase. */
+/**
+ * The minimum wait before the fault that is shown as a separate phase. A record sent more recently was simply in
+ * flight.
+ */
 const earlierFromMs = 50;
 
 /**

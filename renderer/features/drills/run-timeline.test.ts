@@ -31,7 +31,7 @@ function aRun(changes: Partial<DrillRunRecord>): DrillRunRecord {
   };
 }
 
-test('a replay hides a same-named topic left by an earlier run until the drill creates its own', () => {
+test("a replay ignores an earlier run's topic of the same name until the drill creates the topic", () => {
   const left = { ...aTopic(topic, 1), topicId: 'of the run before' };
   const replay = new RunReplay(
     aRun({

@@ -20,7 +20,9 @@ export function narrateRun(run: DrillRunRecord): readonly { readonly atMs: numbe
   return [...done, ...happened].sort((one, other) => one.atMs - other.atMs || one.weight - other.weight);
 }
 
-/** Keep a model after every this many deltas, so that seeking only has to apply a few. */
+/**
+ * The number of deltas between saved copies of the cluster model. Seeking applies deltas only from the nearest copy.
+ */
 const checkpointEvery = 40;
 
 export class RunReplay {
@@ -59,7 +61,10 @@ export class RunReplay {
     return { ...model, partitions: new Map([...model.partitions].filter(([topic]) => !leftovers.includes(topic))) };
   }
 
-  /** Returns the times that stepping stops at: the start of every mark and span on the timeline. */
+  /**
+   * Returns the times that the "Previous event" and "Next event" buttons jump to: the start of every mark and span on
+   * the timeline.
+   */
   stops(): readonly number[] {
     const lanes = lanesOf(laneInputOf(this.#run));
     const moments = lanes.flatMap((lane) => [

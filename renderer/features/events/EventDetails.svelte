@@ -1,4 +1,7 @@
-<!-- Details of the selected burst: the description of each event, the event ids, and a link to the cause. -->
+<!--
+  Details of the selected burst (related events shown as one row): each event's description and id, and a link to the
+  cause.
+-->
 <script lang="ts">
   import CornerLeftUp from '@lucide/svelte/icons/corner-left-up';
   import { getModel, getPage } from '../../state/context.ts';

@@ -1,4 +1,7 @@
-<!-- The journal as a list of sentences, newest first. Each burst takes one row, and selecting it shows its details. -->
+<!--
+  The journal as a list of sentences, newest first. A burst of related events takes one row, and selecting it shows its
+  details.
+-->
 <script lang="ts">
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import ListFilter from '@lucide/svelte/icons/list-filter';

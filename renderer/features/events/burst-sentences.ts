@@ -1,4 +1,5 @@
-// Describes a burst in one sentence: the event's own description for a single event, otherwise a summary.
+// Describes a burst of related events in one sentence. A single event keeps its own description, and several are
+// summarized.
 
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import type { Burst } from '../../state/bursts.ts';
@@ -119,7 +120,7 @@ function brokerIds(events: readonly JournalEvent[]): readonly number[] {
   return distinct(events.flatMap(({ entry }) => ('brokerId' in entry ? [entry.brokerId] : [])));
 }
 
-/** Names the events' groups, followed by the singular (`one`) or plural (`many`) verb. */
+/** Returns the names of the consumer groups in the events, followed by the singular (`one`) or plural (`many`) verb. */
 function groups(events: readonly JournalEvent[], one = '', many = one): string {
   const ids = [...new Set(events.flatMap(({ entry }) => ('groupId' in entry ? [entry.groupId] : [])))];
   return (ids.length === 1 ? `Group ${ids[0] ?? ''} ${one}` : `Groups ${listed(ids)} ${many}`).trimEnd();

@@ -26,7 +26,7 @@ describe('filterEvents', () => {
     expect(filterEvents([killed, shrunk], { ...all, text: 'orders-3 killed' })).toEqual([]);
   });
 
-  it('filters by event family and source', () => {
+  it('filters by event category and source', () => {
     expect(filterEvents([killed, shrunk], { ...all, families: new Set(['process'] as const) })).toEqual([killed]);
     expect(filterEvents([killed, shrunk], { ...all, source: 'broker-2' })).toEqual([]);
   });

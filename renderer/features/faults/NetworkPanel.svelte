@@ -39,7 +39,9 @@
   const networkFaults = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
   const conditionAt = $derived((link: Link) => conditionOf(faults, draft, link));
 
-  /** Assume the default of local clusters until a broker reports the actual value. */
+  /**
+   * The cluster's min.insync.replicas. Assume the default of local clusters until a broker reports the actual value.
+   */
   let minInSync = $state(Math.min(2, model.current.brokers.length));
   $effect(() => {
     const broker = model.current.brokers.find((each) => each.process === 'running');

@@ -16,7 +16,7 @@ function after(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof
   return new Map(linksOf(ids).map((link) => [linkKey(link), linkCondition(left, link.from, link.to)]));
 }
 
-test('merges both directions of a link into one fault, and attaches client faults to the broker', () => {
+test("merges both directions of a link into one fault, and assigns a client link's fault to the broker", () => {
   expect(planFaults([], draft([1, 2, cut], [2, 1, cut], [3, 1, cut], ['clients', 2, cut]), ids)).toEqual({
     clear: [],
     add: [

@@ -1,4 +1,5 @@
-// Converts the desired link conditions into faults to add and to clear. Unchanged links keep their conditions.
+// Computes which faults to add and to clear so that each network link gets its desired condition. Other links keep
+// their current condition.
 
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
 import {

@@ -39,7 +39,7 @@ test('predicts no effects when all links work', () => {
   });
 });
 
-test('does not count an added broker as a voter, but counts a dead voter toward the quorum size', () => {
+test('the quorum size includes a dead voter but not an added broker', () => {
   const killed = { ...broker(5), process: 'killed' } as BrokerView;
   const added = { ...broker(6), isAdded: true };
   const nodes = [...[1, 2, 3].map(node), { ...node(6), role: 'observer' }];
@@ -54,7 +54,7 @@ test('does not count an added broker as a voter, but counts a dead voter toward 
   expect(look([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);
 });
 
-test('an isolated controller is replaced and fenced, and its partitions move if another replica is in sync', () => {
+test('predicts that an isolated controller is replaced and fenced, and loses its partitions', () => {
   expect(outlook(preset('Isolate the controller'))).toMatchObject({
     controllers: [2, 3],
     keepsController: false,
@@ -75,7 +75,7 @@ test('without any majority, no leaders change and acks=all writes block', () => 
   expect(outlook(apart)).toMatchObject({ controllers: [], fenced: [], moved: 0, stuck: 2 });
 });
 
-test('a leader that only clients cannot reach causes no election', () => {
+test('predicts no election when a leader is unreachable only for clients', () => {
   const draft = new Map([[linkKey({ from: 'clients', to: 2 }), { ...clearLink, isCut: true }]]);
   expect(outlook(draft)).toMatchObject({ unreachable: 1, moved: 0, keepsController: true });
 });

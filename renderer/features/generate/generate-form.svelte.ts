@@ -21,7 +21,9 @@ export class GenerateForm {
   /** Why a schema is unavailable, and how to retry. */
   problem = $state.raw<{ readonly refusal: Refusal; readonly onretry: () => unknown } | null>(null);
   #isLoading = $state(false);
-  /** The parts whose schema could not be loaded, and for which the user has not chosen another source since. */
+  /**
+   * Whether the key's or the value's schema failed to load. Each flag stays set until the user chooses another source.
+   */
   #failed = $state({ key: false, value: false });
   #value = $state.raw<SchemaWriter | null>(null);
   #keys = $state.raw<SchemaWriter | null>(null);
@@ -52,7 +54,7 @@ export class GenerateForm {
     (this.#failed.value && this.subject === null) || (this.#failed.key && this.key !== 'none'),
   );
 
-  /** Null while a required schema is not loaded. */
+  /** How keys and values will be generated, or null while a required schema is not loaded. */
   readonly plan = $derived.by((): Pick<MessagePlan, 'key' | 'value'> | null => {
     const value: PartPlan | null =
       this.subject === null ? { kind: 'template', template: this.template } : schemaPlan(this.#value, this.message);

@@ -33,8 +33,8 @@
   const active = $derived(group.members.length > 0 ? `${plural(group.members.length, 'member')} active` : null);
   const groupId = $derived(group.groupId);
   /**
-   * A key that triggers a recheck of the Undo button. It ignores the offsets while there are members, since those
-   * commit constantly.
+   * When this string changes, the Undo button rechecks whether an undo is possible. It ignores the offsets while the
+   * group has members, because they commit constantly.
    */
   const committed = $derived(
     group.members.length > 0

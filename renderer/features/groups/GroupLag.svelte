@@ -30,7 +30,7 @@
   );
 
   const spanMs = samplesMax * sampleIntervalMs;
-  /** External clusters are sampled at each poll. */
+  /** The expected interval between samples. An external cluster is sampled once per poll. */
   const everyMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
   const times = $derived(samples.list.map((sample) => sample.wallMs));
   const rows = $derived(partitionRows(group));

@@ -14,7 +14,10 @@
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
   const detail = new Loaded<GroupDetail>();
-  /** A key that changes with the group's membership or state, but not with its offsets. */
+  /**
+   * A string that changes with the group's membership or state, but not with its offsets. The members are reloaded when
+   * it changes.
+   */
   const version = $derived(`${group.groupId} ${group.generation} ${group.state} ${group.members.length}`);
   const groupId = $derived(group.groupId);
   $effect(() => {

@@ -14,7 +14,7 @@
   const groups = $derived(model.current.groups);
   /** Maximum number of partitions shown per group. A caption reports any that are omitted. */
   const partitionsShownMax = 100;
-  /** On a wide screen the groups have their own column, and those with up to this many partitions start expanded. */
+  /** On a wide screen, groups with up to this many partitions start expanded. */
   const openByItselfMax = 12;
   let pageWidth = $state(0);
   const isOpen = (group: GroupView): boolean =>

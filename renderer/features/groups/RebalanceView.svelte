@@ -105,7 +105,7 @@
     min-height: 0;
     background: var(--surface-1);
   }
-  /* Shrink this text before the title. */
+  /* When space is short, shrink this description before the title. */
   p {
     flex: 0 1000 auto;
     min-width: 0;

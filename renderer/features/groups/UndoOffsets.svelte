@@ -28,7 +28,7 @@
     const next = button.nextElementSibling;
     isUndoing = true;
     await actions.undoOffsets(groupId, number);
-    // Reload even after a refusal, which means that the group's state has changed.
+    // Recheck even if the undo was refused, because a refusal means that the group's state has changed.
     await ask();
     isUndoing = false;
     await tick();

@@ -34,7 +34,7 @@
   const running = $derived(feed.isRunning ? feed.run : null);
   let waiting = $state.raw<readonly DeliveryFault[]>([]);
   let starting = $state(false);
-  /** Also true between two queued faults. */
+  /** Whether a drill is running, starting or queued. */
   const busy = $derived(running !== null || starting || waiting.length > 0);
   let refusal = $state.raw<Refusal | null>(null);
   let panelHeight = $state(210);

@@ -1,4 +1,7 @@
-<!-- The computed view of the key-skew lab: the current setup and the fixed one side by side. -->
+<!--
+  The calculated view of the key-skew lab. It compares the current setup with the proposed fix, without running a
+  workload.
+-->
 <script lang="ts">
   import { loadOf, partitionsOf, findSufficientConsumers } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
@@ -18,13 +21,16 @@
   const query = (name: string): string => router.query(name);
   const setup = $derived(readSetup(query, kept.keyList));
   const streamText = $derived(JSON.stringify(setup.stream));
-  // Depend on the serialized stream, so that keys are rehashed only when the stream changes.
+  // Depend on the stream's settings as a JSON string, so that keys are rehashed only when a setting changes.
   const keys = $derived(keysOf(JSON.parse(streamText) as typeof setup.stream));
   const cured = $derived(readFixLayout(query, setup.layout));
   const before = $derived(loadOf(setup, keys));
   const after = $derived(loadOf(setup, keys, cured));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
-  /** Splitting keys breaks their ordering, so suggest adding consumers when that alone would be enough. */
+  /**
+   * Splitting a hot key across partitions breaks its ordering, so suggest adding consumers when that alone would be
+   * enough.
+   */
   const cheaper = $derived.by(() => {
     const cure =
       cured.keying.kind === 'composite'

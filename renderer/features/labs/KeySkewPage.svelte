@@ -1,4 +1,4 @@
-<!-- The key-skew lab's page. It switches between the computed view and a live run on the current cluster. -->
+<!-- The key-skew lab's page. It switches between the calculated view and a live run on the current cluster. -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { onMount } from 'svelte';
@@ -17,7 +17,7 @@
 
   const { cluster, kept, router } = getPage();
   const model = getModel();
-  /** The computed view works with any cluster, but a live run needs a local one. */
+  /** The calculated view works with any cluster, but a live run needs a local one. */
   const isElsewhere = $derived(model.current.facts.external !== null);
   const feed = new KeyLabFeed(cluster.bridge);
   onMount(() => feed.follow());

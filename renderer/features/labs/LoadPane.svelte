@@ -1,4 +1,4 @@
-<!-- One side of the key-skew comparison: a layout's fields, metrics, diagram and summary. -->
+<!-- One of the two panes of the key-skew comparison. It shows a layout's settings, metrics, diagram and summary. -->
 <script lang="ts">
   import type { KeyLabSetup, Layout } from '../../../main/contract/lab-views.ts';
   import type { Snippet } from 'svelte';

@@ -13,7 +13,7 @@ const setup: KeyLabSetup = {
 };
 const load = loadOf(setup, keysOf(setup.stream));
 
-test("stacks the keys vertically, and fills the hottest partition's row with its bands", () => {
+test("stacks the keys vertically, and scales the bands to fill the busiest partition's row", () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));
   const { keys, bands, height, rowHeight } = layoutFlow(load.flows, 4, most);
   expect(keys.map(({ key }) => key)).toEqual(['shoes', null]);
@@ -28,7 +28,7 @@ test("stacks the keys vertically, and fills the hottest partition's row with its
   expect(low - high).toBeCloseTo(rowHeight - 3, 0);
 });
 
-test('converts computed and measured loads to the same shape', () => {
+test('calculated and measured loads produce the same diagram structure', () => {
   const computed = computedLoad(setup, load);
   expect(computed.members.map(({ name, row, rows }) => [name, row, rows])).toEqual([
     ['worker-1', 0, 2],

@@ -85,7 +85,7 @@ export type FlowLayout = {
   readonly bands: readonly Band[];
 };
 
-/** Target height of the diagram when less space, or none, is given. */
+/** The diagram's target height in pixels if the available height is smaller or unknown. */
 const heightLeast = 312;
 const rowHeightLeast = 14;
 const rowHeightMost = 48;

@@ -37,7 +37,10 @@ export function readStreamKind(query: Query): StreamKind {
   return streamKinds.find((kind) => kind === query('stream')) ?? 'hot';
 }
 
-/** `list` holds the user's own keys, which are too long to store in the URL. */
+/**
+ * Reads the lab's setup from the URL parameters. `list` holds the user's own keys, which are too long to store in the
+ * URL.
+ */
 export function readSetup(query: Query, list: string): KeyLabSetup {
   return {
     stream: readStream(query, list),
@@ -69,7 +72,10 @@ function readStream(query: Query, list: string): KeyStream {
 
 export const keyingKinds = ['composite', 'plain', 'none'] as const;
 
-/** Reads the layout of the fix. Partition and consumer counts default to the current ones, and keying to composite. */
+/**
+ * Reads the proposed fix from the URL parameters. By default, it keeps the current partition and consumer counts and
+ * uses a composite key.
+ */
 export function readFixLayout(query: Query, { partitions, members }: Layout): Layout {
   const kind = keyingKinds.find((each) => each === query('keying')) ?? 'composite';
   const keying: Keying = kind === 'composite' ? { kind, suffixes: readNumber(query, 'suffixes') } : { kind };

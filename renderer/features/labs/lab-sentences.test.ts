@@ -24,7 +24,7 @@ test('loadSentence reports how fast an overloaded consumer falls behind', () => 
   );
 });
 
-test('describes the drawback of each kind of fix', () => {
+test('describeDrawbacks explains the cost of each fix for key skew', () => {
   const { layout } = setup;
   expect(describeDrawbacks(setup, keys, layout)).toBeNull();
   expect(describeDrawbacks(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
@@ -50,7 +50,7 @@ test('suggests more consumers instead of split keys if one consumer can handle t
   expect(findSufficientConsumers(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
 });
 
-test('runSentence reports whether the lag drained, and omits that when there was hardly any lag', () => {
+test('runSentence reports whether the lag drained, unless there was hardly any lag', () => {
   const run: KeyLabRunView = {
     state: 'running',
     topic: 'lab',

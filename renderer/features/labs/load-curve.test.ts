@@ -17,7 +17,7 @@ test('the area between the curve and an even distribution is half the Gini coeff
   expect(1 - 2 * below).toBeCloseTo(skewOf(shares).gini);
 });
 
-test('busiestHalf counts the fewest partitions that hold half of the records', () => {
+test('partitionsHoldingHalfTheLoad counts the fewest partitions that hold half of the records', () => {
   expect(busiestHalf(rankedLoads(loads(0.6, 0.2, 0.1, 0.1))).count).toBe(1);
   expect(busiestHalf(rankedLoads(loads(0.25, 0.25, 0.25, 0.25))).count).toBe(2);
 });

@@ -17,6 +17,6 @@ test('a tombstone has a null value and the key of an earlier update', () => {
   expect(tombstoneOf(23).value).toBeNull();
 });
 
-test("the lab's topics count as lab topics, which sort after user topics", () => {
+test("the lab's topics sort after user topics", () => {
   expect(cleanupScenarios.filter(({ topic }) => !isRehearsalResource(topic))).toEqual([]);
 });

@@ -35,7 +35,8 @@
   const shape = $derived(matrixShape(model.current.topics, model.current.partitions));
   const filtered = $derived(condition !== 'all');
   const rows = $derived.by(() => {
-    // Without a health condition the rows depend only on `shape`, which avoids rebuilding 10,000 rows on every delta.
+    // Without a health filter, the rows change only when topics, partition counts or replication factors do. Depending
+    // only on `shape` avoids rebuilding 10,000 rows on every cluster update.
     void shape;
     const source = filtered ? model.current : untrack(() => model.current);
     return matrixRows(source.topics, source.partitions, {
@@ -46,7 +47,7 @@
     });
   });
 
-  /** Wide enough for a status word, a six-digit offset and the replica's lag. */
+  /** The width of a broker column in pixels. It fits a status label, a six-digit offset and the replica's lag. */
   const brokerWidth = 160;
   const cardsHeight = 106;
   const headHeight = cardsHeight + 26;
@@ -54,8 +55,8 @@
   let scroller = $state<HTMLElement>();
   let grid = $state<HTMLElement>();
   let scrollTop = $state(0);
-  // As in DataTable: first render the rows that are certainly visible, the rest before the paint, and the overscan
-  // later.
+  // An initial estimate that covers only the rows that are certainly visible, as in DataTable. The other visible rows
+  // are added before the first paint, and the overscan rows later.
   let viewHeight = $state(innerHeight * 0.5);
   let beyond = $state(0);
   $effect(() => deferRendering(() => (beyond = overscanRows)));

@@ -12,7 +12,7 @@
   const condition = $derived(parseHealthFilter(router.query('show')));
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
-  /** Whether internal topics were excluded. A health condition includes them even while they are hidden. */
+  /** Whether internal topics were excluded. A health filter includes them even while they are hidden. */
   const leavesOut = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
   const lookedAt = $derived(
     model.current.topics

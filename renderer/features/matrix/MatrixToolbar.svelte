@@ -29,7 +29,8 @@
       underReplicated += summary.underReplicated;
       offline += summary.offline;
     }
-    // The unhealthy counts include hidden internal topics. If they exceed the visible count, also show the total.
+    // The under-replicated and offline counts include hidden internal topics, so they can exceed the count for "All".
+    // In that case, show the total as well.
     const isLess = shown < Math.max(underReplicated, offline);
     return [
       { value: 'all', label: 'All', count: formatCount(shown) + (isLess ? ` of ${formatCount(all)}` : '') },

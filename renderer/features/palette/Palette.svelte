@@ -10,7 +10,8 @@
   import { searchCommands } from './search-commands.ts';
 
   const page = getPage();
-  // Freeze the model when the palette opens. If the list changed under the pointer, the wrong command could run.
+  // Take a snapshot of the cluster model when the palette opens. If the list changed under the pointer, the wrong
+  // command could run.
   const model = $derived(page.screen.paletteOpen ? untrack(() => page.cluster.model) : null);
   let typed = $state('');
   const named = $derived(model === null ? null : narrowModel(model, typed, topicCommandsMax));

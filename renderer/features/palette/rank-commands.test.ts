@@ -32,11 +32,11 @@ test.each([
   ['kill customer-911', 'Kill leader of customer-911'],
   ['delete', 'Delete…'],
   ['Delete…', 'Delete…'],
-])('"%s" selects "%s"', (typed, label) => {
+])('typing "%s" selects the command "%s"', (typed, label) => {
   expect(labelsFor(typed)[0]).toBe(label);
 });
 
-test('without text every command is listed, in the order of the groups', () => {
+test('lists every command in group order when no text is typed', () => {
   const groups = rankCommands(commands, ' ', () => 0).map(([group, found]) => `${group} ${found.length}`);
   expect(groups).toEqual(['This screen 1', 'Brokers 3', 'Topics 1', 'Search 1']);
 });

@@ -3,12 +3,18 @@
 
 import { type Command, commandGroups } from './command.ts';
 
-/** The first words of the labels of destructive commands. Labels are used because screen buttons have nothing else. */
+/**
+ * The first words of the labels of destructive commands. Commands are classified by label, because those generated from
+ * a screen's buttons carry no other information.
+ */
 const destructiveVerbs: ReadonlySet<string> = new Set(
   'abort cancel close cut delete disconnect elect freeze kill move power remove restart slow stop'.split(' '),
 );
 
-/** Scores are in tiers: 1 to 2 if every typed word occurs, then the message search, then fuzzy matches. */
+/**
+ * The lowest score of a command that contains every typed word. Such commands score from 1 to 2 and rank first,
+ * followed by the message search and then by fuzzy matches.
+ */
 const wordMatchScore = 1;
 const searchScore = 0.5;
 const fuzzyScoreMax = 0.4;

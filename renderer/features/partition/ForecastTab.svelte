@@ -30,7 +30,7 @@
 
   type Props = {
     view: PartitionView;
-    /** Refreshes periodically, for the lab, where the user waits for a cleanup to happen. */
+    /** If true, the forecast refreshes periodically. The lab uses this while the user waits for a cleanup. */
     isFollowed?: boolean;
   };
   const { view, isFollowed = false }: Props = $props();
@@ -120,7 +120,7 @@
   const refusal = $derived(listed.refusal ?? configured.refusal ?? preview.refusal);
   /** The forecast needs both the configs and the segment list. */
   const isKnown = $derived(configured.value !== null && listed.value !== null);
-  /** For a topic that is not compacted, the same values are labeled as what compaction would do. */
+  /** Whether the topic is compacted. If it is not, the compaction numbers are labeled as hypothetical. */
   const isCompacted = $derived(configured.value === null || configs.compacts);
   const tiles = $derived<readonly Tile[]>([
     {

@@ -67,8 +67,8 @@ export function offsetCount({ baseOffset, nextBaseOffset, logBytes }: SegmentVie
 export type DeletionTotals = { readonly segments: number; readonly bytes: number; readonly records: number };
 
 /**
- * Totals the segments that will be deleted by `atMs` if nothing more is written. Deletion stops at the first retained
- * one.
+ * Totals the segments that retention will delete by `atMs` if nothing more is written. Deletion stops at the first
+ * segment that must be kept.
  */
 export function forecastDeletions(fates: readonly SegmentRetention[], atMs: number, endOffset: number): DeletionTotals {
   let totals: DeletionTotals = { segments: 0, bytes: 0, records: 0 };

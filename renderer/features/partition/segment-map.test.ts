@@ -21,7 +21,7 @@ test("interpolates a time index entry's position between offset index entries", 
   expect(shareOfOffset(1, [], { ...segment, logBytes: 0 })).toBe(0);
 });
 
-test('limits the number of lines for a large index and keeps the last entry', () => {
+test('limits the number of lines drawn for a large index, and always draws the last entry', () => {
   const many = Array.from({ length: 5000 }, (_, index) => ({ offset: 100 + index, position: index }));
   const pointers = offsetPointers(many, 5000);
   expect(pointers.length).toBeLessThanOrEqual(121);

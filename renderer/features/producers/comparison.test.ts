@@ -32,7 +32,7 @@ const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult
   },
 });
 
-it('marks a best value only if the presets differ, and never in a row that counts harm', () => {
+it('marks a best value only if the presets differ, and never for lost records', () => {
   const [rate, p50] = measuredRows;
   const results = [result('a', 10), result('b', 20)];
   expect(rate && bestPresets(rate, results)).toEqual(new Set(['b']));
@@ -41,7 +41,7 @@ it('marks a best value only if the presets differ, and never in a row that count
   expect(lost && bestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
-it('marks a best preset only if no other round came close, and reports a noisy machine', () => {
+it('marks a best preset only if it leads in every round, and warns when rounds vary too much', () => {
   const [rate] = measuredRows;
   const measured = (preset: string, ...rates: number[]): TrialResult => ({
     ...result(preset, rates[1] ?? 0),
@@ -62,7 +62,7 @@ it('a single lost record gives the verdict "lost"', () => {
   expect(verdictOf(result('a', 1), true)?.tone).toBe('ok');
 });
 
-it('an unsafe preset that lost nothing is reported as safe only by chance', () => {
+it('reports that an unsafe preset lost no records only by chance', () => {
   expect(verdictOf(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',

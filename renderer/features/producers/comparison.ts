@@ -145,7 +145,7 @@ export function rangeOf({ ofRound }: MeasuredRow, { rounds }: TrialResult): Rang
 
 /** If a preset's rounds spread by more than this fraction of their median, machine noise dominates the result. */
 const spreadMax = 0.35;
-/** A lead smaller than this fraction may be due to chance. */
+/** The minimum relative advantage that makes a preset the best. A smaller one may be due to chance. */
 const leadMin = 0.1;
 
 /** Returns a warning if the machine was too busy for a reliable comparison, otherwise null. */

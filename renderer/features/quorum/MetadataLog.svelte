@@ -39,7 +39,7 @@
         facts = rest;
         refusal = null;
         if (fresh.length === 0) return;
-        // Two requests can overlap if one was slow, so skip the known entries.
+        // Skip entries that are already listed. After a slow request, two responses can contain the same entries.
         const newest: number = after ?? -1;
         entries = [...entries, ...fresh.filter((entry) => entry.offset > newest)].slice(-entriesMax);
         after = entries.at(-1)?.offset ?? null;

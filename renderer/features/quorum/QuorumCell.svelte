@@ -22,7 +22,7 @@
   const deadlineMs = $derived(
     silent || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.extrapolatedMs),
   );
-  // A follower's timeout resets with every fetch, so show the countdown only when there is no running leader.
+  // A follower's election timeout resets with every fetch, so show the countdown only when there is no running leader.
   const pressing = $derived.by(() => {
     const { leaderId } = model.current.facts.quorum;
     const leader = model.current.brokers.find((broker) => broker.id === leaderId);

@@ -13,7 +13,7 @@ const journal = (...entries: [number, `broker-${number}`, JournalEntry][]): Jour
     entry,
   }));
 
-it("groups an election's messages with its winner and duration, and separates a later election", () => {
+it('groups the messages of one election and reports its winner and duration', () => {
   const elections = electionsOf(
     journal(
       [100, 'broker-2', { kind: 'quorum.prospective', epoch: 4, reason: 'nothing heard' }],
@@ -59,7 +59,7 @@ it('separates two elections after a quiet period', () => {
   ]);
 });
 
-it('ignores a node that only rediscovers the leader, and reports the leader as kept after a failed pre-vote', () => {
+it('does not count rediscovering the leader as an election, and keeps the leader after a failed pre-vote', () => {
   const elections = electionsOf(
     journal(
       [100, 'broker-2', { kind: 'quorum.following', epoch: 5, leader: 1 }],

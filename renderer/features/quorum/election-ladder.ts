@@ -70,8 +70,9 @@ export function electionsOf(events: readonly JournalEvent[]): readonly Election[
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
     if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
-    // A node that follows a leader in the starting epoch, or in one already won, has found the old leader. In any other
-    // epoch it follows a new leader whose election is missing from the journal.
+    // A node has only rediscovered the existing leader if it follows in the epoch in which the election began, or in an
+    // epoch whose winner is known. In any other epoch, it follows a new leader whose election is missing from the
+    // journal.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (stands) current.followed = null;
@@ -92,7 +93,10 @@ export function electionsOf(events: readonly JournalEvent[]): readonly Election[
     .toReversed();
 }
 
-/** Whether an event is part of the election that ended in `epoch`. Late vote responses still are. */
+/**
+ * Whether an event belongs to the election that ended in `epoch`. This includes vote responses that arrive after the
+ * winner is known.
+ */
 function belongs({ entry }: JournalEvent, epoch: number): boolean {
   return 'epoch' in entry && entry.epoch <= epoch;
 }

@@ -50,8 +50,8 @@
   let sinceId = $state<string | null>(null);
   const since = $derived(faults.find(({ id }) => id === sinceId) ?? (sinceId === 'all' ? null : (faults[0] ?? null)));
   /**
-   * Stay slightly behind, because the latest requests may not be reported yet. Advance in steps, since every change
-   * rescans all requests.
+   * The end of the time range. It lags slightly, because brokers may not have reported the latest requests yet. It
+   * advances in steps, because every change rescans all requests.
    */
   const nowMs = $derived(Math.floor((cluster.engineNowMs - reportDelayMs) / pushMs) * pushMs);
   const fromMs = $derived(since !== null ? timeOf(since) : Math.min(firstMs, nowMs - spanMsMin));
@@ -297,7 +297,7 @@
     min-width: 1px;
     background: var(--accent);
   }
-  /* Make failures taller, so that they do not differ by color alone. */
+  /* Draw failures taller than successes, so that color is not the only difference. */
   i.failed {
     inset-block: 0;
     min-width: 3px;

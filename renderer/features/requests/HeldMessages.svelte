@@ -1,6 +1,7 @@
 <!--
-  Shows pending holds and held messages, with their content, the sender's timeout and the events that followed. The
-  user releases or drops a message here. The last one stays visible until it is closed, because its effects come later.
+  Shows pending holds (faults that intercept one protocol message) and the messages they have caught, with their
+  content, the sender's timeout and the events that followed. The user releases or drops a message here. The last
+  message stays visible until the user closes it, because its effects appear later.
 -->
 <script lang="ts">
   import { describeHeld, describeHoldTarget } from '../../../main/core/fault-text.ts';

@@ -51,7 +51,7 @@ test('lists the steps from the first failure to the first success, merging repea
   expect(findOutage(throughElection.slice(0, 6), 1000, 1500)?.toMs).toBeNull();
 });
 
-test('lanes draw a failure over overlapping successes, and extend an in-flight request to the end', () => {
+test('the timeline draws failures on top of successes, and extends an in-flight request to its end', () => {
   const requests = [request(1, 0, { errors: [notLeader] }), request(2, 0), request(3, 900, { state: 'under way' })];
   const [work] = conduct(requests, { fromMs: 0, toMs: 1000 }).lanes;
   expect(work?.name).toBe('Produce');
@@ -61,7 +61,7 @@ test('lanes draw a failure over overlapping successes, and extend an in-flight r
   ]);
 });
 
-test('treats the silence of a busy client as an outage, since a dead broker reports no error', () => {
+test("counts a gap in a busy client's requests as an outage, because a dead broker reports no errors", () => {
   const busy = Array.from({ length: 30 }, (_, index) => request(index, index * 20 + (index < 10 ? 0 : 900)));
   const asks = request(99, 700, { api: 'Metadata', brokerId: 2, subject: '' });
   const requests = [...busy.slice(0, 10), asks, ...busy.slice(10)];

@@ -4,7 +4,7 @@ import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 
 export type HoldEffect = {
   readonly says: string;
-  /** The broker config that limits the wait, or null if only the client's own timeout applies, or none. */
+  /** The broker config that limits the sender's wait, or null if no broker config does. */
   readonly limit: string | null;
 };
 

@@ -7,8 +7,8 @@
 
   type Props = { subject: string | null; level: string | null; own?: SubjectView | undefined; onchanged: () => void };
   /**
-   * `level` is the effective level, or null if the registry does not reveal it. `own` holds the subject's settings once
-   * they are loaded.
+   * `level` is the effective compatibility level, or null if the registry does not reveal it. `own` holds the subject's
+   * own settings once they are loaded.
    */
   const { subject, level, own, onchanged }: Props = $props();
   const { cluster, notices } = getPage();
@@ -27,7 +27,9 @@
     return levelRemovedText(named, rows[0] ?? null);
   }
 
-  /** A single arrow key can change the level, so the notice offers an undo. */
+  /**
+   * Sets the compatibility level. A single arrow key press can trigger this by accident, so the notice offers an undo.
+   */
   async function set(chosen: string, before: string): Promise<boolean> {
     const named = compatibilityLevels.find((each) => each === chosen) ?? null;
     const what = subject ?? 'The default level';

@@ -95,7 +95,8 @@
       label: 'Compatibility',
       width: 190,
       text: (row) => levelText(row, list.value?.level ?? null),
-      // Sort by level only if all levels are known. For some registries, they are loaded only for visible rows.
+      // Allow sorting by compatibility level only if every subject's level is known. For some registries, levels are
+      // loaded only for visible rows.
       ...(subjects.every(({ level }) => level !== undefined)
         ? { sortBy: ({ level, builtInLevel }: SubjectView) => level ?? builtInLevel ?? list.value?.level ?? '' }
         : {}),

@@ -37,7 +37,7 @@ test('requests only the visible subjects out of thousands, once each', async () 
   });
 });
 
-test('does not request rows that the list already provides in full', async () => {
+test('requests no details for subjects that the subject list already describes in full', async () => {
   const ask = vi.fn();
   new SubjectRows(ask).setVisible([{ subject: 'a', latest, level: null }]);
   await vi.runAllTimersAsync();

@@ -62,7 +62,7 @@ it('mentions min.insync.replicas for acks=all, but not for acks=1', () => {
   }
 });
 
-it('an unsafe preset stays unsafe in Go, where idempotence is the default', () => {
+it('the Go snippet for an unsafe preset disables idempotence, which franz-go enables by default', () => {
   const unsafe = {
     ...subject,
     preset: preset({ ...settings, acks: '1', 'enable.idempotence': 'false', retries: '0' }),

@@ -10,13 +10,13 @@
 
   let section = $state<HTMLElement>();
 
-  /** Releases the hold only if neither the pointer nor keyboard focus is still inside the list. */
+  /** Resumes the automatic dismissal of notices, unless the pointer or keyboard focus is still inside the list. */
   function leave({ relatedTarget }: MouseEvent | FocusEvent): void {
     const isInside = relatedTarget instanceof Node && section?.contains(relatedTarget) === true;
     notices.hold(isInside || section?.matches(':hover, :has(:focus-visible)') === true);
   }
 
-  /** A removed button fires no pointer-leave event, so release the hold explicitly. */
+  /** A removed button fires no pointer-leave event, so resume automatic dismissal explicitly. */
   function dismiss(id: number): void {
     notices.dismiss(id);
     notices.hold(false);

@@ -20,7 +20,8 @@
   let refusal = $state.raw<Refusal | null>(null);
   $effect(() => {
     if (!open) return;
-    // Only opening resets the form. `count` is read from a topic view that is replaced after every leader change.
+    // Reset the form only when the dialog opens. `count` is untracked, because it comes from a topic view that is
+    // replaced after every leader change.
     wanted = untrack(() => count) + 1;
     refusal = null;
   });

@@ -118,7 +118,8 @@
       kind: 'action',
       label: 'Delete topic…',
       danger: true,
-      // Deleting the registry's topic is the only way to reset a registry, or to repair a wrong partition count.
+      // Internal topics cannot be deleted, except the schema registry's topic. Deleting it is the only way to reset the
+      // registry or to repair a wrong partition count.
       blocked: view?.internal && topic !== schemasTopic ? 'internal' : null,
       run: () => (screen.topicsToDelete = [topic]),
     },

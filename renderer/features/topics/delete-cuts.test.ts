@@ -15,7 +15,7 @@ test("clamps the offset to each partition's log start offset and high watermark"
   expect(recordsBefore(deletionOffsets(partitions, null), partitions)).toBe(140);
 });
 
-test('does not count records that were written after the time lookup', () => {
+test('deleting up to a time keeps records that were written after the offsets were looked up', () => {
   const cuts = deletionOffsetsAtTime(partitions, [
     { partition: 0, offset: 40 },
     { partition: 1, offset: -1 },
@@ -25,6 +25,6 @@ test('does not count records that were written after the time lookup', () => {
   expect(recordsBefore(cuts, later)).toBe(80);
 });
 
-test('skips a partition that is missing from the time lookup', () => {
+test('deleting up to a time skips a partition whose offset was not found', () => {
   expect(deletionOffsetsAtTime(partitions, [{ partition: 0, offset: 40 }])).toEqual([{ partition: 0, offset: 40 }]);
 });

@@ -17,9 +17,9 @@ export function deletionOffsets(
 }
 
 /**
- * Converts the result of a time lookup to cuts. `found` has each partition's first offset at or after the time, or −1
- * if all its records are older. `partitions` must be the state at the time of the lookup, so that later records are
- * kept. Partitions missing from `found` are left alone.
+ * Returns the offset to delete up to in each partition, from the result of a lookup by timestamp. `found` has each
+ * partition's first offset at or after the timestamp, or −1 if all its records are older. `partitions` must be the
+ * state at the time of the lookup, so that later records are kept. Partitions missing from `found` are skipped.
  */
 export function deletionOffsetsAtTime(
   partitions: readonly PartitionView[],

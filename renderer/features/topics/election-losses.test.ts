@@ -8,7 +8,7 @@ const loss = (logEndOffset: number | null, lastEndOffset: number | null) => ({
   lastEndOffset,
 });
 
-test('never reports an unknown loss as no loss', () => {
+test('an unknown number of lost records is never shown as zero', () => {
   expect(lossText(loss(1000, 27_000))).toBe('26,000 records');
   expect(lossText(loss(1000, 1000))).toBe('nothing');
   expect(lossText(loss(null, 1000))).toBe('not known');

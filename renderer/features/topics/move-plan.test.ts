@@ -15,7 +15,7 @@ const none: MovePlan = new Map();
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, rack: null, process, registration: 'active' }) as BrokerView;
 
-test('toggles replicas, never removes the last one, and drops unchanged partitions from the plan', () => {
+test('toggling replicas keeps at least one, and leaves unchanged partitions out of the plan', () => {
   const added = toggleReplica(none, partition, 3);
   expect(targetReplicas(added, partition)).toEqual([1, 2, 3]);
   expect(toggleReplica(added, partition, 3).size).toBe(0);

@@ -22,7 +22,7 @@ const partition = (number: number, change: Partial<PartitionView>): PartitionVie
   ...change,
 });
 
-test("sums a topic's partitions and marks incomplete sums as lower bounds", () => {
+test("sums a topic's records and bytes over its partitions, and marks incomplete sums as lower bounds", () => {
   const rows = new TopicRows();
   const list = [partition(0, {}), partition(1, { leader: -1, inSyncReplicas: [2], logEndOffset: null })];
   const partitions = new Map([['orders', list]]);

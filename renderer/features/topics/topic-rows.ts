@@ -19,7 +19,7 @@ export type TopicRow = {
   /** Size of the leaders' logs, and of all replicas together. */
   readonly leaderBytes: number | null;
   readonly bytes: number | null;
-  /** The sums that omit partitions or replicas with unknown values. */
+  /** The names of the totals that are incomplete, because a partition or replica has an unknown value. */
   readonly partial: ReadonlySet<TopicSum>;
   readonly messagesIn: RateSum;
   readonly underReplicated: number;

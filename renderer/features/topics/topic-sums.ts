@@ -1,4 +1,5 @@
-// Formats a topic's sums. `≈` marks an estimate from offsets, and `≥` a sum with unknown parts.
+// Formats a topic's total records or bytes. `≈` marks an estimate from offsets, and `≥` a total that omits unknown
+// values.
 
 import type { TopicRow, TopicSum } from './topic-rows.ts';
 import { formatBytes, formatCount, formatEstimate } from '../../text/format.ts';

@@ -17,7 +17,10 @@
   let { open = $bindable() }: { open: boolean } = $props();
   const { cluster, notices } = getPage();
   const minuteMs = 60_000;
-  /** The default of `kafka-transactions find-hanging`, which is the default maximum transaction timeout. */
+  /**
+   * The minimum age of a hanging transaction. As in `kafka-transactions find-hanging`, it defaults to Kafka's default
+   * maximum transaction timeout.
+   */
   let minutes = $state(15);
   const found = new Loaded<HangingSearch>();
   const ask = (): Promise<void> =>

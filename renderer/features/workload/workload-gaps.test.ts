@@ -6,13 +6,13 @@ const { workload } = aView();
 const recovered = (sequence: number, atMs: number, unavailableMs: number) =>
   anEvent(sequence, atMs, { kind: 'client.recovered', client: 'producer', unavailableMs }, 'workload');
 
-test("takes a finished gap's end and duration from the journal", () => {
+test('reads the end and duration of a finished write outage from the journal', () => {
   expect(gapsSince([recovered(0, 1_000, 10), recovered(1, 5_000, 1_200)], workload, 6_000, 2_000)).toEqual([
     { fromMs: 3_800, untilMs: 5_000 },
   ]);
 });
 
-test('takes the ongoing gap from the workload', () => {
+test("reads an ongoing write outage from the workload's status", () => {
   expect(gapsSince([], { ...workload, unavailableForMs: 300 }, 6_000, 0)).toEqual([{ fromMs: 5_700, untilMs: null }]);
 });
 

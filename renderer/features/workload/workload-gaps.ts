@@ -1,5 +1,6 @@
-// Finds the periods without an acknowledged write, for the chart and its totals. Finished gaps come from the journal,
-// so that the chart, the event list and the narrator agree. Only the ongoing gap comes from the workload.
+// Finds the periods without an acknowledged write, for the chart and its totals. Finished periods come from the
+// journal, so that the chart, the event list and the status banner agree. Only an ongoing period comes from the
+// workload's status.
 
 import type { JournalEvent, WorkloadView } from '../../../main/contract/views.ts';
 import { FaultFinder, timeOf } from '../../state/bursts.ts';

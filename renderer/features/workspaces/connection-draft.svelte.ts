@@ -77,7 +77,7 @@ export class ConnectionDraft {
       readOnly: this.readOnly,
     };
   });
-  /** The saved secrets that still apply. They are valid only for the addresses that they were saved for. */
+  /** The saved secrets that still apply. A secret is valid only for the addresses that it was saved for. */
   readonly kept = $derived.by(() =>
     this.before !== null && leadsToSameAddresses(this.before, this.settings) ? this.saved : [],
   );

@@ -66,7 +66,7 @@ export class RegistryDraft {
     ...(this.joined !== null || this.password === '' ? {} : { registryPassword: this.password }),
     ...(this.joined !== null || this.privateKey.trim() === '' ? {} : { registryKey: this.privateKey }),
   });
-  /** The saved secrets that still apply. They are valid only for the addresses that they were saved for. */
+  /** The saved secrets that still apply. A secret is valid only for the addresses that it was saved for. */
   readonly kept = $derived.by(() =>
     this.#before && this.settings && leadsToSameRegistry(this.#before, this.settings) ? this.#saved : [],
   );
@@ -86,7 +86,10 @@ export class RegistryDraft {
     if (before !== undefined) this.#fill(before);
   }
 
-  /** Whether the registry still has the name that it had when the form opened, so other connections may share it. */
+  /**
+   * Whether the registry's name is unchanged since the form opened. If so, other connections may be sharing the
+   * registry.
+   */
   get isShared(): boolean {
     return this.name !== '' && this.name === this.#before?.name;
   }
