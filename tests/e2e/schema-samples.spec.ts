@@ -1,4 +1,4 @@
-// Produces with schemas that have references, and with one that cannot be used.
+// Produces with schemas that have references and with one that cannot be used, and reads formats without a schema.
 
 import { expect, test, type Locator } from '@playwright/test';
 import { schemaFixture } from '../../main/serde/schemas/schema-fixtures.test-data.ts';
@@ -71,6 +71,35 @@ test('writes by schemas with references, and without a schema only after confirm
     await expect(dialog.getByText('unusable-value can’t be used')).toBeVisible();
     await button('Start').click();
     await expect(dialog.getByText('Nothing was written')).toBeVisible();
+  } finally {
+    await cluster.down();
+  }
+});
+
+test('shows and filters MessagePack, CBOR and JSON in Glue’s framing', async ({ page }) => {
+  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1');
+  try {
+    const kafka = kafkaFor(cluster.ready.bootstrap);
+    await createTopic(kafka, 'packs', 1, 1);
+    const values = {
+      msgpack: '82a463697479a44f736c6fa16e05',
+      cbor: 'a26463697479644f736c6f616e05',
+      glue: `0300${'ab'.repeat(16)}${Buffer.from('{"city":"Oslo","n":5}').toString('hex')}`,
+      other: '81a16101',
+    };
+    const producer = kafka.producer();
+    await producer.connect();
+    const messages = Object.entries(values).map(([key, hex]) => ({ key, value: Buffer.from(hex, 'hex') }));
+    await producer.send({ topic: 'packs', messages });
+    await producer.disconnect();
+
+    await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/packs`);
+    await expect(page.getByRole('row', { name: '{"a":1}' })).toBeVisible();
+    const filter = page.getByRole('combobox', { name: 'Filter expression' });
+    await filter.fill('value.city == "Oslo" and value.n > 4');
+    await filter.press('Enter');
+    await expect(page.getByRole('row', { name: '{"a":1}' })).toBeHidden();
+    await expect(page.getByRole('row', { name: '{"city":"Oslo","n":5}' })).toHaveCount(3);
   } finally {
     await cluster.down();
   }

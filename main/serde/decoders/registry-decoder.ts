@@ -3,6 +3,7 @@
 
 import { hexOf } from '../../core/bytes.ts';
 import { decode, type Decoded, framingBytes } from './decoders.ts';
+import { guessWindowedKey } from './format-decoders.ts';
 import { type Decoder, decoderOf } from './schema-decoders.ts';
 
 export type RecordPart = 'key' | 'value';
@@ -106,7 +107,9 @@ export function decodeFramed(framed: FramedPart, lookup: SchemaLookup): Decoded 
     if (decoded.problem === null) return { ...decoded, guess: `${foreign}, and the 8 bytes may be a long instead` };
   }
   if (decoded.problem === null) return decoded;
-  return asHex(bytes, `schema ${schema.id} (${schema.subject}) can’t read it: ${decoded.problem}`);
+  const decodeKey = (key: Uint8Array): Decoded => decodeWithSchema(schema, withHeaderFraming(key, header));
+  const windowed = part === 'key' ? guessWindowedKey(bytes, decodeKey) : null;
+  return windowed ?? asHex(bytes, `schema ${schema.id} (${schema.subject}) can’t read it: ${decoded.problem}`);
 }
 
 /** `bytes` must include the framing. */

@@ -13,7 +13,9 @@ import { jsonDocument } from '../schemas/json/json-document.ts';
 import { MessageTypes } from '../schemas/protobuf/message-types.ts';
 import { readWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
 import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
-import { jsonOfValue } from '../schemas/value-json.ts';
+import { attempt, type DecodedValue } from './decoded-value.ts';
+import { decodeAutomatically, decodeGlue, formatDecoders } from './format-decoders.ts';
+import { glueMessageNames, hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
 
 /** A schema that the user pasted or loaded in order to decode and encode messages. */
 export type SavedSchema = {
@@ -40,7 +42,8 @@ const builtIn: readonly Decoder[] = [
   ...decoderNames.map((name) => ({
     id: name,
     label: decoderLabels[name],
-    decode: (bytes: Uint8Array, isCut?: boolean) => decode(bytes, name, isCut),
+    decode: (bytes: Uint8Array, isCut?: boolean) =>
+      name === 'auto' ? decodeAutomatically(bytes, isCut) : decode(bytes, name, isCut),
   })),
   {
     id: 'protobuf',
@@ -48,6 +51,7 @@ const builtIn: readonly Decoder[] = [
     decode: (bytes, isCut) =>
       attempt(bytes, isCut, () => ({ value: readWithoutSchema(bytes, parseProtobufFraming(bytes).from), note: null })),
   },
+  ...formatDecoders,
 ];
 const automatic = builtIn[0] as Decoder;
 
@@ -109,10 +113,10 @@ function decoderOfSchema(schema: SavedSchema): Decoder {
   return decoder;
 }
 
-type DecodedValue = { readonly value: unknown; readonly note: string | null; readonly typed?: () => unknown };
-
 function readerOf(schema: SavedSchema): Decoder['decode'] {
-  if (schema.kind === 'json') return (bytes, isCut) => decode(bytes, 'json', isCut);
+  if (schema.kind === 'json') {
+    return (bytes, isCut) => (hasGlueFraming(bytes) ? decodeGlue(bytes) : decode(bytes, 'json', isCut));
+  }
   try {
     const read = schema.kind === 'avro' ? framedAvroReader(schema.text) : protobufReader(schema);
     return (bytes, isCut) => attempt(bytes, isCut, () => read(bytes));
@@ -132,9 +136,14 @@ function framedAvroReader(text: string): (bytes: Uint8Array) => DecodedValue {
     ...(readTyped === null ? {} : { typed: () => readTyped(bytes, from) }),
   });
   return (bytes) => {
-    if (bytes[0] !== 0 || bytes.length < framingBytes) return reading(bytes, 0, null);
-    // An unframed value can also start with a zero byte. Try the framed form first, since it is more common.
+    const isGlue = hasGlueFraming(bytes);
+    if (!isGlue && (bytes[0] !== 0 || bytes.length < framingBytes)) return reading(bytes, 0, null);
+    // An unframed value can also start like framing. Try the framed form first, since it is more common.
     try {
+      if (isGlue) {
+        const { payload, note } = parseGlueFraming(bytes);
+        return reading(payload, 0, note);
+      }
       const note = `schema id ${schemaId(bytes)}`;
       if (type.kind === 'bytes') return reading(withLength(bytes.subarray(framingBytes)), 0, note);
       return reading(bytes, framingBytes, note);
@@ -153,7 +162,18 @@ function framedAvroReader(text: string): (bytes: Uint8Array) => DecodedValue {
 function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValue {
   const types = new MessageTypes(schema.text, { isMainFirst: schema.isMainFirst === true });
   const reader = new ProtoReader(types);
+  let glueNames: readonly string[] | null = null;
+  const readGlue = (bytes: Uint8Array): DecodedValue => {
+    const { payload, note } = parseGlueFraming(bytes);
+    const start = new ByteReader(payload);
+    const index = Number(start.varint('the message index'));
+    glueNames ??= glueMessageNames(types);
+    const name = schema.message ?? glueNames[index] ?? start.fail(`${schema.name} has no message at index ${index}`);
+    return { value: reader.read(payload, start.at, types.find(name)), note };
+  };
   return (bytes) => {
+    // No Protobuf message starts with the byte 3, which would be a field with the number 0.
+    if (hasGlueFraming(bytes)) return readGlue(bytes);
     const { from, places } = parseProtobufFraming(bytes, (indexes) => types.nameAt(indexes));
     const named = places === null ? null : types.nameAt(places);
     // Only registry schemas must match: a pasted schema may order its messages differently from the writer's.
@@ -197,25 +217,4 @@ export function parseProtobufFraming(
 
 function schemaId(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(1);
-}
-
-function attempt(bytes: Uint8Array, isCut: boolean | undefined, read: () => DecodedValue): Decoded {
-  try {
-    const { value, note, typed } = read();
-    return {
-      // Printing costs more than decoding, and an expression needs only the value.
-      get text() {
-        return jsonOfValue(value);
-      },
-      kind: 'json',
-      problem: null,
-      note,
-      value,
-      typed: typed && (() => jsonOfValue(typed())),
-    };
-  } catch (error) {
-    if (!(error instanceof SchemaProblem || error instanceof InvalidSchema)) throw error;
-    const problem = isCut ? `only its first ${bytes.length} bytes are loaded` : error.message;
-    return { text: hexOf(bytes), kind: 'hex', problem };
-  }
 }

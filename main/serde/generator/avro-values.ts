@@ -3,7 +3,7 @@
 import { JsonNumber, type Json } from '../json/json-tree.ts';
 import { typeOf, type AvroType } from '../schemas/avro/avro-types.ts';
 import { valueOfBranch } from '../schemas/avro/chosen-branch.ts';
-import { logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
+import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
 import { hexText } from '../schemas/byte-reader.ts';
 import { isoOfNanoseconds } from '../schemas/date-times.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
@@ -18,7 +18,9 @@ export function avroValue(type: AvroType, values: FieldValues, budget: SizeBudge
   const isDeep = budget.isDeep(depth);
   const own = typeOf(type);
   const inner = (item: AvroType, itemName: string): Json => avroValue(item, values, budget, itemName, depth + 1);
-  const logical = logicalTypeOf(own);
+  const logical: LogicalType | null = isVariableDecimal(own)
+    ? { kind: 'decimal', precision: 0, scale: 2 }
+    : logicalTypeOf(own);
   budget.spendBytes((own.kind === 'fixed' ? own.size : 0) + (logical?.kind === 'decimal' ? logical.scale : 0));
   if (logical !== null) return logicalValue(logical, values, name);
   switch (own.kind) {

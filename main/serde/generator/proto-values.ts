@@ -3,6 +3,7 @@
 import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
 import { hexText } from '../schemas/byte-reader.ts';
 import { isoOfNanoseconds } from '../schemas/date-times.ts';
+import { connectTypeOfMessage, type ConnectType } from '../schemas/protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ValueType } from '../schemas/protobuf/message-types.ts';
 import { wrappedScalar } from '../schemas/protobuf/proto-reader.ts';
 import { singular } from './avro-values.ts';
@@ -10,6 +11,8 @@ import type { FieldValues } from './field-values.ts';
 import type { SizeBudget } from './size-budget.ts';
 
 export function protoValue(type: MessageType, values: FieldValues, budget: SizeBudget, name = '', depth = 0): Json {
+  const connect = depth === 0 ? null : connectTypeOfMessage(type);
+  if (connect !== null) return connectValue(connect, values, name);
   const plain = wellKnownValue(type.fullName, values, name);
   if (plain !== undefined) return plain;
   const fields = [...type.fields.values()];
@@ -68,6 +71,12 @@ function scalarValue(type: ScalarName, values: FieldValues, name: string): Json 
       return new JsonNumber(values.number(name, { isWhole: true, min, max }));
     }
   }
+}
+
+function connectValue({ kind }: ConnectType, values: FieldValues, name: string): Json {
+  if (kind === 'decimal') return values.number(name, { isWhole: false, min: 0, max: Infinity });
+  const [date = '', time = ''] = isoOfNanoseconds(BigInt(values.moment(name)) * 1_000_000n, true)?.split('T') ?? [];
+  return kind === 'date' ? date : time;
 }
 
 /** Returns undefined if the type has no special JSON form and must be generated field by field. */

@@ -1,6 +1,11 @@
 // Decoded values that JSON has no type for. They are displayed and exported as strings, but filters compare them by
 // their type. A decoder returns them in `Decoded.value`, at any depth. Pure.
 
+import { decimalText } from './decimals.ts';
+
+/** A scale that comes from the data could otherwise ask for billions of digits. */
+const scaleMax = 20_000;
+
 abstract class TypedText {
   readonly text: string;
 
@@ -18,7 +23,14 @@ abstract class TypedText {
 }
 
 /** A decimal such as "19.90". Filters compare it as an exact number. */
-export class DecimalValue extends TypedText {}
+export class DecimalValue extends TypedText {
+  /** The value is unscaled / 10^scale. Returns null if the scale is implausible. */
+  static of(unscaled: bigint, scale: number): DecimalValue | null {
+    if (!Number.isInteger(scale) || Math.abs(scale) > scaleMax) return null;
+    const decimal = scale < 0 ? { unscaled: unscaled * 10n ** BigInt(-scale), scale: 0 } : { unscaled, scale };
+    return new DecimalValue(decimalText(decimal));
+  }
+}
 
 /**
  * A date, a time of day or both, in ISO 8601. Filters compare it as an instant if it has a time zone, and as a

@@ -6,7 +6,7 @@ import { decimalText, integerOfBytes } from '../decimals.ts';
 import { isoOfNanoseconds } from '../date-times.ts';
 import { DecimalValue, TimeValue } from '../typed-values.ts';
 import { fullName, type AvroType, type EnumType, type FixedType, type Primitive } from './avro-types.ts';
-import { logicalTypeOf, type LogicalType } from './logical-types.ts';
+import { isVariableDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { branchName, isAmbiguousBranch } from './union-branches.ts';
 
 type Read = (reader: ByteReader) => unknown;
@@ -85,6 +85,7 @@ class Compiler {
       case 'reference':
         return type.target === null ? primitives.null : this.compile(type.target);
       case 'record': {
+        if (isVariableDecimal(type)) return readVariableDecimal;
         const known = this.#records.get(type);
         if (known !== undefined) return (reader) => (known.read ?? primitives.null)(reader);
         const entry: { read: Read | null } = { read: null };
@@ -124,6 +125,11 @@ class Compiler {
     const name = branchName(branch);
     return (reader) => new Map([[name, read(reader)]]);
   }
+}
+
+function readVariableDecimal(reader: ByteReader): unknown {
+  const scale = Number(reader.long('a scale'));
+  return DecimalValue.of(integerOfBytes(bytesOf(reader)), scale) ?? reader.fail(`a decimal has a scale of ${scale}`);
 }
 
 function enumReader({ name, symbols }: EnumType): Read {
@@ -177,11 +183,11 @@ function primitiveReader(type: Primitive): Read {
   return (reader) => momentText(BigInt(read(reader) as number | bigint), logical);
 }
 
-/** Falls back to the raw number outside the range of dates. */
-function momentText(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
+/** Falls back to the raw number outside the range of dates, and for a time of day outside one day. */
+export function momentText(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
   const text = isoOfNanoseconds(count * logical.unitNanoseconds, isLocal);
-  if (text === null) return toNumberIfSafe(count);
+  if (text === null || (logical.kind === 'time' && !text.startsWith('1970-01-01'))) return toNumberIfSafe(count);
   const time = text.indexOf('T');
   if (logical.kind === 'timestamp') return new TimeValue(text);
   return new TimeValue(logical.kind === 'date' ? text.slice(0, time) : text.slice(time + 1));

@@ -10,7 +10,7 @@ import { withinStack } from '../invalid-schema.ts';
 import { dayNanoseconds, parseDateTime, timeOfDay } from '../date-times.ts';
 import { valuePreview, PathTracker, ValueProblem, type ValuePath } from '../value-problem.ts';
 import { fullName, typeOf, type AvroType, type FixedType, type Primitive, type RecordType } from './avro-types.ts';
-import { logicalTypeOf, type LogicalType } from './logical-types.ts';
+import { isVariableDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { bestBranches, candidateBranches, branchName, branchNamed } from './union-branches.ts';
 
 /** The returned function throws ValueProblem if a value does not match the schema. */
@@ -40,7 +40,7 @@ class AvroWriter {
     const own = typeOf(type);
     switch (own.kind) {
       case 'record':
-        return this.#record(own, value);
+        return isVariableDecimal(own) && !isObject(value) ? this.#variableDecimal(value) : this.#record(own, value);
       case 'union':
         return this.#union(own.branches, value);
       case 'array':
@@ -87,6 +87,13 @@ class AvroWriter {
         return this.#place.fail('this field is missing, and has no default');
       });
     }
+  }
+
+  #variableDecimal(value: Json): void {
+    const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+    const { unscaled, scale } = decimalOf(text) ?? this.#fail('a number', value);
+    this.out.zigzag(scale);
+    this.#bytes(bytesOfInteger(unscaled));
   }
 
   #default(type: AvroType, value: Json): void {

@@ -1,8 +1,9 @@
-// Avro's logical types. A logical type that does not match its underlying type is ignored. Pure.
+// Avro's logical types, and those of Kafka Connect and Debezium. A logical type that does not match its underlying type
+// is ignored. Pure.
 
-import { JsonNumber } from '../../json/json-tree.ts';
+import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { dayNanoseconds } from '../date-times.ts';
-import type { AvroType, Properties } from './avro-types.ts';
+import { fullName, type AvroType, type Properties } from './avro-types.ts';
 
 export type LogicalType =
   | { readonly kind: 'decimal'; readonly precision: number; readonly scale: number }
@@ -29,11 +30,44 @@ const ofNumbers: Readonly<Record<string, LogicalType>> = {
   'long local-timestamp-nanos': timestamp(nano, true),
 };
 
+/** Debezium's timestamps are columns without a time zone. It writes those with a zone as ISO 8601 strings. */
+const ofConnectNumbers: Readonly<Record<string, LogicalType>> = {
+  'int org.apache.kafka.connect.data.Date': { kind: 'date', unitNanoseconds: dayNanoseconds },
+  'int org.apache.kafka.connect.data.Time': { kind: 'time', unitNanoseconds: milli },
+  'long org.apache.kafka.connect.data.Timestamp': timestamp(milli, false),
+  'int io.debezium.time.Date': { kind: 'date', unitNanoseconds: dayNanoseconds },
+  'int io.debezium.time.Time': { kind: 'time', unitNanoseconds: milli },
+  'long io.debezium.time.MicroTime': { kind: 'time', unitNanoseconds: micro },
+  'long io.debezium.time.NanoTime': { kind: 'time', unitNanoseconds: nano },
+  'long io.debezium.time.Timestamp': timestamp(milli, true),
+  'long io.debezium.time.MicroTimestamp': timestamp(micro, true),
+  'long io.debezium.time.NanoTimestamp': timestamp(nano, true),
+};
+
+export const variableDecimalName = 'io.debezium.data.VariableScaleDecimal';
+
+/** Whether the type is Debezium's record for a decimal that carries its own scale. */
+export function isVariableDecimal(type: AvroType): boolean {
+  if (type.kind !== 'record' || fullName(type.name) !== variableDecimalName) return false;
+  return type.fields.map((field) => `${field.name} ${field.type.kind}`).join() === 'scale int,value bytes';
+}
+
+/** `kind` is Avro's name of the underlying type. `name` and `parameters` come from the Connect schema. */
+export function connectTypeOf(kind: string, name: Json | undefined, parameters: Json | undefined): LogicalType | null {
+  if (typeof name !== 'string') return null;
+  if (name !== 'org.apache.kafka.connect.data.Decimal') return ofConnectNumbers[`${kind} ${name}`] ?? null;
+  const scale = isObject(parameters) ? parameters.get('scale') : undefined;
+  const hasScale = typeof scale === 'string' && /^\d{1,3}$/.test(scale);
+  return kind === 'bytes' && hasScale ? { kind: 'decimal', precision: 0, scale: Number(scale) } : null;
+}
+
 export function logicalTypeOf(type: AvroType): LogicalType | null {
   if (type.kind === 'union' || type.kind === 'reference') return null;
   const { kind, properties } = type;
   const name = properties.get('logicalType');
-  if (typeof name !== 'string') return null;
+  if (typeof name !== 'string') {
+    return connectTypeOf(kind, properties.get('connect.name'), properties.get('connect.parameters'));
+  }
   if (name === 'decimal' && (kind === 'bytes' || kind === 'fixed')) {
     return { kind: 'decimal', precision: numberOf(properties, 'precision'), scale: numberOf(properties, 'scale') };
   }

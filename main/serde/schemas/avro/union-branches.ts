@@ -3,7 +3,7 @@
 
 import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { fullName, typeOf, type AvroType } from './avro-types.ts';
-import { logicalTypeOf } from './logical-types.ts';
+import { isVariableDecimal, logicalTypeOf } from './logical-types.ts';
 
 /** Returns the indexes of the branches that could hold the value, most likely first. */
 export function candidateBranches(branches: readonly AvroType[], value: Json): readonly number[] {
@@ -53,7 +53,7 @@ export function isAmbiguousBranch(branch: AvroType, branches: readonly AvroType[
 
 function lookOf(branch: AvroType): string {
   const own = typeOf(branch);
-  return logicalTypeOf(own) === null ? (looks.get(own.kind) ?? 'text') : 'text';
+  return logicalTypeOf(own) === null && !isVariableDecimal(own) ? (looks.get(own.kind) ?? 'text') : 'text';
 }
 
 const looks: ReadonlyMap<AvroType['kind'], string> = new Map([
@@ -89,12 +89,12 @@ function rankOf(branch: AvroType, value: Json): number | null {
   if (typeof value === 'string') {
     if (own.kind === 'enum') return own.symbols.includes(value) ? 0 : null;
     if (own.kind === 'string') return 1;
-    if (logical !== null) return 2;
+    if (logical !== null || isVariableDecimal(own)) return 2;
     return ranksOfText.get(own.kind) ?? null;
   }
   if (value instanceof JsonNumber) {
     const isWhole = /^-?\d+$/.test(value.text);
-    if (logical !== null) return 6;
+    if (logical !== null || isVariableDecimal(own)) return 6;
     return (isWhole ? ranksOfWhole : ranksOfFraction).get(own.kind) ?? null;
   }
   if (isObject(value)) return own.kind === 'record' ? 0 : own.kind === 'map' ? 1 : null;

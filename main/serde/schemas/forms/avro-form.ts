@@ -2,7 +2,7 @@
 
 import { printJson } from '../../json/json-tree.ts';
 import { typeOf, type AvroType, type Field, type Primitive } from '../avro/avro-types.ts';
-import { logicalTypeOf, type LogicalType } from '../avro/logical-types.ts';
+import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../avro/logical-types.ts';
 import { chosenBranch, valueOfBranch } from '../avro/chosen-branch.ts';
 import { branchName } from '../avro/union-branches.ts';
 import type { FormField, FormType } from './form-type.ts';
@@ -13,6 +13,7 @@ export function avroForm(type: AvroType): FormType {
   const logicalWords = logical && wordsOf(logical);
   switch (own.kind) {
     case 'record':
+      if (isVariableDecimal(own)) return { kind: 'text', words: 'decimal' };
       return { kind: 'record', words: own.name.name, fields: () => own.fields.map(fieldOf) };
     case 'array':
       return { kind: 'list', words: 'list', items: () => avroForm(own.items) };
@@ -68,7 +69,9 @@ const units: ReadonlyMap<bigint, string> = new Map([
 function wordsOf(logical: LogicalType): string {
   switch (logical.kind) {
     case 'decimal':
-      return `decimal, ${logical.precision} digits, ${logical.scale} after the decimal point`;
+      return logical.precision === 0
+        ? `decimal, ${logical.scale} digits after the decimal point`
+        : `decimal, ${logical.precision} digits, ${logical.scale} after the decimal point`;
     case 'date':
       return 'date, like 2026-01-31';
     case 'time':

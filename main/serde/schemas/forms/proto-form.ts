@@ -1,5 +1,6 @@
 // Builds the input form description for a Protobuf message. Pure.
 
+import { connectTypeOfMessage } from '../protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ValueType } from '../protobuf/message-types.ts';
 import { wrappedScalar } from '../protobuf/proto-reader.ts';
 import type { FormField, FormType } from './form-type.ts';
@@ -41,8 +42,10 @@ function fieldOf(field: MessageField): FormField {
 
 function valueForm(type: ValueType): FormType {
   switch (type.kind) {
-    case 'message':
-      return protoForm(type);
+    case 'message': {
+      const connect = connectTypeOfMessage(type);
+      return connect === null ? protoForm(type) : { kind: 'text', words: connect.words };
+    }
     case 'enum':
       return {
         kind: 'enum',

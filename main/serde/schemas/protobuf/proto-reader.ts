@@ -5,6 +5,7 @@ import { protobufBytes } from '../byte-text.ts';
 import { durationText, isoOfNanoseconds } from '../date-times.ts';
 import { MembersWithDefaults, TimeValue } from '../typed-values.ts';
 import type { Members } from '../value-json.ts';
+import { connectTypeOfMessage } from './connect-types.ts';
 import {
   scalarWireTypes,
   type MessageField,
@@ -124,7 +125,8 @@ export class ProtoReader {
       case 'message': {
         const inner = new ByteReader(readLengthDelimited(reader));
         inner.path.push(...reader.path);
-        return this.#message(inner, type);
+        const message = this.#message(inner, type);
+        return (message instanceof Map ? connectTypeOfMessage(type)?.read(message) : null) ?? message;
       }
     }
   }

@@ -8,6 +8,7 @@ import { ByteWriter } from '../byte-writer.ts';
 import { parseInteger } from '../decimals.ts';
 import { durationOf, parseDateTime } from '../date-times.ts';
 import { valuePreview, PathTracker } from '../value-problem.ts';
+import { connectTypeOfMessage } from './connect-types.ts';
 import {
   scalarWireTypes,
   type EnumType,
@@ -209,6 +210,11 @@ class ProtoWriter {
    * Expands the JSON representation of a well-known type into its fields. Returns null if the value needs no expansion.
    */
   #wellKnown(type: MessageType, value: Json): JsonObject | null {
+    const connect = connectTypeOfMessage(type);
+    if (connect !== null && !isObject(value)) {
+      const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+      return connect.write(text) ?? this.#fail(`a ${connect.words},`, value);
+    }
     if (!type.fullName.startsWith('google.protobuf.')) return null;
     if (wrappedScalar(type.fullName) !== null) return new Map([['value', value]]);
     switch (type.fullName) {

@@ -1,0 +1,144 @@
+import { deflateSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { hexOf } from '../../core/bytes.ts';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import { valueGenerator } from '../generator/value-generator.ts';
+import { messageWriter, writeJson, type WritingSchema } from '../schemas/message-writer.ts';
+import { DecimalValue, TimeValue } from '../schemas/typed-values.ts';
+import { decodeFramed } from './registry-decoder.ts';
+import { decoderNamed, type SavedSchema } from './schema-decoders.ts';
+
+const decoded = (hex: string, id = 'auto') => decoderNamed(id, []).decode(Buffer.from(hex, 'hex'));
+const withSchema = (kind: SavedSchema['kind'], text: string, hex: string) =>
+  decoderNamed('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
+const hexOfText = (text: string): string => hexOf(Buffer.from(text));
+
+// Python's msgpack and cbor2 wrote these bytes.
+test.each([
+  ['MessagePack', '82a463697479a44f736c6fa16e05', '{"city":"Oslo","n":5}'],
+  ['MessagePack', '82a16101a162ccc8', '{"a":1,"b":200}'],
+  ['MessagePack', '81a16101', '{"a":1}'],
+  [
+    'MessagePack',
+    '85a3626967cfffffffffffffffffa3726177c401ffa26174d6ff66bb2ea00792c0cb3ff8000000000000a3657874d40561',
+    '{"big":18446744073709551615,"raw":"0xff","at":"2024-08-13T10:00:00.000Z","7":[null,1.5],"ext":{"extension 5":"0x61"}}',
+  ],
+  ['CBOR', 'a26463697479644f736c6f616e05', '{"city":"Oslo","n":5}'],
+  ['CBOR', 'a1626174c11a66bb2ea0', '{"at":"2024-08-13T10:00:00.000Z"}'],
+  [
+    'CBOR',
+    'a663626967c2494000000000000000006372617741ff626174c074323032342d30382d31335431303a30303a30305a0782f6fb3ff8000000000000657072696365c482211907cf656f74686572d903e76178',
+    '{"big":1180591620717411303424,"raw":"0xff","at":"2024-08-13T10:00:00Z","7":[null,1.5],"price":"19.99","other":{"tag 999":"x"}}',
+  ],
+])('recognizes %s and marks it as a guess (%#)', (format, hex, text) => {
+  expect(decoded(hex)).toMatchObject({ text, guess: expect.stringContaining(format) });
+});
+
+test('a chosen format decodes scalars, and reports bytes of another format', () => {
+  expect(decoded('ccc8', 'msgpack').text).toBe('200');
+  expect(decoded('18c8', 'cbor').text).toBe('200');
+  expect(decoded('82a1', 'msgpack').problem).toContain('not MessagePack');
+  expect(decoded('a261', 'cbor').problem).toContain('not CBOR');
+});
+
+test('refuses endless nesting and array lengths that the bytes cannot hold', () => {
+  expect(decoded('dcffff'.repeat(100_000), 'msgpack').problem).toContain('not exactly one value');
+  expect(decoded(`${'91'.repeat(100_000)}00`, 'msgpack').problem).toContain('nested too deeply');
+  expect(decoded(`${'81'.repeat(100_000)}00`, 'cbor').problem).toContain('not CBOR');
+});
+
+test.each([4, 8, 16, 32])('takes hardly any random %i bytes for a structure', (length) => {
+  const random = seededRandom('formats', length);
+  const guesses = Array.from({ length: 2000 }, () => decoded(hexOf(random.bytes(length))));
+  expect(guesses.filter(({ value }) => value !== undefined).length).toBeLessThan(10);
+});
+
+const uuid = 'b7b4a7f09c964e4aa687fb5de9ef0c63';
+const note = 'AWS Glue schema version b7b4a7f0-9c96-4e4a-a687-fb5de9ef0c63';
+
+test('decodes JSON in Glue’s framing, compressed or not', () => {
+  const text = '{"id":7,"city":"Oslo"}';
+  expect(decoded(`0300${uuid}${hexOfText(text)}`)).toMatchObject({ text, note });
+  expect(decoded(`0305${uuid}${hexOf(deflateSync(text))}`)).toMatchObject({ text, note });
+  expect(decoded(`0305${uuid}${hexOf(deflateSync(Buffer.alloc(20_000_000)))}`).problem).toContain('more than 16 MB');
+});
+
+test('decodes Avro and Protobuf in Glue’s framing with a pasted schema, and asks for it otherwise', () => {
+  const avro = '{"type":"record","name":"G","fields":[{"name":"id","type":"long"},{"name":"city","type":"string"}]}';
+  expect(decoded(`0300${uuid}0e084f736c6f`).problem).toContain(`it needs ${note}`);
+  expect(withSchema('avro', avro, `0300${uuid}0e084f736c6f`)).toMatchObject({ text: '{"id":7,"city":"Oslo"}', note });
+  const proto = 'syntax = "proto3"; message B { int32 b = 1; } message A { map<string, string> tags = 1; }';
+  expect(withSchema('protobuf', proto, `0300${uuid}020807`).text).toBe('{"b":7}');
+});
+
+const [ten, eleven] = ['000001914b2e2100', '000001914b650f80'];
+const windowStart = '"windowStart":"2024-08-13T10:00:00.000Z"';
+
+test.each([
+  ['time-window', `${hexOfText('alice')}${ten}`, `{"key":"alice",${windowStart}}`],
+  ['time-window', `000000000000002a${ten}`, `{"key":42,${windowStart}}`],
+  ['window-store', `${hexOfText('alice')}${ten}00000000`, `{"key":"alice",${windowStart}}`],
+  ['session-window', `61${eleven}${ten}`, `{"key":"a",${windowStart},"windowEnd":"2024-08-13T11:00:00.000Z"}`],
+])('decodes and recognizes a %s key (%#)', (id, hex, text) => {
+  expect(decoded(hex, id).text).toBe(text);
+  expect(decoded(hex)).toMatchObject({ text, guess: expect.stringContaining('windowed key') });
+});
+
+test('decodes a windowed key that has a registry schema', () => {
+  const schema = { id: 1, kind: 'AVRO', text: '"string"', subject: 'counts-key', version: 1 } as const;
+  const bytes = Buffer.from(`00000000010261${ten}`, 'hex');
+  const { text } = decodeFramed({ topic: 'counts', part: 'key', bytes, header: null }, { status: 'found', schema });
+  expect(text).toBe(`{"key":"a",${windowStart}}`);
+});
+
+const row = '{"price":"9.50","qty":"12.5","born":"2024-08-13","changed":"2024-08-13T09:42:00.000"}';
+const rowTypes = [DecimalValue, DecimalValue, TimeValue, TimeValue].map((type) => expect.any(type));
+const valuesOf = (value: unknown): readonly unknown[] => (value instanceof Map ? [...value.values()] : []);
+
+function expectWritable(schema: WritingSchema, json: string, hex: string): void {
+  const writer = messageWriter(schema).writing(null);
+  expect(hexOf(writeJson(writer, json))).toBe(hex);
+  expect(() => writer.write(valueGenerator(schema, null)(seededRandom('connect')))).not.toThrow();
+}
+
+test('decodes and encodes Debezium’s decimals and dates in Avro', () => {
+  const parts = [
+    { name: 'scale', type: 'int' },
+    { name: 'value', type: 'bytes' },
+  ];
+  const decimal = { 'connect.name': 'org.apache.kafka.connect.data.Decimal', 'connect.parameters': { scale: '2' } };
+  const fields = [
+    { name: 'price', type: { type: 'bytes', ...decimal } },
+    { name: 'qty', type: ['null', { type: 'record', name: 'io.debezium.data.VariableScaleDecimal', fields: parts }] },
+    { name: 'born', type: { type: 'int', 'connect.name': 'io.debezium.time.Date' } },
+    { name: 'changed', type: [{ type: 'long', 'connect.name': 'io.debezium.time.MicroTimestamp' }, 'null'] },
+  ];
+  const schema = { kind: 'AVRO', text: JSON.stringify({ type: 'record', name: 'Value', fields }) } as const;
+  const raw = '{"price":9.5,"qty":{"scale":1,"value":"0x7d"},"born":19948,"changed":1723542120000000}';
+  const hex = hexOf(writeJson(messageWriter(schema).writing(null), raw));
+  const { text, value } = withSchema('avro', schema.text, hex);
+  expect([text, valuesOf(value)]).toEqual([row, rowTypes]);
+  expectWritable(schema, row, hex);
+});
+
+test('decodes Debezium’s decimals and dates in the JSON converter’s envelope', () => {
+  const fields = [
+    { field: 'price', type: 'bytes', name: 'org.apache.kafka.connect.data.Decimal', parameters: { scale: '2' } },
+    { field: 'qty', type: 'struct', name: 'io.debezium.data.VariableScaleDecimal' },
+    { field: 'born', type: 'int32', name: 'io.debezium.time.Date' },
+    { field: 'changed', type: 'int64', name: 'io.debezium.time.MicroTimestamp' },
+  ];
+  const payload = { price: 'A7Y=', qty: { scale: 1, value: 'fQ==' }, born: 19948, changed: 1723542120000000 };
+  const { text, value } = decoded(hexOfText(JSON.stringify({ schema: { fields }, payload })), 'connect-json');
+  expect([text, valuesOf(value)]).toEqual([row, rowTypes]);
+});
+
+test('decodes and encodes Confluent’s decimals, dates and times in Protobuf', () => {
+  const text = `syntax = "proto3";
+    message Order { google.type.Date on = 1; google.type.TimeOfDay at = 2; confluent.type.Decimal price = 17; }`;
+  const hex = '0a0708e80f1008180d1204080b102a8a01080a0207cf10041802';
+  const json = '{"on":"2024-08-13","at":"11:42:00.000","price":"19.99"}';
+  expect(withSchema('protobuf', text, hex).text).toBe(json);
+  expectWritable({ kind: 'PROTOBUF', text }, json, hex);
+  expect(withSchema('protobuf', text, '0a041008180d').text).toBe('{"on":{"month":8,"day":13}}');
+});

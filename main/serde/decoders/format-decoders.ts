@@ -1,0 +1,121 @@
+// Decoders for binary formats that need no schema, and their automatic detection. Pure.
+
+import { hexOf, readableText, utf8Of } from '../../core/bytes.ts';
+import { JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
+import { SchemaProblem } from '../schemas/byte-reader.ts';
+import { attempt } from './decoded-value.ts';
+import { decode, type Decoded } from './decoders.ts';
+import { readCbor } from './formats/cbor.ts';
+import { readConnectJson, valueOfJson } from './formats/connect-json.ts';
+import { hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
+import { isMessagePack, readMessagePack } from './formats/message-pack.ts';
+import {
+  splitWindowedKey,
+  windowKinds,
+  windowLabels,
+  type WindowedKey,
+  type WindowKind,
+} from './formats/windowed-keys.ts';
+
+function formatDecoder(id: string, label: string, read: (bytes: Uint8Array) => unknown) {
+  const decodeBytes = (bytes: Uint8Array, isCut?: boolean): Decoded =>
+    attempt(bytes, isCut, () => ({ value: read(bytes), note: null }));
+  return { id, label, decode: decodeBytes };
+}
+
+const messagePack = formatDecoder('msgpack', 'MessagePack', readMessagePack);
+const cbor = formatDecoder('cbor', 'CBOR', readCbor);
+
+export const formatDecoders = [
+  messagePack,
+  cbor,
+  formatDecoder('connect-json', 'JSON with schema (Kafka Connect)', (bytes) => readConnectJson(jsonOf(bytes))),
+  ...windowKinds.map((kind) => formatDecoder(kind, windowLabels[kind], (bytes) => readWindowedKey(bytes, kind))),
+];
+
+/** Extends the plain automatic decoder with the formats that can be recognized from whole bytes. */
+export function decodeAutomatically(bytes: Uint8Array, isCut = false): Decoded {
+  const plain = decode(bytes, 'auto', isCut);
+  if (isCut || plain.kind === 'text' || plain.kind === 'json') return plain;
+  if (hasGlueFraming(bytes)) return decodeGlue(bytes);
+  return guessStructure(bytes) ?? guessWindowedKey(bytes, plainKey) ?? plain;
+}
+
+/** Only JSON is readable without the schema, which Highwater cannot fetch from Glue. */
+export function decodeGlue(bytes: Uint8Array): Decoded {
+  try {
+    const { payload, note } = parseGlueFraming(bytes);
+    const json = decode(payload, 'json');
+    if (json.problem === null) return { ...json, note };
+    return { text: hexOf(bytes), kind: 'hex', problem: `it needs ${note}. Paste that schema to decode it` };
+  } catch (error) {
+    if (!(error instanceof SchemaProblem)) throw error;
+    return { text: hexOf(bytes), kind: 'hex', problem: error.message };
+  }
+}
+
+/**
+ * Almost any byte is a valid value in MessagePack and CBOR. So the guess needs a map with readable keys, or a list that
+ * is too long to be an integer, and it must account for every byte.
+ */
+function guessStructure(bytes: Uint8Array): Decoded | null {
+  const [first = 0] = bytes;
+  const mayBeCbor = (first > 0x80 && first < 0xc0) || first === 0xd9;
+  const mayBeMessagePack = (first > 0x80 && first < 0xa0) || (first >= 0xdc && first < 0xe0);
+  const candidates = [...(mayBeMessagePack && isMessagePack(bytes) ? [messagePack] : []), ...(mayBeCbor ? [cbor] : [])];
+  for (const { label, decode: decodeBytes } of candidates) {
+    const decoded = decodeBytes(bytes);
+    const { value } = decoded;
+    const isLong = bytes.length > 8;
+    const isLikely =
+      value instanceof Map
+        ? [...value.keys()].every((key) => (isLong ? /^[^\p{C}\ufffd]+$/u : /^[A-Za-z_]\w*$/).test(String(key)))
+        : Array.isArray(value) && isLong;
+    if (isLikely) return Object.assign(decoded, { guess: `read as ${label} because the bytes are valid ${label}` });
+  }
+  return null;
+}
+
+/** `decodeKey` returns null if the bytes before the window are not a key. */
+export function guessWindowedKey(bytes: Uint8Array, decodeKey: (key: Uint8Array) => Decoded | null): Decoded | null {
+  for (const kind of windowKinds) {
+    const split = splitWindowedKey(bytes, kind);
+    const key = split?.isPlausible === true ? decodeKey(split.key) : null;
+    if (split === null || key === null || key.problem !== null) continue;
+    const decoded = attempt(bytes, false, () => ({ value: windowedValue(split, key), note: key.note ?? null }));
+    return Object.assign(decoded, { guess: 'read as a windowed key of Kafka Streams because it ends with a time' });
+  }
+  return null;
+}
+
+function plainKey(bytes: Uint8Array): Decoded | null {
+  const isKey = bytes.length === 4 || bytes.length === 8 || Boolean(readableText(bytes));
+  return isKey ? decode(bytes, 'auto') : null;
+}
+
+function readWindowedKey(bytes: Uint8Array, kind: WindowKind): unknown {
+  const split = splitWindowedKey(bytes, kind);
+  if (split === null) throw new SchemaProblem('not a windowed key: it does not end with the times of a window');
+  return windowedValue(split, decode(split.key, 'auto'));
+}
+
+function windowedValue({ window }: WindowedKey, { value, kind, text }: Decoded): unknown {
+  const isJson = kind === 'json' || kind === 'int32' || kind === 'int64';
+  const key = value ?? (isJson ? valueOfJson(parsed(text)) : text);
+  return new Map<string, unknown>([['key', key], ...window]);
+}
+
+function jsonOf(bytes: Uint8Array): Json {
+  const text = utf8Of(bytes);
+  if (text === null) throw new SchemaProblem('not UTF-8 text');
+  return parsed(text);
+}
+
+function parsed(text: string): Json {
+  try {
+    return parseJson(text);
+  } catch (error) {
+    if (!(error instanceof JsonProblem)) throw error;
+    throw new SchemaProblem(`not JSON: ${error.message}`, { cause: error });
+  }
+}

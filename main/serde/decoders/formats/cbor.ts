@@ -1,0 +1,51 @@
+// Decodes CBOR (RFC 8949). Pure.
+
+import { decode, type DecodeOptions } from 'cborg';
+import { isoOfNanoseconds, parseDateTime } from '../../schemas/date-times.ts';
+import { integerOfBytes } from '../../schemas/decimals.ts';
+import { DecimalValue, TimeValue } from '../../schemas/typed-values.ts';
+import { fromLibrary } from './library-values.ts';
+
+/** The library refuses a tag that has no function, and any number can be a tag. */
+const tags: NonNullable<DecodeOptions['tags']> = new Proxy(
+  {},
+  {
+    get: (_, tag) => (content: () => unknown) => {
+      const value = content();
+      return readTagged(String(tag), value) ?? new Map([[`tag ${String(tag)}`, value]]);
+    },
+  },
+);
+
+/** Throws SchemaProblem. */
+export function readCbor(bytes: Uint8Array): unknown {
+  return fromLibrary('CBOR', () => decode(bytes, { useMaps: true, tags }));
+}
+
+/** Returns null for an unknown tag, or content that does not suit the tag. */
+function readTagged(tag: string, value: unknown): unknown {
+  switch (tag) {
+    case '0':
+    case '1004':
+      return typeof value === 'string' && parseDateTime(value) !== null ? new TimeValue(value) : null;
+    case '1': {
+      const text = Number.isFinite(value) ? isoOfNanoseconds(BigInt(Math.round(Number(value) * 1e6)) * 1000n) : null;
+      return text === null ? null : new TimeValue(text);
+    }
+    case '2':
+    case '3': {
+      const size = value instanceof Uint8Array ? integerOfBytes(Uint8Array.from([0, ...value])) : null;
+      return size === null || tag === '2' ? size : -1n - size;
+    }
+    case '4': {
+      const [exponent, mantissa]: readonly unknown[] = Array.isArray(value) ? value : [];
+      const isWhole = typeof mantissa === 'bigint' || (typeof mantissa === 'number' && Number.isInteger(mantissa));
+      return isWhole ? DecimalValue.of(BigInt(mantissa), -Number(exponent)) : null;
+    }
+    // The self-description tag only marks the bytes as CBOR.
+    case '55799':
+      return value;
+    default:
+      return null;
+  }
+}

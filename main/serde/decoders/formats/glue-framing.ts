@@ -1,0 +1,50 @@
+// Parses the framing of the AWS Glue Schema Registry: the byte 3, a compression byte and the UUID of the schema version.
+// Pure.
+
+import { Unzlib } from 'fflate';
+import { hexOf } from '../../../core/bytes.ts';
+import { errorMessage } from '../../../core/error-message.ts';
+import { SchemaProblem } from '../../schemas/byte-reader.ts';
+import { ByteWriter } from '../../schemas/byte-writer.ts';
+import type { MessageTypes } from '../../schemas/protobuf/message-types.ts';
+
+const [version, uncompressed, zlib] = [3, 0, 5];
+const headerBytes = 18;
+const payloadBytesMax = 16 * 1024 * 1024;
+/** Deflate expands at most about 1,000 times, so the limit is checked after every 4 MB of output at the latest. */
+const chunkBytes = 4096;
+
+export function hasGlueFraming(bytes: Uint8Array): boolean {
+  return bytes.length >= headerBytes && bytes[0] === version && (bytes[1] === uncompressed || bytes[1] === zlib);
+}
+
+/** Throws SchemaProblem if the payload cannot be decompressed. */
+export function parseGlueFraming(bytes: Uint8Array): { readonly payload: Uint8Array; readonly note: string } {
+  const id = hexOf(bytes.subarray(2, headerBytes)).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+  const payload = bytes.subarray(headerBytes);
+  return { payload: bytes[1] === zlib ? inflate(payload) : payload, note: `AWS Glue schema version ${id}` };
+}
+
+function inflate(compressed: Uint8Array): Uint8Array {
+  const out = new ByteWriter();
+  const stream = new Unzlib((chunk) => out.bytes(chunk));
+  try {
+    for (let at = 0; at < compressed.length; at += chunkBytes) {
+      stream.push(compressed.subarray(at, at + chunkBytes), at + chunkBytes >= compressed.length);
+      if (out.length > payloadBytesMax) throw new Error(`it has more than ${payloadBytesMax / 1024 / 1024} MB`);
+    }
+  } catch (error) {
+    throw new SchemaProblem(`the AWS Glue payload can’t be decompressed: ${errorMessage(error)}`, { cause: error });
+  }
+  return out.written();
+}
+
+/** Glue numbers the messages of a file in the order of their full names, including the entry types of maps. */
+export function glueMessageNames(types: MessageTypes): readonly string[] {
+  const pascalCase = (name: string): string => name.replace(/(?:^|_+)(.)/g, (_, first: string) => first.toUpperCase());
+  const entriesOf = (name: string): readonly string[] =>
+    [...(types.known(name)?.fields.values() ?? [])]
+      .filter(({ mapKey }) => mapKey !== null)
+      .map((field) => `${name}.${pascalCase(field.name)}Entry`);
+  return types.ownNames.flatMap((name) => [name, ...entriesOf(name)]).toSorted();
+}

@@ -1,0 +1,57 @@
+// Decodes MessagePack. Pure.
+
+import { decode, decodeTimestampToTimeSpec, EXT_TIMESTAMP, type DecoderOptions } from '@msgpack/msgpack';
+import { SchemaProblem } from '../../schemas/byte-reader.ts';
+import { isoOfNanoseconds } from '../../schemas/date-times.ts';
+import { TimeValue } from '../../schemas/typed-values.ts';
+import { fromLibrary, keyText } from './library-values.ts';
+
+/** The library returns plain objects, which would move numeric keys to the front. A prefix keeps their order. */
+const keyPrefix = '.';
+
+const options: DecoderOptions = {
+  useBigInt64: true,
+  mapKeyConverter: (key) => keyPrefix + keyText(key),
+  extensionCodec: { tryToEncode: () => null, decode: readExtension },
+};
+
+/** Throws SchemaProblem. */
+export function readMessagePack(bytes: Uint8Array): unknown {
+  if (!isMessagePack(bytes)) throw new SchemaProblem('not MessagePack: the bytes are not exactly one value');
+  return fromLibrary(
+    'MessagePack',
+    () => decode(bytes, options),
+    (key) => String(key).slice(keyPrefix.length),
+  );
+}
+
+function readExtension(data: Uint8Array, type: number): unknown {
+  const time = type === EXT_TIMESTAMP ? decodeTimestampToTimeSpec(data) : null;
+  const text = time && isoOfNanoseconds(BigInt(time.sec) * 1_000_000_000n + BigInt(time.nsec));
+  return text === null ? new Map([[`extension ${type}`, data]]) : new TimeValue(text);
+}
+
+/** For each first byte from 0xc0: the size of the length field, and the number of bytes that it does not count. */
+const lengthBytes = [0, 0, 0, 0, 1, 2, 4, 1, 2, 4, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 4, 2, 4, 2, 4];
+const fixedBytes = [0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 2, 3, 5, 9, 17, 0, 0, 0, 0, 0, 0, 0];
+
+/**
+ * Checks that the lengths add up to exactly one value. The library allocates each array at its declared length, so
+ * without this check a small record of nested array headers could exhaust the memory.
+ */
+export function isMessagePack(bytes: Uint8Array): boolean {
+  let [at, pending] = [0, 1];
+  for (; pending > 0 && pending <= bytes.length - at; pending--) {
+    const first = bytes[at++] ?? 0;
+    if (first < 0x80 || first >= 0xe0) continue;
+    if (first < 0xa0) pending += (first & 0x0f) * (first < 0x90 ? 2 : 1);
+    else if (first < 0xc0) at += first & 0x1f;
+    else {
+      let length = 0;
+      for (let count = lengthBytes[first - 0xc0] ?? 0; count > 0; count--) length = length * 256 + (bytes[at++] ?? 0);
+      if (first >= 0xdc) pending += length * (first < 0xde ? 1 : 2);
+      else at += length + (fixedBytes[first - 0xc0] ?? 0);
+    }
+  }
+  return pending === 0 && at === bytes.length;
+}

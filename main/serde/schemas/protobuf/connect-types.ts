@@ -1,0 +1,92 @@
+// The messages in which Confluent's Protobuf converter writes decimals, dates and times of day. They are displayed and
+// entered as text, like Avro's logical types. Pure.
+
+import { JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
+import { hexText } from '../byte-reader.ts';
+import { bytesOfHexText } from '../byte-text.ts';
+import { isoOfNanoseconds, parseDateTime, timeOfDay } from '../date-times.ts';
+import { bytesOfInteger, decimalOf, integerOfBytes } from '../decimals.ts';
+import { DecimalValue, TimeValue } from '../typed-values.ts';
+import type { Members } from '../value-json.ts';
+import type { MessageType } from './message-types.ts';
+
+export type ConnectType = {
+  readonly kind: 'decimal' | 'date' | 'time';
+  readonly fields: readonly string[];
+  /** Describes the text form. */
+  readonly words: string;
+  /** Returns null if the fields have no text form, such as a date without a year. */
+  readonly read: (fields: Members) => DecimalValue | TimeValue | null;
+  /** Returns null if the text is invalid. */
+  readonly write: (text: string) => JsonObject | null;
+};
+
+const perSecond = 1_000_000_000n;
+const padded = (fields: Members, name: string, digits = 2): string =>
+  String(fields.get(name) ?? 0).padStart(digits, '0');
+
+function numberFields(fields: Readonly<Record<string, number | bigint>>): Map<string, Json> {
+  return new Map(Object.entries(fields).map(([name, value]) => [name, new JsonNumber(String(value))]));
+}
+
+const decimal: ConnectType = {
+  kind: 'decimal',
+  fields: ['value', 'precision', 'scale'],
+  words: 'decimal, like 19.99',
+  read: (fields) => {
+    const bytes = bytesOfHexText(String(fields.get('value') ?? '0x'));
+    return bytes && DecimalValue.of(integerOfBytes(bytes), Number(fields.get('scale') ?? 0));
+  },
+  write: (text) => {
+    const parsed = decimalOf(text);
+    if (parsed === null) return null;
+    const precision = String(parsed.unscaled).replace('-', '').length;
+    return numberFields({ precision, scale: parsed.scale }).set('value', hexText(bytesOfInteger(parsed.unscaled)));
+  },
+};
+
+const date: ConnectType = {
+  kind: 'date',
+  fields: ['year', 'month', 'day'],
+  words: 'date, like 2026-01-31',
+  read: (fields) => {
+    const text = `${padded(fields, 'year', 4)}-${padded(fields, 'month')}-${padded(fields, 'day')}`;
+    return text.startsWith('0000') || parseDateTime(text) === null ? null : new TimeValue(text);
+  },
+  write: (text) => {
+    if (!/^\d{4}-\d\d-\d\d$/.test(text) || parseDateTime(text) === null) return null;
+    const [year = 0, month = 0, day = 0] = text.split('-').map(Number);
+    return numberFields({ year, month, day });
+  },
+};
+
+const time: ConnectType = {
+  kind: 'time',
+  fields: ['hours', 'minutes', 'seconds', 'nanos'],
+  words: 'time of day, like 12:30:00',
+  read: (fields) => {
+    const clock = ['hours', 'minutes', 'seconds'].map((name) => padded(fields, name)).join(':');
+    const nanoseconds = timeOfDay(`${clock}.${padded(fields, 'nanos', 9)}`);
+    const text = nanoseconds === null ? null : isoOfNanoseconds(nanoseconds, true);
+    return text === null ? null : new TimeValue(text.slice(text.indexOf('T') + 1));
+  },
+  write: (text) => {
+    const nanoseconds = timeOfDay(text);
+    if (nanoseconds === null) return null;
+    const [all, nanos] = [nanoseconds / perSecond, nanoseconds % perSecond];
+    return numberFields({ hours: all / 3600n, minutes: (all / 60n) % 60n, seconds: all % 60n, nanos });
+  },
+};
+
+const byName: ReadonlyMap<string, ConnectType> = new Map([
+  ['confluent.type.Decimal', decimal],
+  ['google.type.Date', date],
+  ['google.type.TimeOfDay', time],
+]);
+
+/** Returns null for other messages, including one that has only the name of these. */
+export function connectTypeOfMessage({ fullName, fields }: MessageType): ConnectType | null {
+  const found = byName.get(fullName);
+  if (found === undefined) return null;
+  return Array.from(fields.values(), ({ name }) => name).join() === found.fields.join() ? found : null;
+}
