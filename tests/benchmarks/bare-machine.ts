@@ -1,5 +1,5 @@
 // Measures a baseline: what plain Node needs on this machine for work that brokers cannot avoid, namely creating the
-// files of 10,000 partitions and exchanging the messages of an idle cluster. A Highwater figure near this baseline
+// files of 10,000 partitions and exchanging the messages of an idle cluster. A Highwater result near this baseline
 // cannot improve much.
 
 import { fork } from 'node:child_process';

@@ -1,4 +1,4 @@
-// Formats benchmark results: the median for each product and their ratio.
+// Formats benchmark results: the medians for Highwater and Kafka, and their ratio.
 
 import { median, type Figure, type Samples } from './parts/figures.ts';
 import type { ClusterName } from './clusters/cluster.ts';

@@ -26,8 +26,8 @@ import { throughputPart } from './parts/throughput.ts';
 import { machineCpuPercent } from './processes.ts';
 import { asJson, resultTable } from './report.ts';
 
-// The parts in the order in which they run on a cluster. Throughput runs before latency, so that the JVM is warm for
-// the latency measurement.
+// The benchmarks in the order in which they run on a cluster. Throughput runs before latency, so that the JVM is warm
+// for the latency measurement.
 const parts: readonly Part[] = [
   idlePart,
   throughputPart,
@@ -78,7 +78,8 @@ const optionTypes = {
 } as const;
 
 /**
- * Background load, measured before each cluster starts. Noise during only one product's run would invalidate the ratio.
+ * The machine's background load, measured before each cluster starts. Load during only Highwater's or only Kafka's run
+ * would invalidate the ratio.
  */
 const backgroundLoad: Figure = {
   key: 'others',
@@ -120,7 +121,7 @@ async function main(): Promise<number> {
   let failures = 0;
   const rounds = Number(values.rounds);
   for (let round = 1; round <= rounds; round++) {
-    // Alternate which product runs first.
+    // Alternate whether Highwater or Kafka runs first.
     const order = round % 2 === 1 ? [...products] : [...products].reverse();
     for (const [name, start] of order) {
       const say = (text: string): void => console.error(`[${round}/${rounds} ${name}] ${text}`);
@@ -153,8 +154,8 @@ function partsNamed(only: string | undefined): readonly Part[] {
 }
 
 /**
- * Starts a cluster, runs the parts on it and stops it. Returns the number of failed parts, and keeps the samples of the
- * others.
+ * Starts a cluster, runs the benchmarks on it and stops it. Returns the number of failed benchmarks, and keeps the
+ * samples of the others.
  */
 async function runOnce(
   start: () => Promise<Cluster>,

@@ -1,7 +1,7 @@
 // On a virtual machine, the host may reclaim memory that has been unused for a while. The first touch of each such page
 // then costs several times more than writing to it (measured for 1 GB of page cache: 2.7 CPU seconds on fresh pages,
-// 0.3 otherwise). Replicas write three times the produced volume, so this effect would dominate the figures of both
-// products.
+// 0.3 otherwise). Replicas write three times the produced volume, so this effect would dominate the results of both
+// Highwater and Kafka.
 
 import { spawn } from 'node:child_process';
 

@@ -1,5 +1,6 @@
-// The clients of a campaign: idempotent producers with Kafka's retry rules, tail readers at both isolation levels, and
-// a consumer group with changing members. All their responses are recorded in one history.
+// The clients of a fault campaign (a run of random faults on a real cluster): idempotent producers with Kafka's retry
+// rules, tailing consumers at both isolation levels, and a consumer group with changing members. All their responses
+// are recorded in one history.
 
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';

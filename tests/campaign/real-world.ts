@@ -1,5 +1,5 @@
-// Adapts the real machine to the interface of the simulation's clients, so that a campaign can run them on real
-// sockets.
+// Implements the simulated clients' environment with the real clock and network, so that a fault campaign can run those
+// clients against real brokers.
 
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { ClientWorld } from '../simulation/clients/simulated-client.ts';

@@ -9,7 +9,7 @@ import { projectRoot } from '../benchmarks/clusters/cluster.ts';
 export const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type Codec = (typeof codecs)[number];
 
-/** The command of a client program that implements the verbs described in README.md. */
+/** The command that starts a client's test program. The program implements the subcommands described in README.md. */
 export type Program = { readonly command: string; readonly args: readonly string[] };
 
 export type InstallOptions = {
@@ -24,7 +24,7 @@ export type Client = {
   readonly name: string;
   readonly codecs: readonly Codec[];
   readonly canDelete: boolean;
-  /** Set if the client's program implements the `transact` verb. */
+  /** Set if the client's test program implements the `transact` subcommand. */
   readonly hasTransactions?: true;
   /**
    * Installs the client. Throws MissingPrerequisiteError if a prerequisite is missing that cannot be installed into the

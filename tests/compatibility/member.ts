@@ -1,5 +1,5 @@
-// Runs a client program: either one verb to completion, or a long-running group member whose output is parsed as it
-// arrives.
+// Runs a client's test program: either one subcommand to completion, or a long-running group member whose output is
+// parsed as it arrives.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -16,7 +16,7 @@ export type ReadRecord = {
 const stderrCharsMax = 4000;
 const endTimeoutMs = 30_000;
 
-/** Runs one verb and returns its stdout. Throws with its stderr if it fails. */
+/** Runs one subcommand of a client's test program and returns its stdout. Throws with its stderr if it fails. */
 export async function runVerb(program: Program, args: readonly string[], timeoutMs = 60_000): Promise<string> {
   const child = start(program, args);
   child.stdin?.end();

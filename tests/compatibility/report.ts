@@ -32,7 +32,7 @@ export type Findings = {
   readonly results: readonly ProgramResult[];
   /** Null when the programs were not run against Apache Kafka. */
   readonly differences: readonly Difference[] | null;
-  /** Number of cases that ran against both products. */
+  /** Number of cases that ran against both Highwater and Kafka. */
   readonly comparedCases: number;
   readonly product: string;
 };

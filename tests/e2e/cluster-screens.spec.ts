@@ -38,10 +38,7 @@ async function go(page: Page, screen: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: screen }).click();
 }
 
-test('shows a group, refuses an offset reset while it is active, and resets and deletes it once it is empty', async ({
-  app,
-  cluster,
-}) => {
+test('a group’s offsets can be reset and the group deleted only once it has no members', async ({ app, cluster }) => {
   await go(app, 'Groups');
   await app.getByRole('button', { name: 'Start the demo workload' }).click();
   await app.getByRole('link', { name: 'billing' }).click();
@@ -125,7 +122,7 @@ test('labels a share group as such and shows no lag or rates for it', async ({ a
   await member.leave();
 });
 
-test('shows for a rebalance which member joined, which partitions moved and how long they were unassigned', async ({
+test('a rebalance shows the member that joined, the moved partitions and how long they were unassigned', async ({
   app,
   cluster,
 }) => {
@@ -168,7 +165,7 @@ test('shows for a rebalance which member joined, which partitions moved and how 
   await first.consumer.disconnect();
 });
 
-test('rejects an invalid broker config with Kafka’s message, sets a valid one, and shows the broker’s log file', async ({
+test('the broker page validates and saves a config change, and shows the broker’s log file', async ({
   app,
   cluster,
 }) => {
@@ -203,9 +200,7 @@ test('rejects an invalid broker config with Kafka’s message, sets a valid one,
   await expect(app.getByRole('log')).toContainText('phase running');
 });
 
-test('after the controller is killed, shows the election messages, the leader change in the metadata log, and its event', async ({
-  app,
-}) => {
+test('killing the controller shows the election on the Quorum and Events screens', async ({ app }) => {
   await go(app, 'Quorum');
   const nodes = app.getByRole('table');
   const leading = nodes.getByRole('row').filter({ hasText: 'leader' });
@@ -303,9 +298,7 @@ test('shows an open transaction and fences its producer', async ({ app, cluster 
   await producer.disconnect();
 });
 
-test('adds a client quota and a SCRAM user, and explains that access is unrestricted without an authorizer', async ({
-  app,
-}) => {
+test('the Access screen adds a quota and a SCRAM user, and warns that there is no authorizer', async ({ app }) => {
   await go(app, 'Access');
   await app.getByRole('button', { name: 'Add quota…' }).first().click();
   const dialog = app.getByRole('dialog');

@@ -34,7 +34,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
   },
 });
 
-test('tests, adds and disconnects a production cluster, and guards it against changes', async ({
+test('a connection to a production cluster can be tested and added, and guards against changes', async ({
   url,
   theirs,
   page,

@@ -153,7 +153,10 @@ test('the palette finds any of hundreds of topics by its name', async ({ page })
   }
 });
 
-test('the palette searches messages for text that is not a command, and kills nothing', async ({ page, open }) => {
+test('text typed in the palette that is not a command starts a message search and kills no broker', async ({
+  page,
+  open,
+}) => {
   const kills = countFrames(page, '"broker.kill"');
   const searches = countFrames(page, '"text":"customer-911"');
   await open('#/topics/payments');
@@ -171,7 +174,7 @@ test('the palette searches messages for text that is not a command, and kills no
   expect(kills.sent).toBe(0);
 });
 
-test('a copy of messages continues after its dialog is closed and reports its result in a notice', async ({
+test('copying messages continues after the dialog is closed, and a notice reports the result', async ({
   page,
   open,
   server,

@@ -124,7 +124,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   expect(report).toContain('acks=1 loses what acks=all keeps');
   expect(report).not.toMatch(/<script|(src|href)="/);
 
-  // Third drill: stopping it manually heals the cluster and keeps the run.
+  // Third drill: stopping it manually clears its faults and saves the run.
   await page.getByRole('link', { name: 'Drills' }).first().click();
   await run(page, 'min.insync.replicas rejects writes');
   await expect(steps).toContainText('Kill a follower of payments-0');

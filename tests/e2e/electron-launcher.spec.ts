@@ -24,7 +24,7 @@ async function startFromLauncher(name: string, profile: string) {
   const home = join(temporary.path, name);
   mkdirSync(join(home, 'bin'), { recursive: true });
   writeFileSync(join(home, '.profile'), profile);
-  // The double finds its Chromium under the real HOME, so only the shell gets this one.
+  // Set the fake HOME only for the login shell, because the Electron double needs the real HOME to find Chromium.
   writeFileSync(join(home, 'shell'), `#!/bin/sh\nHOME='${home}' exec /bin/sh "$@"\n`, { mode: 0o755 });
   const started = await launchDouble({
     packagedMain,

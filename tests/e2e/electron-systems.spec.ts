@@ -45,7 +45,7 @@ function brokerPid(data: string): number {
   return running.brokers[0]?.pid ?? 0;
 }
 
-test('on macOS, a drill file that launches the app opens in the editor, and another file still opens the window', async () => {
+test('on macOS, launching with a drill file opens the editor, and any other file still opens a window', async () => {
   const drill = join(temporary.path, 'opened.drill.yaml');
   writeFileSync(drill, 'name: opened\ntitle: Opened by the Finder\n');
   const { page } = await start('finder', [`--data=${join(temporary.path, 'a')}`, `--open-file=${drill}`]);
@@ -73,7 +73,7 @@ test('a system shutdown is delayed until the brokers have stopped cleanly', asyn
   expectCleanShutdown(data, pid);
 });
 
-test('on Windows, clusters and caches are stored outside the roaming profile, and logging out quits the app', async () => {
+test('on Windows, data is stored outside the roaming profile, and logging out quits the app', async () => {
   const local = join(temporary.path, 'Local');
   mkdirSync(local);
   const { app: shell, page, userData } = await start('Roaming', ['--as=win32'], { LOCALAPPDATA: local });

@@ -35,7 +35,7 @@ test.afterAll(async () => {
 const menuClick = (id: string) =>
   app.evaluate(({ Menu }, name) => Menu.getApplicationMenu()?.getMenuItemById(name)?.click() ?? null, id);
 
-test('each workspace has its own window, which links and the menu find even after a switch inside a window', async () => {
+test('deep links and the menu focus the window that currently shows the workspace', async () => {
   // Electron lists windows in no defined order. Older windows have lower IDs.
   const windows = () =>
     app.evaluate(({ BrowserWindow }) =>

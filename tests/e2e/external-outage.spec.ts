@@ -30,7 +30,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
 /** Maximum time from signaling a broker until the page shows its new state. */
 const shownWithinMs = 5000;
 
-test('shows a frozen broker as unreachable within 5 s, and the last known state once all brokers are dead', async ({
+test('shows a frozen broker as unreachable within 5 s, and keeps the last known state when all brokers die', async ({
   url,
   theirs,
   page,

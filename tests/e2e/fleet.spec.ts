@@ -6,7 +6,9 @@ import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 
-test('an added broker receives its share of the replicas and hands them back when it is removed', async ({ page }) => {
+test('an added broker receives its share of the replicas, which move away again when it is removed', async ({
+  page,
+}) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral');
   const admin = kafkaFor(cluster.ready.bootstrap).admin();
   await admin.connect();

@@ -11,7 +11,7 @@ import { goInPage } from '../support/go-in-page.ts';
 import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
 import { test } from '../support/ui-cluster.ts';
 
-test('the key skew lab computes a skew, runs it, applies the fix during the run, and cleans up', async ({
+test('the key skew lab predicts a skew, reproduces it on the cluster and fixes it during the run', async ({
   cluster,
   page,
 }) => {
@@ -68,10 +68,7 @@ test('the key skew lab computes a skew, runs it, applies the fix during the run,
   await expect(gone.first()).toContainText('left the group');
 });
 
-test('lost responses cause duplicates without idempotence, and each duplicate shows its history', async ({
-  cluster,
-  page,
-}) => {
+test('the delivery lab shows that lost responses cause duplicates without idempotence', async ({ cluster, page }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/delivery`);
   await page.getByRole('button', { name: 'Run Responses lost' }).click();
   const cell = (way: string) => page.getByRole('button', { name: new RegExp(`^${way}, Responses lost: `) });
@@ -101,7 +98,10 @@ test('lost responses cause duplicates without idempotence, and each duplicate sh
   await expect(page.getByRole('slider', { name: 'Moment of the run' })).toBeVisible();
 });
 
-test('when a member leaves, sticky protocols move only its partitions', async ({ cluster, page }) => {
+test('the rebalance lab shows that sticky protocols move only the partitions of the member that left', async ({
+  cluster,
+  page,
+}) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/rebalances?event=leaves`);
   await page.getByRole('button', { name: 'Run it on this cluster' }).click();
   const group = (title: string) => page.getByRole('region', { name: title });

@@ -8,7 +8,10 @@ import { test } from '../support/ui-cluster.ts';
 
 const service = fileURLToPath(new URL('../processes/probed-service.mjs', import.meta.url));
 
-test('finds the moment that breaks a program, replays it, and saves it as a drill', async ({ cluster, page }, info) => {
+test('a probe finds the fault that breaks a program, and the finding can be replayed and saved as a drill', async ({
+  cluster,
+  page,
+}, info) => {
   await page.goto(cluster.ready.uiUrl ?? '');
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
   await page.getByRole('tab', { name: 'Your program' }).click();

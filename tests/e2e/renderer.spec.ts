@@ -43,7 +43,7 @@ test('a healthy cluster is shown with its address, brokers, leaders and groups',
   await expect(clusterPage.groups()).toContainText('demo-readers');
 });
 
-test.describe('in a time zone 12 hours or more from UTC', () => {
+test.describe('with a browser time zone at least 12 hours from UTC', () => {
   test.use({ timezoneId: 'Pacific/Auckland' });
 
   test('shows times in the local time zone, or in UTC when selected', async ({ start, clusterPage, page }) => {
@@ -62,7 +62,7 @@ test.describe('in a time zone 12 hours or more from UTC', () => {
   });
 });
 
-test('figures update without a reload', async ({ start, clusterPage }) => {
+test('partition offsets update without a page reload', async ({ start, clusterPage }) => {
   await clusterPage.open((await start('healthy')).url);
   const cell = clusterPage.leader(clusterPage.partition('orders', 0));
   const before = await cell.textContent();
@@ -107,10 +107,7 @@ test('freezing the active controller shows its successor, and the event links to
   await expect(details).toContainText('Node 2 won the quorum election of epoch 5.');
 });
 
-test('rejects a duplicate topic with Kafka’s error, creates a new one, and deletes it after confirmation', async ({
-  start,
-  clusterPage,
-}) => {
+test('creates and deletes a topic, and shows Kafka’s error for a duplicate name', async ({ start, clusterPage }) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.page.keyboard.press('c');
   const dialog = clusterPage.dialog();
@@ -195,7 +192,7 @@ test('truncated text is shown in full in a tooltip', async ({ start, clusterPage
   );
 });
 
-test('an open tooltip updates with the underlying figures', async ({ start, clusterPage, page }) => {
+test('an open tooltip updates when the offsets that it shows change', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.leader(clusterPage.partition('orders', 0)).hover();
   const tooltip = page.locator('[role=tooltip]');
@@ -205,7 +202,7 @@ test('an open tooltip updates with the underlying figures', async ({ start, clus
   await expect(tooltip).toContainText('Log end');
 });
 
-test('the figures of a busy cluster do not overflow their containers', async ({ start, clusterPage, page }) => {
+test('the metrics of a busy cluster do not overflow their containers', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('large')).url);
   const latency = clusterPage
     .workload()
@@ -274,7 +271,7 @@ test('reports a wrong token instead of retrying forever', async ({ start, cluste
   await expect(clusterPage.page.getByRole('alert')).toContainText('The engine refused this page');
 });
 
-test('with 10,000 partitions, the grid renders few rows, reports the full row count, and End reaches the last row', async ({
+test('the partition grid stays virtualized and keyboard-navigable with 10,000 partitions', async ({
   start,
   clusterPage,
 }) => {

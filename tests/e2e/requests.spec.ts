@@ -60,7 +60,7 @@ const allInSync = (cluster: TestCluster) =>
 const leaderOf = async (cluster: TestCluster): Promise<number> =>
   (await cluster.status()).partitions.find((each) => each.topic === topic)?.leader ?? -1;
 
-test('lists an external producer, decodes its requests, and shows a leader change as an error and a retry', async ({
+test('the Requests screen shows a kafkajs producer’s requests, including its retry after a leader change', async ({
   cluster,
   page,
   sender,
@@ -137,7 +137,7 @@ test('inter-broker requests are shown only when enabled, and pausing stops the r
   expect(await requests.getAttribute('aria-rowcount')).toBe(count);
 });
 
-test('holds a request, explains what its sender does meanwhile, and releases or drops it', async ({
+test('a held request shows its effect on the sender, and can be released or dropped', async ({
   cluster,
   page,
   sender,

@@ -10,9 +10,7 @@ const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Or
 const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
 
-test('registers and evolves a schema, rejects an incompatible version, and decodes messages with it', async ({
-  page,
-}) => {
+test('a schema can be registered, evolved compatibly and used to decode messages', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/schemas`);

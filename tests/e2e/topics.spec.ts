@@ -40,7 +40,7 @@ test('navigates by URL, keyboard shortcut, history, palette and navigation rail'
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toBeVisible();
 });
 
-test('sorts topics, opens one by keyboard, and marks under-replicated topics when a broker dies', async ({
+test('the topic list sorts, opens a topic by keyboard, and marks under-replicated topics', async ({
   page,
   open,
   server,
@@ -64,10 +64,7 @@ test('sorts topics, opens one by keyboard, and marks under-replicated topics whe
   ).toBeVisible();
 });
 
-test('a config shows its source, is validated with Kafka’s message while typing, and can be overridden and reverted', async ({
-  page,
-  open,
-}) => {
+test('a topic config can be validated while typing, overridden and reverted', async ({ page, open }) => {
   await open('#/topics/orders?tab=configs&config=min.insync.replicas');
   const grid = page.getByRole('grid', { name: 'Configs of orders' });
   await expect(page.getByRole('button', { name: /Overridden here 1/ })).toBeVisible();
@@ -365,7 +362,7 @@ test('a scrolled live view keeps its rows in place while hundreds of messages ar
   expect(await seen.boundingBox()).toEqual(before);
 });
 
-test('a selected live row stays in view, and “Jump to newest” returns to the top', async ({ page, open }) => {
+test('in the live view, a selected message stays visible until “Jump to newest” is clicked', async ({ page, open }) => {
   // The filter keeps the row count low enough that the selected row is not evicted.
   await open('#/messages/orders?from=live&text=customer-11');
   const grid = page.getByRole('grid', { name: 'Messages of orders' });

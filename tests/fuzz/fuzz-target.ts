@@ -14,7 +14,9 @@ export class Finding extends Error {
   override readonly name = 'Finding';
 }
 
-/** Whether an error indicates a bug. Invalid external input must never cause these error types. */
+/**
+ * Whether an error indicates a bug in the code under test. Invalid external input must never cause these error types.
+ */
 export function isBug(error: unknown): boolean {
   if (!(error instanceof Error)) return true;
   return (

@@ -329,7 +329,8 @@ function openAndExamine(
   const again = open(runtime, segmentBytes);
   for (const log of again.logs.values()) {
     const end = ends.get(log.name);
-    // Corruption in the middle of a segment may only be detected on reopening, once the index entry after it is gone.
+    // The end offset may change on reopening only if a log segment was corrupted. Corruption in the middle of a segment
+    // can go undetected until the index entry after it is gone.
     if (end !== log.logEndOffset && !isLogDamage(corruption))
       throw new Finding(`${log.name}: closed at ${end}, opened at ${log.logEndOffset}`);
   }

@@ -1,5 +1,6 @@
 // Fuzzes the text parsers: drill files, config values, message filters, topic regular expressions, deep links and the
-// small files of a data directory. Each must reject bad input with its own error type, within a time limit.
+// text files of a data directory, such as cluster.json. Each must reject bad input with its own error type, within a
+// time limit.
 
 import { parseDeepLink } from '../../app/electron/deep-links.ts';
 import { compileFilter, FilterError } from '../../main/cluster/messages/filter-expression.ts';

@@ -46,7 +46,7 @@ function probed(args: readonly string[]): Promise<ProbeReport> {
 const cache = resolve(values.cache);
 mkdirSync(cache, { recursive: true });
 let wrong = 0;
-/** A row is identified by its client, program variant and delivery guarantee. */
+/** The number of leading columns that identify a row of the report: client, program variant and delivery guarantee. */
 const keyColumns = 3;
 const rows = readReportRows('probes', keyColumns);
 for (const program of knownPrograms.filter(({ client, way }) => `${client} ${way}`.includes(values.only))) {

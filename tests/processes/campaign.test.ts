@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { runCampaign } from '../campaign/campaign.ts';
 
-test('30 seconds of random faults lose, duplicate and reorder no record, and remove none that was read', async () => {
+test('30 seconds of random faults cause no lost, duplicated or reordered records', async () => {
   const story: string[] = [];
   const { counts, troubles, violations } = await runCampaign({
     seed: 4,

@@ -70,7 +70,7 @@ test('up --json prints one line when ready, shuts down on SIGTERM and resumes th
   expect(await resumed.down()).toBe(0);
 });
 
-test('a cluster with several log directories resumes without the option and refuses a lower count', async () => {
+test('a cluster keeps its number of log directories on restart and refuses a lower --log-dirs', async () => {
   const data = directory();
   const cluster = await up('--data', data, '--brokers', '1', '--log-dirs', '2');
   const paths = ['node-1', 'node-1-disk-2'].map((name) => join(data, name));
@@ -129,7 +129,7 @@ test('an ephemeral cluster deletes its data directory on shutdown', async () => 
   expect(existsSync(cluster.ready.dataDir)).toBe(false);
 });
 
-test('a taken port is refused, naming the port and the option', async () => {
+test('up fails on a port in use and names the port and the option', async () => {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   cleanUps.push(() => server.close());
@@ -144,7 +144,7 @@ test('a taken port is refused, naming the port and the option', async () => {
   expect(app.stderr).toMatch(/--cluster-port \d+ is free/);
 });
 
-test('app reports a taken or invalid page port and creates no data directory', async () => {
+test('app fails on an invalid or occupied UI port without creating a data directory', async () => {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
@@ -197,7 +197,7 @@ test('a stale lock whose pid now belongs to another program does not block the d
   expect((await up('--data', data)).ready.clusterId).toBe(cluster.ready.clusterId);
 });
 
-test('a directory of another cluster is refused, naming both ids, and nothing in it is touched', async () => {
+test('up refuses another cluster’s directory, names both cluster ids and changes no file', async () => {
   const data = directory();
   const first = await up('--data', data, '--brokers', '1');
   await first.down();
@@ -239,7 +239,7 @@ test.each([
   expect(result.stderr).toContain(named);
 });
 
-test('broker stop, start, pause and resume show in status', async () => {
+test('status reflects a broker being stopped, started, paused and resumed', async () => {
   const cluster = await up('--ephemeral');
   const data = ['--data', cluster.ready.dataDir];
   const status = async () => JSON.parse((await highwater('status', '--json', ...data)).stdout) as Status;

@@ -58,7 +58,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-test('the view matches that of a local cluster, except for data that Kafka does not expose to clients', async () => {
+test('an external cluster’s view matches the local view, except for data that Kafka hides from clients', async () => {
   const seen = await view();
   expect(seen).toMatchObject({ clusterId: theirs.ready.clusterId, state: 'ready', dataDir: null, profile: null });
   expect(seen.external?.gaps).toEqual([]);
@@ -99,7 +99,7 @@ test('produced records are visible to other clients and advance the high waterma
   });
 });
 
-test('a group is shown with its lag, and reset with a preview', async () => {
+test('an external group is shown with its lag, and its offsets can be reset after a preview', async () => {
   const { handlers } = connected.api();
   const consumer = kafkaFor(theirs.ready.bootstrap, 'reader').consumer({ groupId: 'billing' });
   await consumer.connect();
@@ -192,7 +192,7 @@ test('a wrong password fails with LOGIN_REFUSED', async () => {
   await expect(open({}, 'guessed')).rejects.toMatchObject({ code: 'LOGIN_REFUSED' });
 });
 
-test('data that the user is not authorized to see is reported as a gap with its reason', async () => {
+test('data that the user is not authorized to see is reported as unavailable, with the reason', async () => {
   const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
   const strict = await TestCluster.up(
     ...['--ephemeral', '--brokers', '1', '--user', 'eve:secret'],

@@ -61,7 +61,7 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
   return counts;
 }
 
-test('a forwarded request is never answered with the result of a second attempt', async () => {
+test('a forwarded admin request returns its true outcome or an unknown-outcome error, never a retry’s result', async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '3');
   const { brokerAddresses, ready } = cluster;
   const controller = (await cluster.status()).quorum.leader ?? 1;

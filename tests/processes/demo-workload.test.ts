@@ -35,7 +35,7 @@ test('the demo does not write to a user’s topic named orders', async () => {
   expect(endOf(engine, 'orders')).toBe(0);
 });
 
-test('the demo uses and reuses the topic orders, unless a user’s group already has its group id', async () => {
+test('the demo workload reuses its own orders topic, unless a user’s group has the demo’s group id', async () => {
   const engine = await start();
   await engine.startWorkload(100);
   await eventually('orders are written', () => endOf(engine, 'orders') > 0);
@@ -62,7 +62,7 @@ test('a workload that is stopped while starting joins no group', async () => {
   expect((await admin.listGroups()).groups).toEqual([]);
 });
 
-test('the demo resumes while the only broker that it writes to stays cut off from the controller', async () => {
+test('the demo workload resumes writing although its only leader stays cut off from the controller', async () => {
   const engine = await start({ brokers: 3 });
   const { handlers } = engine.api();
   const workload = () => engine.view().workload;

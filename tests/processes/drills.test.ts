@@ -85,7 +85,7 @@ test('the verdict’s counts for copying programs match what a read_committed co
   }
 });
 
-test('the lab and the verdict agree on the cost of a member’s crash, measured from the crash', async () => {
+test('the rebalance lab and the drill verdict report similar unassigned times after a member crashes', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -132,7 +132,7 @@ expect:
   expect(JSON.parse(stdout)).toMatchObject({ state: 'passed' });
 });
 
-test('time in which brokers refuse writes for lack of in-sync replicas is not blamed on the clients', async () => {
+test('the verdict does not blame clients for time in which brokers lack in-sync replicas', async () => {
   const file = join(directory(), 'refused.yaml');
   writeFileSync(
     file,
@@ -223,11 +223,11 @@ ${extra}expect: { lost: { atLeast: 1 } }
   expect(wrong.stderr).toContain('kil');
 });
 
-test('a run that fails while settling leaves no process of the user’s program', async () => {
+test('a drill that fails after its last step leaves no process of the user’s program running', async () => {
   const folder = directory();
   const [pidFile, overFile] = [join(folder, 'pid'), join(folder, 'over')];
-  // The program only sleeps. Its check command reports every record as handled until the run starts settling, and fails
-  // from then on.
+  // The program only sleeps. Its check command reports every record as handled until the drill's final settling phase
+  // begins, and fails from then on.
   const file = {
     name: 'found',
     title: 'A check that fails',
@@ -256,7 +256,7 @@ test('a run that fails while settling leaves no process of the user’s program'
   expect(isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
 });
 
-test('a topic without a live leader is not treated as empty and replaced', async () => {
+test('a drill does not mistake a topic without a live leader for an empty one and replace it', async () => {
   const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 3, brokerScript };
   const engine = await Engine.prepare(place);
   cleanUps.push(() => engine.stop());
@@ -410,7 +410,7 @@ test('on a user’s cluster, a drill leaves existing faults, stopped brokers and
   expect(await quotaOf(client, 'shop')).toBe(900_000);
 });
 
-test('after the app is killed during a drill, the next start restores the drill’s quotas unless they changed since', async () => {
+test('quotas changed by a killed drill are restored at the next start, unless the user has changed them since', async () => {
   const args = ['--data', join(directory(), 'data'), '--brokers', '1', '--ui'];
   const started = async () => {
     const cluster = await TestCluster.up(...args);

@@ -63,15 +63,15 @@ async function survives(victims: (status: Status) => number[], first: number): P
   }
 }
 
-test('killing the leader of a partition loses, repeats and reorders nothing', async () => {
+test('killing a partition leader causes no lost, duplicated or reordered records', async () => {
   await survives((status) => [of(status, 0).leader], 0);
 });
 
-test('killing the active controller loses, repeats and reorders nothing', async () => {
+test('killing the active controller causes no lost, duplicated or reordered records', async () => {
   await survives((status) => [status.quorum.leader ?? expect.fail('no controller')], 1_000_000);
 });
 
-test('killing the leader and the active controller at once loses, repeats and reorders nothing', async () => {
+test('killing the leader and the active controller at once causes no lost, duplicated or reordered records', async () => {
   await survives((status) => {
     const controller = status.quorum.leader ?? expect.fail('no controller');
     const leader =

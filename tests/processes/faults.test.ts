@@ -53,7 +53,7 @@ async function produce(address: string, text: string, acks: number, timeoutMs = 
 const values = async (of: TestCluster): Promise<string[]> =>
   (await readAll(kafkaFor(of.ready.bootstrap), topic)).map((record) => record.value);
 
-test('a leader that is cut off from the others is replaced, acknowledges nothing, and is truncated', async () => {
+test('an isolated leader acknowledges no writes, is replaced, and later truncates its log', async () => {
   const { cluster, leader } = await up();
   const address = cluster.brokerAddresses[leader - 1] ?? '';
   expect(await fault(cluster, 'add', 'cut', '--broker', String(leader))).toContain(

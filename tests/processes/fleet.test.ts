@@ -113,7 +113,7 @@ test('a failed broker removal restores the user’s cordoned.log.dirs', async ()
   await admin.disconnect();
 });
 
-test('a broker being removed gets no replicas of new topics, and a later broker with its id is not cordoned', async () => {
+test('a broker is cordoned while it is removed, but a later broker with the same id is not', async () => {
   expect((await brokerCommand('add', '--empty')).stdout).toContain('broker 6 was added');
   const admin = kafkaFor(cluster.ready.bootstrap).admin();
   await admin.connect();

@@ -68,7 +68,7 @@ test('messages generated from a schema file carry no schema id', async () => {
   }
 });
 
-test('does not modify the supervisor’s record of reassignment throttles', async () => {
+test('generate leaves the supervisor’s saved reassignment throttles unchanged', async () => {
   const file = join(directory.path, 'data/highwater/throttles.json');
   const remembered = JSON.stringify({ topics: { plain: [null, null] }, rates: { 1: '1000' } });
   writeFileSync(file, remembered);
@@ -83,7 +83,7 @@ test.each([
   [['plain', '--subject', 'nothing-value'], 1, 'nothing-value'],
   [['no-such-topic', '--count', '1'], 1, 'no-such-topic'],
   [['plain', '--schema', '/no/such/file'], 2, '--schema: '],
-])('%j is refused', async (args, code, why) => {
+])('generate rejects the arguments %j', async (args, code, why) => {
   expect(await generate(...args)).toMatchObject({ code, stderr: expect.stringContaining(why) });
 });
 

@@ -67,7 +67,7 @@ test.each([
     'an array longer than the request',
     Buffer.from([0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 1, 0xff, 0xff, 0x7f, 0xff, 0xff, 0xff]),
   ],
-])('%s closes that connection, and no other', async (_name, bytes) => {
+])('%s closes only the connection that sent it', async (_name, bytes) => {
   const other = await RawClient.connect(leader);
   const client = await RawClient.connect(leader);
   client.write(bytes);
@@ -110,7 +110,7 @@ test('a batch with a wrong CRC is rejected with CORRUPT_MESSAGE and not appended
   client.close();
 });
 
-test('an unknown topic is UNKNOWN_TOPIC_OR_PARTITION for Produce and ListOffsets alike', async () => {
+test('Produce and ListOffsets return UNKNOWN_TOPIC_OR_PARTITION for an unknown topic', async () => {
   const client = await RawClient.connect(leader);
   expect((await produce(client, buildBatch({}, [value('x')]), 'nowhere'))?.errorCode).toBe(
     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
@@ -123,7 +123,7 @@ test('an unknown topic is UNKNOWN_TOPIC_OR_PARTITION for Produce and ListOffsets
   client.close();
 });
 
-test('acks=all with too few in-sync replicas is NOT_ENOUGH_REPLICAS, and nothing is appended', async () => {
+test('acks=all with too few in-sync replicas returns NOT_ENOUGH_REPLICAS and appends nothing', async () => {
   const client = await RawClient.connect(leader);
   const configs = [{ name: 'min.insync.replicas', value: '3' }];
   await client.ask(createTopicsApi, 7, {

@@ -25,7 +25,7 @@ const incidentFile = (name: string) =>
     'utf8',
   );
 
-test('a broker cut off from clients stays hidden as the cause, can be diagnosed and repaired, and is revealed afterwards', async () => {
+test('an incident hides its cause, a broker cut off from clients, until it is diagnosed and repaired', async () => {
   const { path, remove } = temporaryDirectory();
   cleanUps.push(remove);
   const dataDir = join(path, 'data');

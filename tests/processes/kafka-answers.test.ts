@@ -17,7 +17,7 @@ const recording = readRecording(recordingFile());
 const placeOf = ({ place }: Scenario): ClusterSetup => place ?? 'one node';
 const asked = clusterSetups.filter((place) => scenarios.some((scenario) => placeOf(scenario) === place));
 
-describe.each(asked)('%s', (place) => {
+describe.each(asked)('on the cluster setup "%s"', (place) => {
   let cluster: Cluster;
 
   beforeAll(async () => {
@@ -29,9 +29,12 @@ describe.each(asked)('%s', (place) => {
   });
 
   const chosen = scenarios.filter((scenario) => placeOf(scenario) === place);
-  test.each(chosen.map((scenario) => [scenario.name, scenario] as const))('%s', async (name, scenario) => {
-    const notes = await ScenarioClient.answersTo(scenario, cluster.nodes);
-    const differences = compareResponses(name, notes, recording.get(name) ?? []);
-    expect(mergeAcrossVersions(differences.filter((each) => knownDifferenceReason(each) === null))).toEqual([]);
-  });
+  test.each(chosen.map((scenario) => [scenario.name, scenario] as const))(
+    'responds like Kafka in the scenario "%s"',
+    async (name, scenario) => {
+      const notes = await ScenarioClient.answersTo(scenario, cluster.nodes);
+      const differences = compareResponses(name, notes, recording.get(name) ?? []);
+      expect(mergeAcrossVersions(differences.filter((each) => knownDifferenceReason(each) === null))).toEqual([]);
+    },
+  );
 });

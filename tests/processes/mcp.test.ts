@@ -26,7 +26,7 @@ async function call(name: string, args: Record<string, unknown> = {}): Promise<u
   return JSON.parse(first?.text ?? 'null');
 }
 
-test('lists no tool that changes the cluster, explains lag, reads records and runs a drill', async () => {
+test('the default MCP tools explain lag, read records and run a drill, but cannot change the cluster', async () => {
   cluster = await TestCluster.up('--ephemeral');
   const kafka = kafkaFor(cluster.ready.bootstrap);
   const admin = kafka.admin();

@@ -50,7 +50,7 @@ test('a program that writes before committing passes at-least-once and fails exa
   expect(repeating).toMatchObject({ code: 1, findings: [{ cause: 'two-writes' }] });
 });
 
-test('effects outside Kafka are counted by a command that prints their ids', async () => {
+test('the probe counts side effects outside Kafka through a check command that prints their ids', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const ledger = fileURLToPath(new URL('./probed-ledger.mjs', import.meta.url));
   const outcome = async (commits: string): Promise<ProbeReport> => {

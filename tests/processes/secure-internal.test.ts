@@ -32,8 +32,8 @@ describe.each([
   ['by certificate', ['--tls']],
   ['with a login over TLS', ['--tls', '--user', 'alice:secret']],
   ['with a login alone', ['--user', 'alice:secret']],
-])('nodes that authenticate %s', (_, options) => {
-  test('handle writes, transactions and a controller failover', async () => {
+])('a cluster whose nodes authenticate %s', (_, options) => {
+  test('handles writes, transactions and a controller failover', async () => {
     const cluster = await TestCluster.up('--ephemeral', '--secure-internal', '--config', authorizer, ...options);
     const kafka = kafkaFor(cluster.ready.bootstrap);
     await createTopic(kafka, topic, 6);

@@ -140,7 +140,7 @@ test('the GitHub Action leaves a cluster running and exports its address', async
   expect(readFileSync(join(path, 'environment'), 'utf8')).toBe(`KAFKA_BOOTSTRAP_SERVERS=${ready.bootstrap}\n`);
 });
 
-test('with --advertise, the external listener returns the given host and the local one 127.0.0.1', async () => {
+test('with --advertise, the external listener advertises the given host and the local listener 127.0.0.1', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '2', '--advertise', 'localhost');
   cleanUps.push(() => cluster.down());
   const seenAt = async (bootstrap: string) => {

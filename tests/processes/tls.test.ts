@@ -39,7 +39,7 @@ function withCertificate(cluster: TestCluster): TlsOptions {
   return { ca: filesOf(cluster, 'ca.pem'), cert: own, key: own };
 }
 
-describe('client certificates requested', () => {
+describe('a TLS listener that requests client certificates', () => {
   let cluster: TestCluster;
 
   beforeAll(async () => {
@@ -121,7 +121,7 @@ describe('client certificates requested', () => {
   });
 });
 
-describe('with SASL', () => {
+describe('a TLS listener with SASL', () => {
   let cluster: TestCluster;
 
   beforeAll(async () => {
@@ -145,7 +145,7 @@ describe('with SASL', () => {
   });
 });
 
-describe('certificates', () => {
+describe('generated TLS certificates', () => {
   const home = temporaryDirectory();
   const directory = join(home.path, 'tls');
   const command = (...args: string[]) => highwater('certs', '--out', directory, ...args);

@@ -90,7 +90,7 @@ beforeAll(async () => {
 });
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
-  'seed %i: all clients find what a plain scan finds',
+  'seed %i: the UI, the export and MCP find the same records as a plain scan',
   async (seed) => {
     const random = seededRandom('reading', seed);
     const topic = `random-${seed}`;

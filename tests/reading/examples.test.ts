@@ -1,4 +1,4 @@
-// Searches that must give the same, right result on the page, in an export and over MCP.
+// Example searches that must return the same correct result in the UI, in an export and over MCP.
 
 import { beforeAll, expect, test } from 'vitest';
 import { avroRecord, everywhere, placesFound, type Readers, startReaders } from './readers.ts';
@@ -87,7 +87,7 @@ test('decimals are compared as numbers, and timestamps as instants', async () =>
   await expectOffsets('logical', 'value.at >= "2024-08-13T10:00:00Z"', [1, 2]);
 });
 
-test('a date is in the zone that the page shows, whatever the zone of the machine', async () => {
+test('a date in a filter uses the UI’s time zone, not the machine’s', async () => {
   const timestamps = ['2024-08-13T23:00Z', '2024-08-14T01:00Z'].map(Date.parse);
   await readers.createTopic(
     'times',
@@ -111,7 +111,7 @@ test('a schema id is resolved in the context of the topic’s subject', async ()
   expect(feed.messages[0]?.decoded.value?.text).toBe('{"amountCents":1999,"currency":"EUR"}');
 });
 
-test('a value with an unknown schema is hex with the reason, and every result counts it', async () => {
+test('a value with an unknown schema is shown as hex with a reason, and counted as undecoded', async () => {
   await readers.createTopic('unknown', [{ value: hex('0000000019046162') }, { value: Buffer.from('{"id":1}') }]);
   const problem = 'schema 25 is not in the registry';
   const reasons = [{ reason: `Value: ${problem}`, count: 1 }];
@@ -124,7 +124,7 @@ test('a value with an unknown schema is hex with the reason, and every result co
   }
 });
 
-test('a long key is not taken for a record of another topic’s schema', async () => {
+test('an 8-byte integer key is not mistaken for a record framed with another topic’s schema id', async () => {
   await readers.createTopic('counts', [{ key: hex('0000000001020261'), value: null }]);
   const { mcp } = await expectOffsets('counts', 'key == 16908897', [0]);
   expect(mcp.records[0]).toMatchObject({ key: '16908897', keyGuess: expect.stringContaining('read as a long') });
@@ -139,7 +139,7 @@ test('a search through binary data without a decoder reports that it could not d
   });
 });
 
-test('a search gets through records that each appear to have another schema id', async () => {
+test('a search completes when every record appears to have a different schema id', async () => {
   const records = range(1000, 1900).map((id) => ({ value: hex(`00${id.toString(16).padStart(8, '0')}ff`) }));
   await readers.createTopic('noise', records);
   const { mcp } = await expectOffsets('noise', 'value.id == 1', []);
@@ -147,7 +147,7 @@ test('a search gets through records that each appear to have another schema id',
   expect(mcp.undecoded.reasons).toHaveLength(6);
 });
 
-test('a request that still sends the registry’s schemas is accepted', async () => {
+test('a request that includes the obsolete `registered` decoder field is still accepted', async () => {
   const write = await readers.register('old-value', 'AVRO', avroRecord('Old', { id: 'int' }));
   await readers.createTopic('old', [{ value: write({ id: 1 }) }]);
   const auto = { id: 'auto', schema: null };

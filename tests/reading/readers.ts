@@ -76,7 +76,7 @@ export async function startReaders() {
     await request('messages.produceMany', { topic, compression: 'none', acks: -1, records });
   }
 
-  /** Searches as the Messages screen does with Newest. */
+  /** Searches as the Messages screen does when it starts from the newest messages. */
   async function page(topic: string, expression: string, more: Partial<FeedQuery> = {}) {
     const feed = new MessageFeed(bridge, new ResponseCache(bridge));
     const query: FeedQuery = {

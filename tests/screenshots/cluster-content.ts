@@ -68,7 +68,7 @@ export async function fillCluster(bootstrap: string): Promise<() => Promise<void
         replicationFactor: 3,
         configEntries: [
           { name: 'cleanup.policy', value: 'compact' },
-          // Kafka's minimum, so that there are closed segments to show.
+          // Use Kafka's minimum segment size, so that there are closed segments to show.
           { name: 'segment.bytes', value: '1048576' },
         ],
       },
@@ -106,7 +106,7 @@ async function growGroup(bootstrap: string): Promise<Consumer[]> {
   return readers;
 }
 
-/** Kafka's default maximum. The transactions must not time out before the screenshots are finished. */
+/** Kafka's default maximum transaction timeout. The transactions must stay open until the screenshots are finished. */
 const transactionTimeout = 900_000;
 
 /** Opens two transactions, which block read_committed consumers. Returns a function that aborts them. */

@@ -39,7 +39,7 @@ export type ClientFleetOptions = {
   readonly directories: readonly string[];
   readonly voters: VotersPlan;
   readonly isVoterAdminPatient: boolean;
-  /** Side topics to include regardless of the seed. */
+  /** Optional topics (see side-topics.ts) to include regardless of the seed. */
   readonly sideTopics: readonly string[];
   /** Returns the highest epoch that any node of the metadata quorum has reported. */
   readonly quorumEpoch: () => number;
@@ -196,7 +196,8 @@ export class ClientFleet {
     const world = { epochNow: quorumEpoch, onLeaving: onVoterLeaving, isPatient };
     this.#voterAdmin = new VoterAdmin(client, world, (text) => note(client.name, text));
     this.waitingFor = 'kraft.version 1';
-    // Usually upgrade kraft.version now. Otherwise it happens during the faults, which can delay it for a long time.
+    // Usually upgrade kraft.version before the faults start. Otherwise the upgrade happens during the faults, which can
+    // delay it for a long time.
     const isFirst = voters === 'joining' || seededRandom(this.#options.world.seed, 'kraft').below(3) > 0;
     if (isFirst) await this.#voterAdmin.makeDynamic();
     if (voters === 'changing') this.#voterLoop = this.#voterAdmin.run(250);
@@ -347,7 +348,10 @@ export class ClientFleet {
     }
   }
 
-  /** Pauses the replica mover while the cluster recovers. Passing false resumes both it and the voter admin. */
+  /**
+   * Pauses the replica mover while the cluster recovers. Passing false resumes both the replica mover and the voter
+   * admin.
+   */
   rest(isResting: boolean): void {
     if (this.#mover !== null) this.#mover.isResting = isResting;
     if (this.#voterAdmin !== null && !isResting) this.#voterAdmin.isResting = false;
@@ -419,9 +423,9 @@ export class ClientFleet {
   }
 
   /**
-   * Queries the next broker (`by`) for a partition that still depends on a replica in the failed directory of `broker`:
-   * as its leader, or as an ISR member other than the last one. `dependent` is that partition, null if there is none,
-   * or undefined if the request failed.
+   * Finds a partition that still depends on a replica in the failed directory of `broker`, either as its leader or as
+   * an ISR member other than the last one. `by` is the broker that was queried. `dependent` is the partition, null if
+   * there is none, or undefined if the request failed.
    */
   async findDependentPartition(
     broker: number,

@@ -29,7 +29,7 @@ export type FaultKind =
   | 'no-descriptors' // No more files can be opened.
   | 'directory-fails' // One of two log directories fails. The broker restarts after the repair.
   | 'skew-clock'
-  | 'split-decision'; // The coordinator dies just after a decision that one cut-off follower lacks.
+  | 'split-decision'; // Kills a transaction coordinator just after it logs a decision that one cut-off follower lacks.
 
 /**
  * Events that can trigger a fault but appear in no broker's journal: a broker has started, a client sends EndTxn to a
@@ -87,7 +87,7 @@ export type Plan = {
    * could overwrite a deposed leader's wrong voter set and hide the bug.
    */
   readonly isVoterAdminPatient: boolean;
-  /** Side topics that this run needs in addition to the randomly drawn ones. */
+  /** Optional topics (see side-topics.ts) that this run needs in addition to the randomly drawn ones. */
   readonly sideTopics: readonly string[];
   /** Faults applied one at a time after the episodes, each to a fully recovered cluster. */
   readonly exercises: Episode;
@@ -258,7 +258,7 @@ function stopAndLoss(random: Random, brokerCount: number, others: Episode): Faul
   return [stop, { ...stop, kind: 'power-loss', atMs: atMs + 300 + random.below(800), forMs: random.below(500) }];
 }
 
-/** Plans faults triggered by events that last about a millisecond. */
+/** Plans faults that are triggered by short-lived events, such as a DeleteRecords response or an EndTxn request. */
 function atMoments(random: Random, brokerCount: number, others: Episode): Fault[] {
   if (brokerCount < 3 || random.below(momentsOneIn) > 0) return [];
   const faults: Fault[] = [];

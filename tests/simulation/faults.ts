@@ -20,7 +20,10 @@ export type FaultsOptions = {
 const slowDelay = { minMs: 20, maxMs: 250 };
 const slowSyncMs = 150;
 const skewMsMax = 120_000;
-/** Long enough for a decision to reach the connected followers, but too short for any timeout to fire. */
+/**
+ * The delay before a `split-decision` fault kills the coordinator. It lets the transaction's decision reach the
+ * connected followers, but is too short for any timeout to fire.
+ */
 const splitMs = 12;
 
 const diskFaults = { 'disk-full': 'no-space', 'disk-error': 'io', 'no-descriptors': 'too-many-files' } as const;
@@ -69,7 +72,10 @@ export class Faults {
     this.#trigger(broker, entry.kind);
   }
 
-  /** `other` is the broker that a request was sent to, if any. */
+  /**
+   * Applies the faults that are waiting for this trigger event. `other` is the broker that a request was sent to, if
+   * any.
+   */
   onMoment(broker: number, moment: TriggerEvent, other: number | null = null): void {
     this.#trigger(broker, moment, other);
   }
@@ -93,7 +99,7 @@ export class Faults {
     return ids[broker % ids.length] ?? broker;
   }
 
-  /** Clears all faults, including armed ones, and starts every broker. */
+  /** Clears all faults, including those still waiting for their trigger, and starts every broker. */
   end(): void {
     const { world, brokers } = this.#options;
     for (const timer of this.#timers) timer.cancel();

@@ -1,6 +1,6 @@
 // Decides where a flipped bit in unsynced data can be detected. Kafka's batch checksum does not cover the base offset
-// or the leader epoch, and its small text files have no checksum, so neither Kafka nor Highwater could detect flips
-// there.
+// or the leader epoch, and text files such as checkpoints have no checksum, so neither Kafka nor Highwater could detect
+// flips there.
 
 import { logOverheadBytes } from '../../main/wire/records/record-batch.ts';
 

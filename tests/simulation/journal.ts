@@ -22,7 +22,7 @@ export class Journal {
   add(atMs: number, actor: string, text: string): void {
     const line = `${atMs.toFixed(3).padStart(10)}  ${actor.padEnd(10)}  ${text}`;
     this.#lineCount++;
-    // FNV-1a.
+    // Update the hash with the FNV-1a algorithm.
     let hash = this.#hash;
     for (let index = 0; index < line.length; index++) hash = Math.imul(hash ^ line.charCodeAt(index), 0x01000193);
     this.#hash = hash;

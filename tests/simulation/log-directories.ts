@@ -2,9 +2,9 @@
 
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 
-/** Also holds the metadata log, so a broker cannot run without it. */
+/** The first log directory. It also holds the metadata log, so a broker cannot run without it. */
 export const mainDirectory = '/data';
-/** Can fail while the broker keeps running (KIP-112, KIP-858). */
+/** The second log directory, which can fail while the broker keeps running (KIP-112, KIP-858). */
 export const secondDirectory = '/data-b';
 const allDirectories = [mainDirectory, secondDirectory];
 const cleanShutdownName = '.kafka_cleanshutdown';

@@ -59,9 +59,9 @@ export class MetadataFacts {
   }
 
   /**
-   * Returns the facts in log order, each with a distinct time so that the times preserve that order. `hasty` lists the
-   * reassignments that completed before the new replicas were in sync, or that shrank the replica set while a remaining
-   * replica was out of sync.
+   * Returns the ISR changes and broker registrations in log order, each with a distinct time that preserves this order.
+   * `hasty` lists the reassignments that completed too early: before the new replicas were in sync, or by shrinking the
+   * replica set while a remaining replica was out of sync.
    */
   read(): { readonly inSync: InSyncFact[]; readonly registrations: Registration[]; readonly hasty: string[] } {
     const state: Partitions = { names: new Map(), partitions: new Map() };

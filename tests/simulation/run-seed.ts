@@ -61,11 +61,14 @@ const startMsMax = 30_000;
 /** The cluster must recover within this time after the faults are cleared. */
 const recoveryMsMax = 40_000;
 const episodeMs = 4000;
-/** The longest wait for an exercise's triggering event, which may never occur. */
+/** The longest wait for the event that triggers a single post-episode fault. The event may never occur. */
 const momentMsMax = 3000;
 /** How long to keep checking that a failed directory stays unused. It is more than twice a follower's fetch wait. */
 const failoverWatchMs = 800;
-/** When the metadata log is being trimmed, collect it every this many offsets, before they are deleted. */
+/**
+ * When the metadata log is being trimmed, its records are collected at this interval (in offsets), before they are
+ * deleted.
+ */
 const collectEvery = 10;
 const oftenSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
 /**
@@ -295,7 +298,8 @@ class SeedRun {
   async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
-    // A lagging broker may report old state. It is a violation only if a broker that has seen the failover reverts.
+    // A lagging broker may still report the state before the failover. It is a violation only if a broker that has
+    // already reported the failover goes back to that state.
     const knowing = new Set<number>();
     for (let { dependent, by } = await reliedOn(); knowing.size === 0; { dependent, by } = await reliedOn()) {
       if (dependent === null) knowing.add(by);
@@ -357,7 +361,8 @@ class SeedRun {
   }
 
   /**
-   * A reader's position was served as committed, so it may only disappear if losing the records before it is excused.
+   * Checks the readers whose position went out of range. The position was once served as committed, so this is a
+   * violation unless the injected faults permit losing the records before it.
    */
   #checkPositions(): void {
     for (const { topic, partition, offset, message } of this.#history.lostPositions) {
@@ -375,8 +380,8 @@ class SeedRun {
 
   async #finish(): Promise<void> {
     const world = this.#world;
-    // If disk losses may have destroyed transaction state, Kafka also guarantees nothing for the transactions in
-    // progress.
+    // If lost disks may have destroyed transaction state, Kafka guarantees nothing for the transactions in progress, so
+    // neither do these checks.
     const facts = { ...this.#history.history, ...this.#readMetadata() };
     const mayHave = (topic: string): boolean => mayHaveLost(topic, facts);
     const isCopyingLost = copierTopics.some(mayHave);

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { runSeed } from './run-seed.ts';
 
 /**
- * A seed takes seconds on an idle machine, but tests that depend on real time get CPU priority
- * (build/testing/test.mjs).
+ * The timeout is long although a seed takes only seconds on an idle machine, because the simulation runs at low CPU
+ * priority alongside real-time tests (build/testing/test.mjs).
  */
 export const seedsTimeoutMs = 600_000;
 

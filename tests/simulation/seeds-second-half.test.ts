@@ -1,4 +1,4 @@
-// See seeds-first-half.test.ts.
+// Runs the second half of the seeds. They are split across two files so that they run on two cores.
 
 import { defineSeedTests } from './seed-tests.ts';
 import { testedSeeds } from './tested-seeds.ts';

@@ -13,12 +13,12 @@ describe('ShareLedger with a confirmed acknowledgement', () => {
   ledger.given(record, 10, 1);
   ledger.done(record, 100);
 
-  it('reports only that record as handled', () => {
+  it('counts only the acknowledged record as handled', () => {
     expect(ledger.isHandled(record)).toBe(true);
     expect(ledger.isHandled({ producer: 'p', number: 8 })).toBe(false);
   });
 
-  it('allows redelivery by an earlier request or by a stale leader', () => {
+  it('allows a redelivery to a fetch that started earlier, or by a stale leader', () => {
     ledger.given(record, 99, 1);
     ledger.given(record, 150, 1);
     expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([]);

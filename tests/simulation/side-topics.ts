@@ -11,7 +11,7 @@ export type SideTopic = {
   readonly isCompacted: boolean;
   readonly isTrimmed: boolean;
   readonly isUnclean: boolean;
-  /** Its replicas move between the log directories of their brokers. */
+  /** Whether the topic's replicas keep moving between the log directories of their brokers. */
   readonly isMovedBetweenDirectories: boolean;
 };
 
@@ -53,7 +53,10 @@ const ledger: SideTopic = {
   isMovedBetweenDirectories: true,
 };
 
-/** Includes each usual side topic in one run out of three, and the `wanted` ones always. */
+/**
+ * Picks the optional topics of a run. Each one except the ledger topic is drawn with probability 1/3, and those named
+ * in `wanted` are always included.
+ */
 export function drawSideTopics(random: Random, wanted: readonly string[]): SideTopic[] {
   const drawn = usual.filter(() => random.below(3) === 0);
   return [...drawn, ...[...usual, ledger].filter((each) => wanted.includes(each.name) && !drawn.includes(each))];

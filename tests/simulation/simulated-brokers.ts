@@ -194,7 +194,8 @@ export class SimulatedBrokers {
     this.#starting.delete(id);
     this.#stopping.delete(id);
     note('supervisor', `broker ${id} ended itself: ${error instanceof Error ? error.message : String(error)}`);
-    // A broker may exit when it runs out of file descriptors, but its error must name that cause: its files show none.
+    // A broker may exit when it runs out of file descriptors, but its error must name that cause, because nothing on
+    // disk would reveal it.
     const isMute = world.disk(id).fault === 'too-many-files' && !messagesOf(error).includes('too many open files');
     if (!this.#excused.has(id) || isMute) onBrokenBroker(id, error);
     world.at(world.nowMs + startRetryMs, () => {

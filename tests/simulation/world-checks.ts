@@ -28,7 +28,10 @@ export class WorldChecks {
   #quorumEpochs = new Map<number, number>();
   /** The ISR size that each leader last reported, and since when. */
   readonly #inSync = new Map<string, InSync>();
-  /** Acknowledgements that seem to violate min.insync.replicas. The leader's next report decides. */
+  /**
+   * Acknowledgements that seem to violate min.insync.replicas. Each is confirmed or dismissed by the leader's next
+   * report.
+   */
   #suspected: { readonly leader: number; readonly key: string; readonly known: InSync; readonly message: string }[] =
     [];
   /** The time of each replica's last truncation, which resets its memory of producer batches. */

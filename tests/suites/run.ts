@@ -28,7 +28,10 @@ type Suite = {
   readonly files: Readonly<Record<string, string>>;
   prepare(): void;
   readonly test: readonly [string, ...string[]];
-  /** True if the example starts the cluster as a child process through the command line, so the kill test applies. */
+  /**
+   * True if the example starts the cluster as a child process through the command line. Only then is it tested that
+   * killing the runner stops the cluster.
+   */
   readonly isBound: boolean;
 };
 

@@ -128,7 +128,7 @@ export class TestCluster {
     }
   }
 
-  /** Controlled shutdown; resolves with the exit code. */
+  /** Performs a controlled shutdown and resolves with the exit code. */
   down(): Promise<number | null> {
     return this.end('SIGTERM');
   }

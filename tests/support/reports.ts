@@ -1,5 +1,5 @@
 // Writes the results of long-running commands to pages in docs/reports. Only the section between a page's markers is
-// replaced, with the figures, the date and the machine.
+// replaced, with the results, the date and the machine.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
@@ -14,7 +14,7 @@ export function reportPath(name: string): string {
   return join(projectRoot(), 'docs/reports', `${name}.md`);
 }
 
-/** Returns the line that states the command, date and machine behind a set of figures. */
+/** Returns the line that states the command, date and machine that produced a report's results. */
 export function provenanceLine(command: string): string {
   const day = new Date().toISOString().slice(0, 10);
   return `\`${command}\`, ${day}, ${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}.`;

@@ -2,7 +2,7 @@
 
 import type { SchemaReferenceView } from '../../main/contract/endpoints/schemas.ts';
 
-/** Returns the id of the schema. */
+/** Registers a schema and returns its id. */
 export async function registerSchema(
   registryUrl: string,
   subject: string,

@@ -90,7 +90,7 @@ export class ScriptedController {
     this.config = config;
   }
 
-  // ── Actions of the test ──
+  // ── Methods called by tests ──
 
   /**
    * Registers a new incarnation of a broker as unfenced, and replays the whole history to it. Returns its broker epoch.

@@ -112,7 +112,7 @@ export async function addClients(client: ContractClient, bootstrap: string): Pro
 async function openTransaction(bootstrap: string, index: number): Promise<() => Promise<void>> {
   const producer = kafkaFor(bootstrap, `transactions-${index}`).producer({
     transactionalId: `settlement-${index}`,
-    // Kafka's default maximum. The transactions must stay open until all screens are measured.
+    // Kafka's default maximum transaction timeout. The transactions must stay open until all screens are measured.
     transactionTimeout: 900_000,
     maxInFlightRequests: 1,
     idempotent: true,

@@ -18,9 +18,9 @@ export type Node = {
 };
 
 export type ClusterOptions = {
-  /** Broker configs by their Kafka names, applied on top of each product's defaults. */
+  /** Broker configs by their Kafka names, applied on top of Highwater's or Kafka's defaults. */
   readonly configs: Readonly<Record<string, string>>;
-  /** Defaults to 3. */
+  /** The number of nodes. Defaults to 3. */
   readonly nodeCount?: number;
   /** Passwords by user name. If set, each node gets an additional SASL_PLAINTEXT listener with the PLAIN mechanism. */
   readonly users?: Readonly<Record<string, string>>;
@@ -38,7 +38,7 @@ export type Cluster = {
   readonly formatMs: number;
   /** Broker process ids by node id. */
   brokerPids(): ReadonlyMap<number, number>;
-  /** All process ids of the product, including Highwater's supervisor. */
+  /** The ids of all of the cluster's processes, including Highwater's supervisor. */
   pids(): readonly number[];
   /** Kills a broker with SIGKILL and resolves when its process has exited. */
   kill(id: number): Promise<void>;

@@ -20,7 +20,7 @@ const readyTimeoutMs = 60_000;
 export async function startHighwater(options: ClusterOptions): Promise<Cluster & { readonly dataDir: string }> {
   const cli = join(projectRoot(), 'dist/cli/main.js');
   if (!existsSync(cli)) throw new Error('dist/cli/main.js is missing: run `npm run build` first');
-  // The `kafka` profile gives both products the same timeouts, unless the given configs override them.
+  // The `kafka` profile gives Highwater the same timeouts as Apache Kafka, unless the given configs override them.
   const configs = Object.entries(options.configs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
   const brokers = String(options.nodeCount ?? 3);
   const users = Object.entries(options.users ?? {}).flatMap(([name, password]) => ['--user', `${name}:${password}`]);

@@ -10,7 +10,7 @@ import { connectClient, type Observer } from '../observer.ts';
 const pollMs = 20;
 const timeoutMs = 60_000;
 
-/** Resolves once every partition of the topics has acknowledged a record. */
+/** Resolves once a record has been acknowledged on every partition of the topics. */
 export async function untilAllAcknowledge(
   nodes: readonly Node[],
   observer: Observer,

@@ -58,7 +58,7 @@ class Lane {
 
 export class PacedProducer {
   readonly #lanes: readonly Lane[];
-  /** The lane of each partition's leader, indexed by partition. */
+  /** The connection to each partition's leader, indexed by partition. */
   readonly #laneOf: readonly Lane[];
 
   private constructor(lanes: readonly Lane[], laneOf: readonly Lane[]) {

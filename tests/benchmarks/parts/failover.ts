@@ -1,5 +1,5 @@
 // Measures failover after a SIGKILL of a partition leader and of the active controller: the time until a new leader is
-// known, until acks=all succeeds, and until the restarted broker is back in every ISR. Both products use the same
+// known, until acks=all succeeds, and until the restarted broker is back in every ISR. Highwater and Kafka use the same
 // timeouts.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';

@@ -1,4 +1,4 @@
-// Types for benchmark parts and their figures. Each part records samples of its figures, and the report prints them.
+// Types for benchmarks and their metrics. Each benchmark records samples of its metrics, and the report prints them.
 
 import type { ProfileName } from '../../../main/cluster/supervisor/profiles.ts';
 import type { Cluster } from '../clusters/cluster.ts';
@@ -31,7 +31,7 @@ export type PartInput = {
   readonly cluster: Cluster;
   readonly observer: Observer;
   readonly options: PartOptions;
-  /** Records a sample of a figure. */
+  /** Records one sample of a metric. */
   note(figure: Figure, value: number): void;
   /** Logs progress. */
   say(text: string): void;
@@ -40,12 +40,12 @@ export type PartInput = {
 export type Part = {
   readonly name: string;
   /**
-   * The timeout profile for both products. Parts that do not measure failover need long timeouts, so that brokers keep
-   * their sessions under load.
+   * The timeout profile for both Highwater and Kafka. Benchmarks that do not measure failover need long timeouts, so
+   * that brokers keep their sessions under load.
    */
   readonly profile: ProfileName;
   readonly figures: readonly Figure[];
-  /** The part's own page in docs/reports, if it has one. */
+  /** The benchmark's own page in docs/reports, if it has one. */
   readonly report?: string;
   run(input: PartInput): Promise<void>;
 };

@@ -12,7 +12,7 @@ const memory: Figure = {
 };
 const cpu: Figure = { key: 'idle-cpu', title: 'idle CPU (all processes)', unit: '% of a core', better: 'less' };
 
-/** Time for both products to finish their startup work. */
+/** The time allowed for the brokers to finish their startup work before measuring. */
 const settleMs = 10_000;
 
 export const idlePart: Part = {

@@ -38,7 +38,8 @@ type Partition = {
 export const partitionsPart: Part = {
   name: 'partitions',
   report: 'many-partitions',
-  // With one-second sessions, Apache Kafka's brokers repeatedly lose their sessions on two cores.
+  // Use Kafka's default timeouts. With one-second sessions, Apache Kafka's brokers repeatedly lose their sessions on
+  // two cores.
   profile: 'kafka',
   figures: [
     ...[create, ready, createCpu, createWait, afterCpu, idle, memory],

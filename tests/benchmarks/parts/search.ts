@@ -1,5 +1,5 @@
-// Measures a filtered search through Avro records with two schema versions, beside `kcat | jq` on the same records as
-// JSON. It starts its own one-broker cluster, because it needs a schema registry.
+// Measures a filtered search through Avro records with two schema versions, and compares it with `kcat | jq` on the
+// same records as JSON. It starts its own one-broker cluster, because it needs a schema registry.
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -26,7 +26,7 @@ const figures = {
 const partitions = 3;
 const recordsPerImport = 10_000;
 const matchEvery = 10_000;
-/** The same as the Messages screen. */
+/** The maximum number of records scanned per request, the same as on the Messages screen. */
 const scanMax = 20_000;
 const run = promisify(execFile);
 

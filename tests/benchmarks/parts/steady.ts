@@ -25,7 +25,7 @@ const tail: Figure = {
 };
 
 const partitionCount = 12;
-/** The JVM uses several times more CPU until its JIT has compiled the hot code. */
+/** The warm-up time before measuring. The JVM uses several times more CPU until its JIT has compiled the hot code. */
 const warmUpSeconds = 20;
 const seconds = 15;
 const singlesPerSecond = 5000;
@@ -39,7 +39,7 @@ export const steadyPart: Part = {
   profile: 'kafka',
   figures: [single, tail],
   run: async (input) => {
-    // Report total CPU rather than a rate, because a product that falls behind takes longer for the same records.
+    // Report total CPU time rather than a rate, because a cluster that falls behind takes longer for the same records.
     input.note(single, await measure(input, 'singles', 1, singlesPerSecond, false));
     const perSecond = tailBytesPerSecond / (recordsPerBatch * recordBytes);
     const all = await measure(input, 'tail', recordsPerBatch, perSecond, true);

@@ -1,5 +1,5 @@
 // Compares two clusters' responses to the same requests, field by field. The order of array entries is ignored, because
-// Kafka's often comes from a hash table.
+// Kafka often takes it from a hash table.
 
 import type { RecordedStep } from './side.ts';
 

@@ -12,7 +12,10 @@ import { batchesIn } from '../../../main/wire/records/record-batch.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** Scenarios write timestamps from earlier years, so a number in this range must come from a server's clock. */
+/**
+ * Timestamps from this date onward are treated as server clock values. Scenarios write only timestamps from earlier
+ * years.
+ */
 const clockSinceMs = Date.UTC(2026, 0, 1);
 const clockUntilMs = Date.UTC(2050, 0, 1);
 
@@ -57,7 +60,8 @@ export class ResponseNormalizer {
   }
 
   /**
-   * Assigns placeholders to the random values in `text` before they appear in a response, which fixes their numbering.
+   * Assigns placeholders to the random values in `text` before they appear in a response, so that their numbering does
+   * not depend on the order of responses.
    */
   registerId(text: string): void {
     if (/^[\w-]{22}$/.test(text)) this.alias('id', text);

@@ -41,7 +41,7 @@ const reasons: readonly Reason[] = [
   },
   { at: /an empty password \(AlterUserScram/, because: notValidated },
   { at: /an operation nobody knows \(Incremental/, because: kafkaFails },
-  // Generated requests. Their step names contain the request body, which these patterns match.
+  // The following patterns match generated requests, whose step names contain the request body.
   { at: /"records":null.*\(Produce/, because: kafkaFails },
   { at: /"ownerPrincipalType":null,"ownerPrincipalName":"[^"].*\(CreateDelegationToken/, because: kafkaFails },
   { at: /"shareAcquireMode":(?:-|[2-9]|\d\d).*\(ShareFetch/, because: kafkaFails },

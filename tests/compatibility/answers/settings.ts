@@ -1,5 +1,5 @@
 // The cluster setups that scenarios run on: one node, three nodes, one node with SASL users, one with short timeouts,
-// and one with short offset retention. Both products get the same configs.
+// and one with short offset retention. Highwater and Kafka get the same configs.
 
 import type { ClusterOptions } from '../../benchmarks/clusters/cluster.ts';
 

@@ -1,5 +1,6 @@
-// Fills a cluster before the other product opens its directories: every codec, producer state, a compacted topic,
-// LogAppendTime timestamps, deleted records, a deleted topic, configs, group offsets and transactions.
+// Fills a Highwater or Kafka cluster with data before its directories are opened by the other implementation. The data
+// covers every codec, producer state, a compacted topic, LogAppendTime timestamps, deleted records, a deleted topic,
+// configs, group offsets and transactions.
 
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../../main/wire/protocol/messages/delete-records.ts';

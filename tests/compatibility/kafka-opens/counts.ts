@@ -1,9 +1,9 @@
-// Tabulates each topic's record count before and after the other product takes over the same directories.
+// Tabulates each topic's record count before and after Kafka takes over Highwater's data directories, or the reverse.
 
 import type { ClusterState } from './facts.ts';
 
 export type Handover = {
-  /** Names the product that wrote the directories and the one that opened them. */
+  /** Names which of Highwater and Kafka wrote the directories and which opened them. */
   readonly label: string;
   readonly topics: readonly { readonly name: string; readonly before: string; readonly after: string }[];
 };

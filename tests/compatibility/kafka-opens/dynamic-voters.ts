@@ -1,6 +1,6 @@
-// Tests kraft.version 1 (KIP-853) with voters of both products. Highwater upgrades kraft.version, and a Kafka node
-// replaces a Highwater node. That node joins through AddRaftVoter, leads as the only voter, adds the Highwater nodes as
-// voters, is removed while it leads, and finally joins automatically.
+// Tests kraft.version 1 (KIP-853) with a quorum of Highwater and Kafka voters. Highwater upgrades kraft.version, and a
+// Kafka node replaces a Highwater node. That node joins through AddRaftVoter, leads as the only voter, adds the
+// Highwater nodes as voters, is removed while it leads, and finally joins automatically.
 
 import { addRaftVoterApi } from '../../../main/wire/protocol/messages/add-raft-voter.ts';
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';

@@ -1,5 +1,5 @@
-// Collects everything that a cluster serves in comparable form: topics with their ids and configs, a hash of their
-// records, producer state and group offsets. Both products must report the same for the same directories.
+// Collects a cluster's state for comparison: topics with their ids and configs, a hash of their records, producer state
+// and group offsets. Highwater and Kafka must report the same state for the same data directories.
 
 import { createHash } from 'node:crypto';
 import { describeConfigsApi } from '../../../main/wire/protocol/messages/describe-configs.ts';

@@ -1,4 +1,5 @@
-// A cluster that mixes Highwater and Kafka nodes. Each node can be swapped for the other product, killed and restarted.
+// A cluster that mixes Highwater and Kafka nodes. Each node can be switched between the two implementations, killed and
+// restarted.
 
 import { KafkaNode, HighwaterCluster, upArguments, untilClusterInSync } from './nodes.ts';
 import type { RetryingClient } from './wire.ts';
@@ -42,8 +43,8 @@ export class MixedCluster {
   }
 
   /**
-   * Stops a node cleanly, runs `meanwhile`, starts the other product on the node's directory, and waits until the
-   * cluster is in sync.
+   * Stops a node cleanly, runs `meanwhile`, restarts the node on the same directory as Highwater or Kafka according to
+   * `to`, and waits until the cluster is in sync.
    */
   async exchange(id: number, to: Product, meanwhile: () => Promise<void>): Promise<void> {
     if (to === 'kafka') await this.#ours.broker('stop', id);

@@ -1,6 +1,6 @@
 // Kills nodes of a mixed cluster, first with one and then with two Kafka nodes out of three. While idempotent producers
 // write with acks=all, each node is killed once and the active controller twice more. No acknowledged record may be
-// lost, duplicated or moved, and the replicas of both products must end up byte-identical.
+// lost, duplicated or moved, and the Highwater and Kafka replicas must end up byte-identical.
 
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -42,7 +42,8 @@ export async function runMixedKillsStage({ jars, directory, say }: StageContext)
       say(`${nodeIds.map((id) => `${id}: ${cluster.product(id)}`).join(', ')}`);
       for (const writer of writers) writer.begin();
       for (const id of nodeIds) await kill(id, `node ${id}`);
-      // Kill the controller twice, because its first successor is usually of the other product.
+      // Kill the controller twice. Its first successor usually runs the other implementation, so both Highwater and
+      // Kafka controllers get killed.
       await kill(await controllerOf(wire), 'the active controller');
       await kill(await controllerOf(wire), 'the active controller');
       await Promise.all(writers.map((writer) => writer.end()));

@@ -17,7 +17,10 @@ export function runMixedStage(setting: StageContext): Promise<string[]> {
   return exchanged(setting, nodeIds, []);
 }
 
-/** The same swap with nodes that authenticate to each other over TLS and SASL. */
+/**
+ * Swaps Highwater and Kafka nodes like `runMixedStage`, but with nodes that authenticate to each other over TLS and
+ * SASL.
+ */
 export function runMixedSecuredStage(setting: StageContext): Promise<string[]> {
   return exchanged(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);
 }
@@ -60,7 +63,7 @@ async function exchanged(
   return problems;
 }
 
-/** Omits the topic that is written to during the swap. */
+/** Returns the cluster state without the topic that is written to while nodes are swapped. */
 function untouched(facts: ClusterState): ClusterState {
   const { plain: _, ...topics } = facts.topics;
   return { ...facts, topics };

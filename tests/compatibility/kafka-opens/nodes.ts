@@ -1,4 +1,5 @@
-// Starts and stops nodes of both products. Either can replace the other, with the same node id, ports and directory.
+// Starts and stops Highwater and Kafka nodes. Either kind can replace the other, with the same node id, ports and
+// directory.
 
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,12 +9,16 @@ import { freePorts, killAndWait, projectRoot, until } from '../../benchmarks/clu
 import { retry, RetryingClient } from './wire.ts';
 
 const readyTimeoutMs = 240_000;
-/** Long, because three Kafka nodes that stop at once each wait for a controller that has already stopped. */
+/**
+ * The shutdown timeout is long, because three Kafka nodes that stop at once each wait for a controller that has already
+ * stopped.
+ */
 const endTimeoutMs = 240_000;
 export const nodeIds = [1, 2, 3] as const;
 
 /**
- * Long timeouts, so that three JVMs starting at once on a busy machine still form a quorum, and small internal topics.
+ * Configs for both Highwater and Kafka nodes. Internal topics are small, and timeouts are long so that three JVMs
+ * starting at once on a busy machine still form a quorum.
  */
 export const sharedConfigs: Properties = {
   'controller.quorum.election.timeout.ms': '4000',
@@ -25,7 +30,7 @@ export const sharedConfigs: Properties = {
   'transaction.state.log.num.partitions': '4',
   // Low enough that metadata snapshots are written.
   'metadata.log.max.record.bytes.between.snapshots': '4096',
-  // In both products, a crash loses a log start offset that has not been checkpointed yet.
+  // In both Highwater and Kafka, a crash loses a log start offset that has not been checkpointed yet.
   'log.flush.start.offset.checkpoint.interval.ms': '1000',
 };
 /** Flags that minimize the overhead of a JVM that runs for about a minute. */

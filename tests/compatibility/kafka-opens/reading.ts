@@ -1,4 +1,4 @@
-// Reads a partition batch by batch from its current leader, which may be of either product.
+// Reads a partition batch by batch from its current leader, which may be a Highwater or a Kafka node.
 
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { batchesIn, type RecordBatch } from '../../../main/wire/records/record-batch.ts';

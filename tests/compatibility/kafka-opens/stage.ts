@@ -6,7 +6,7 @@ export type StageContext = {
   readonly jars: string;
   readonly directory: string;
   say(text: string): void;
-  /** Records what each product served before and after a handover, for the report. */
+  /** Records the cluster state for the report, before and after Highwater and Kafka swap data directories. */
   handedOver(label: string, before: ClusterState, after: ClusterState): void;
 };
 

@@ -1,5 +1,5 @@
-// The stages, each a different way of handing directories or nodes from one product to the other. A stage returns its
-// problems, so an empty list is a pass.
+// The test stages. Each hands data directories or nodes from Highwater to Kafka, or back, in a different way. A stage
+// returns its problems, so an empty list is a pass.
 
 import { cpSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
@@ -78,8 +78,8 @@ export const stages: readonly Stage[] = [
 const read = { groups: [group, 'till'], cleaned: ['compacted'] };
 
 /**
- * Renames a partition directory as Highwater would name it on Windows and macOS if a topic `STAMPED` already had the
- * plain name.
+ * Renames a partition directory to the name that Highwater uses on case-insensitive file systems (Windows, macOS) when
+ * the usual name would collide with that of a topic `STAMPED`.
  */
 function renameForCaseClash(cluster: string): void {
   for (const id of nodeIds) renameSync(join(cluster, `node-${id}/stamped-0`), join(cluster, `node-${id}/stamped-00`));

@@ -99,7 +99,7 @@ async function testJars(cache: string): Promise<string> {
   return jars;
 }
 
-/** Compiles the shim classes, which override Kafka's, into a new temporary directory. */
+/** Compiles the shim (replacements for some of Kafka's test classes) into a new temporary directory. */
 async function compileShim(jars: string): Promise<string> {
   await requireJava();
   await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');

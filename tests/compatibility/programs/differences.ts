@@ -18,7 +18,7 @@ type Reason = { readonly of: RegExp; readonly because: string };
 /** Patterns of lines that are allowed to differ, each with its reason. */
 const reasons: readonly Reason[] = [];
 
-/** Lists the cases that ran against both products and whose output or failure differs. */
+/** Lists the cases whose output or failure differs between Highwater and Kafka. */
 export function compareResults(
   ours: readonly ProgramResult[],
   kafkas: readonly ProgramResult[],
@@ -45,7 +45,7 @@ export function compareResults(
   });
 }
 
-/** Counts the cases that ran against both products. */
+/** Counts the cases that ran against both Highwater and Kafka. */
 export function comparedCount(ours: readonly ProgramResult[], kafkas: readonly ProgramResult[]): number {
   const names = (results: readonly ProgramResult[]): string[] =>
     results.flatMap((each) => ('cases' in each ? each.cases.map(({ name }) => `${each.name}, ${name}`) : []));

@@ -3,7 +3,10 @@
 
 import type { CaseContext } from './program.ts';
 
-/** Also drops stack frames and empty lines, and collapses the spaces that align columns. */
+/**
+ * Replaces cluster-specific values with placeholders, drops stack frames and empty lines, and collapses the spaces that
+ * align columns.
+ */
 export function normalizeOutput(text: string, { cluster }: CaseContext): string {
   let answer = text;
   for (const { id, host, port, controllerPort } of cluster.nodes) {

@@ -21,7 +21,7 @@ export const programs: readonly Program[] = [
   serializersProgram,
 ];
 
-/** Broker configs for both products: an authorizer, small internal topics and short delays. */
+/** Broker configs for both Highwater and Kafka: an authorizer, small internal topics and short delays. */
 export const programSettings: Readonly<Record<string, string>> = {
   'num.partitions': '4',
   'log.cleaner.backoff.ms': '1000',

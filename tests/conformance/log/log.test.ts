@@ -31,7 +31,7 @@ function outcome(suite: Suite): { passed: number; failures: string[] } {
 describe.each([
   { name: 'the real disk', makeDisk: realDisk },
   { name: 'the simulated disk', makeDisk: simulatedDisk },
-])('log vectors on $name', ({ makeDisk }) => {
+])('the log matches Kafka’s test vectors on $name', ({ makeDisk }) => {
   test.each([
     { suite: segmentsSuite(makeDisk), count: 15, fact: 'writes the same partition files as Kafka' },
     { suite: recoverySuite(makeDisk), count: 22, fact: 'recovers a damaged directory as Kafka does' },

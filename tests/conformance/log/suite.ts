@@ -179,8 +179,8 @@ function trySequenceStep(log: PartitionLog, step: JsonObject): AppendResult | Lo
       leaderEpoch: toLeaderEpoch(1),
       origin: isMarker ? 'coordinator' : 'client',
       transactionVersion: (step['transactionVersion'] as number | undefined) ?? 0,
-      // The harness that generated the vectors reused its first verification guard, which is no longer valid after one
-      // use.
+      // The harness that generated the vectors reused its first verification guard, which is valid only once. So pass a
+      // guard only for sequence 0.
       verificationGuard: step['sequence'] === 0 ? guard : null,
     });
   } catch (error) {

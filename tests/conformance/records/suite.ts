@@ -209,8 +209,8 @@ type Expected = {
 };
 
 /**
- * In this case Kafka's 32-bit size calculation overflows and causes an internal error. Highwater sees a truncated
- * batch.
+ * The name of the vector for which Kafka's 32-bit size calculation overflows and causes an internal error. Highwater
+ * treats it as a truncated batch.
  */
 const overflows = 'batch-length-2147483647';
 

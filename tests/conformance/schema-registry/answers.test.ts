@@ -63,19 +63,24 @@ function withoutMessages(response: unknown): unknown {
 }
 
 // The cases run in order, because each depends on the state left by earlier ones.
-test.each(restCases.filter(({ about }) => !httpLayerCases.has(about)))('$n $group: $about', async (restCase) => {
-  const before = log.length;
-  const { status, response } = await sendRequest(restCase);
-  const written = log.slice(before).map(({ key, value }) => [key, value]);
-  if (explained.has(restCase.n)) return;
-  expect({ status, response: withoutMessages(response) }).toEqual({
-    status: restCase.status,
-    response: restCase.response,
-  });
-  // Compare as text too, because the field order must match.
-  expect(JSON.stringify(withoutMessages(response))).toBe(JSON.stringify(restCase.response));
-  expect(written).toEqual((restCase.writes ?? []).map((record) => record.map((part) => part && JSON.stringify(part))));
-});
+test.each(restCases.filter(({ about }) => !httpLayerCases.has(about)))(
+  'responds like Confluent’s registry in case $n ($group: $about)',
+  async (restCase) => {
+    const before = log.length;
+    const { status, response } = await sendRequest(restCase);
+    const written = log.slice(before).map(({ key, value }) => [key, value]);
+    if (explained.has(restCase.n)) return;
+    expect({ status, response: withoutMessages(response) }).toEqual({
+      status: restCase.status,
+      response: restCase.response,
+    });
+    // Compare as text too, because the field order must match.
+    expect(JSON.stringify(withoutMessages(response))).toBe(JSON.stringify(restCase.response));
+    expect(written).toEqual(
+      (restCase.writes ?? []).map((record) => record.map((part) => part && JSON.stringify(part))),
+    );
+  },
+);
 
 test.each([
   ['/subjects/d-value/versions?deletedAsNegative=true', [-1, 2]],

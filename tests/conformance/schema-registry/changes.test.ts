@@ -28,7 +28,7 @@ function judged(reader: ParsedSchema, writer: ParsedSchema): readonly string[] {
   return (
     reader
       .incompatibilities(writer, false)
-      // The real registry reports no path for this type.
+      // Confluent's registry reports no path for this type of incompatibility.
       .map(({ type, path }) => `${type} ${type === 'REQUIRED_FIELD_REMOVED' ? null : path}`)
       .sort()
   );
@@ -38,7 +38,7 @@ function expected(errors: ChangeCase['backwardErrors']): readonly string[] {
   return (errors ?? []).map(([type, path]) => `${type} ${path}`).sort();
 }
 
-test.each(changeCases)('$format $about ($n)', (change) => {
+test.each(changeCases)('matches the recorded compatibility verdict for $format: $about ($n)', (change) => {
   const parse = (text: string) => parseSchema(change.format, text, { references: [], isNew: true });
   const [old, next] = [parse(change.old), parse(change.new)];
   const { backward, forward } = ours.get(change.n)?.verdict ?? {

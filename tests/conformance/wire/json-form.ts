@@ -58,7 +58,8 @@ function valueFromJson(field: Field, json: Json): unknown {
   }
   if (field.kind === 'bytes' || field.kind === 'records') return Buffer.from(json as string, 'base64');
   if (field.kind === 'int64Exact') return BigInt(json as number | bigint);
-  // The engine uses the number 2^53−1 for a default of 2^63−1, so pass a literal 2^53−1 as bigint to keep it distinct.
+  // The engine represents a default of 2^63−1 as the number 2^53−1. Pass a real value of 2^53−1 as a bigint, so that it
+  // is not mistaken for that default.
   if (field.kind === 'int64Saturating' && json === Number.MAX_SAFE_INTEGER) return BigInt(json);
   return json;
 }

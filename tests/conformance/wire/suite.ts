@@ -43,7 +43,10 @@ function allMessages(): ReadonlyMap<string, Message<unknown>> {
   return messages;
 }
 
-/** Whether a case contains a literal 2^53−1 in a field where the engine uses that number for the default 2^63−1. */
+/**
+ * Whether a Fetch vector contains a high watermark of exactly 2^53−1, which the engine uses to represent the default
+ * 2^63−1.
+ */
 function holdsEngineDefault(line: JsonObject): boolean {
   return line['api'] === 'Fetch' && show(line['json'], Infinity).includes(`"highWatermark":${Number.MAX_SAFE_INTEGER}`);
 }

@@ -1,5 +1,6 @@
-// The journey's long-lived cluster, with every feature on: a schema registry, logins, the demo traffic, and an Avro topic
-// with two schema versions. The app runs it as a local cluster and also connects to it as an external one.
+// The long-lived cluster of the whole-app test (journey.spec.ts), with every feature enabled: a schema registry, SASL
+// logins, the demo traffic, and an Avro topic with two schema versions. The app runs it as a local cluster and also
+// connects to it as an external one.
 
 import { expect, type Page } from '@playwright/test';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
@@ -14,13 +15,18 @@ const name = { name: 'name', type: 'string' };
 const country = { name: 'country', type: 'string', default: '' };
 const customerSchemas = [[name], [name, country]].map((fields) => ({ type: 'record', name: 'Customer', fields }));
 
-/** The first half is written with version 1, which has no country. */
+/**
+ * The records of the `customers` topic. The first half is written with schema version 1, which has no country field.
+ */
 export const customers = Array.from({ length: 60 }, (_, index) => ({
   name: `customer-${index}`,
   ...(index < 30 ? {} : { country: index % 5 === 0 ? 'NO' : 'SE' }),
 }));
 
-/** Confluent's framing around Avro strings shorter than 64 bytes, written here so as not to test our codec with itself. */
+/**
+ * Encodes Avro strings shorter than 64 bytes with Confluent's framing. It is independent of Highwater's codec, so that
+ * the codec is not tested against itself.
+ */
 function framed(schemaId: number, strings: string[]): Buffer {
   const fields = strings.flatMap((text) => [Buffer.of(text.length * 2), Buffer.from(text)]);
   return Buffer.concat([Buffer.of(0, 0, 0, 0, schemaId), ...fields]);

@@ -1,5 +1,5 @@
-// Uses the whole app on one long-lived cluster with every feature on, as a local cluster and as an external connection.
-// It finds the faults that appear only where features meet. Add each new screen or feature here.
+// Tests the whole app on one long-lived cluster with every feature enabled, both as a local cluster and as an external
+// connection. It finds bugs that appear only when features are combined. Add each new screen or feature here.
 
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
@@ -97,7 +97,11 @@ for (const [kind, prefix] of [
       }
     });
 
-    test('live messages accumulate, and Pause holds', async ({ page, journey, watch }) => {
+    test('the live view keeps adding messages, and stays paused after Pause is clicked', async ({
+      page,
+      journey,
+      watch,
+    }) => {
       await open(page, journey, 'messages/orders?from=live');
       const rowCount = async () => Number(await page.getByRole('grid').getAttribute('aria-rowcount'));
       await expect.poll(rowCount).toBeGreaterThan(1);

@@ -1,11 +1,14 @@
-// Watches a page for faults that no single assertion would notice: console errors, and queries or subscriptions that
+// Watches a page for problems that no single assertion would notice: console errors, and queries or subscriptions that
 // restart while the user does nothing.
 
 import { expect, type Page } from '@playwright/test';
 
 const stayMs = 2500;
 
-/** Frames that start a stream of results. An untouched screen has no reason to send another. */
+/**
+ * Matches the WebSocket frames that start a query or a subscription. A screen should not send them again unless the
+ * user interacts with it.
+ */
 const startsQuery = /"subscribe"|"messages\.positions"/;
 
 export class PageWatch {
@@ -13,7 +16,7 @@ export class PageWatch {
   readonly #starts: string[] = [];
   #lastUpdateMs = 0;
 
-  /** Create it before the first navigation. */
+  /** Create the watcher before the page's first navigation. */
   constructor(page: Page) {
     page.on('pageerror', (error) => this.errors.push(`${page.url()}: ${error.message}`));
     page.on('console', (message) => {

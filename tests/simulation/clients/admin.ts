@@ -13,7 +13,7 @@ import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-/** Null means unknown, because the change was not confirmed. */
+/** The expected state of a topic. A null field is unknown, because its last change was not confirmed. */
 type Expected = { exists: boolean | null; partitionsMin: number; retentionMs: string | null };
 
 export type AdminOptions = {
@@ -75,7 +75,7 @@ export class Admin {
     return wrong;
   }
 
-  /** Retries until there is a response. The caller enforces the timeout. */
+  /** Describes a topic, retrying until the broker responds. The caller enforces the timeout. */
   async #describe(broker: number, topic: string) {
     for (;;) {
       const found = await this.#client.describe(broker, topic);

@@ -50,7 +50,7 @@ export class ConsumerMember {
     this.#fetcher = new Fetcher(client, reading, history);
   }
 
-  /** The partitions in which it has committed up to the last known high watermark. */
+  /** The partitions in which this member has committed up to the last known high watermark. */
   get caughtUp(): readonly number[] {
     const { positions, highWatermarks } = this.#fetcher;
     return [...positions.keys()].filter(
@@ -76,7 +76,7 @@ export class ConsumerMember {
     }
   }
 
-  /** Returns false if the member must not read yet. */
+  /** Sends a heartbeat, and returns false if the member must not read yet. */
   async #heartbeat(): Promise<boolean> {
     const { group, topic } = this.#options;
     this.#coordinator ??= await this.#findCoordinator();

@@ -62,7 +62,7 @@ export class GroupMember {
     return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 
-  /** Returns null if the join failed and should be retried. */
+  /** Joins the group. Returns null if the join failed and should be retried. */
   async #join(): Promise<(Generation & { readonly partitions: readonly number[] }) | null> {
     const { group, topic, sessionTimeoutMs } = this.#options;
     this.#coordinator ??= await this.#findCoordinator();

@@ -77,7 +77,7 @@ export class TopicRecreator {
     }
   }
 
-  /** Returns how many records were acknowledged. */
+  /** Writes records to the topic and returns how many were acknowledged. */
   async #write(topicId: string, writer: string): Promise<number> {
     const count = 1 + this.#client.random.below(batchesMax);
     let written = 0;
@@ -123,7 +123,7 @@ export class TopicRecreator {
     return records.length;
   }
 
-  /** Returns null if the queried broker knows a different incarnation, or no leader. */
+  /** Returns the topic's leader, or null if the queried broker knows no leader or a different topic id. */
   async #leaderOf(topicId: string): Promise<number | null> {
     const found = await this.#client.describe(this.#client.anyBroker(), recreatedTopic);
     const leader = found?.topicId === topicId ? (found.partitions[0]?.leaderId ?? -1) : -1;

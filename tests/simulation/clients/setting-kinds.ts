@@ -72,8 +72,8 @@ const anyOperation = 1;
 const allow = 3;
 const anyPermission = 1;
 /**
- * The value is the ACL's host. It never varies, because a different host would add a second ACL instead of replacing
- * the first.
+ * A setting backed by an ACL, whose value is the ACL's host. The value never varies, because a different host would add
+ * a second ACL instead of replacing the first.
  */
 const acl: SettingKind = {
   name: 'ACL of topic',

@@ -76,7 +76,7 @@ export class SettingsAdmin {
     return wrong;
   }
 
-  /** Retries until there is a response. The caller enforces the timeout. */
+  /** Reads a setting, retrying until the broker responds. The caller enforces the timeout. */
   async #read(broker: number, kind: SettingKind, key: string): Promise<string | null> {
     for (;;) {
       const value = await kind.get(this.#asking(broker), key);

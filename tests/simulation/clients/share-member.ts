@@ -68,7 +68,7 @@ export class ShareMember {
     await this.#heartbeat();
   }
 
-  /** Returns false if the heartbeat failed. */
+  /** Sends a heartbeat, and returns false if it failed. */
   async #heartbeat(): Promise<boolean> {
     const { group: groupId, topic } = this.#options;
     this.#coordinator ??= await this.#findCoordinator();

@@ -31,7 +31,7 @@ const retryMs = 50;
 /** Use a short timeout and try the next broker, because one that is cut off from the controller cannot respond. */
 const describeTimeoutMs = 150;
 const upgradeType = 1;
-/** Longer than any voter change takes in a healthy cluster. */
+/** A voter change that takes longer than this counts as slow. In a healthy cluster, none does. */
 const longMs = 300;
 
 export type VoterAdminOptions = {
@@ -98,8 +98,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Adds or removes voters. Adding is more likely, because a full quorum is where an isolated leader must be unable to
-   * remove the others.
+   * Adds or removes voters. Adding is more likely, to keep the quorum full: that is the state that tests whether an
+   * isolated leader can wrongly remove the other voters.
    */
   async #change(broker: number, { leaderId, voters, observers }: Quorum): Promise<void> {
     const { random, nowMs: askedMs } = this.#client;

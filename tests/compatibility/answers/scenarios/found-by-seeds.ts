@@ -101,7 +101,7 @@ const brokers: Scenario = {
   },
 };
 
-/** Must run before all other scenarios, while no group exists. It deletes its topic afterwards. */
+/** A scenario that must run before all others, while no group exists. It deletes its topic afterwards. */
 export const noGroupsScenario: Scenario = {
   name: 'Found by seeds: before any group',
   async run(side) {

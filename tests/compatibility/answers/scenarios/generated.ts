@@ -82,7 +82,7 @@ async function initializeCoordinators(side: ScenarioClient, topicId: string): Pr
     const { errorCode } = await side.unrecorded(initProducerIdApi, 4, asked);
     return errorCode === ErrorCode.NONE ? true : null;
   });
-  // Number the topic ids in name order, independent of the order in any response.
+  // Assign the topic ids' placeholders in topic name order, so that they do not depend on the order in any response.
   const { topics } = await side.unrecorded(metadataApi, 12, { topics: null });
   const ids = topics.map((topic) => [topic.name ?? '', topic.topicId] as const).sort();
   for (const [, id] of ids) side.registerId(id);
@@ -92,8 +92,8 @@ async function initializeCoordinators(side: ScenarioClient, topicId: string): Pr
 const enumSizes: Readonly<Record<string, number>> = { isolationLevel: 2, configOperation: 4 };
 
 /**
- * Makes a random request plausible. It removes duplicate entries and topics without partitions, for which Kafka's
- * responses are accidents of its data structures.
+ * Makes a random request plausible by removing duplicate entries and topics without partitions. Kafka's responses to
+ * those depend on its internal data structures.
  */
 function makePlausible<T>(value: T): T {
   if (Array.isArray(value)) {
@@ -121,7 +121,7 @@ function nameOf(row: unknown): unknown {
 function isHollow(row: unknown): boolean {
   if (typeof row !== 'object' || row === null) return false;
   const { partitions, partitionData, partitionIndexes, partitionIndex, startOffset } = row as Record<string, unknown>;
-  // For a negative partition, Kafka creates the share group and then fails.
+  // Drop entries with a negative partition. For those, Kafka creates the share group and then fails.
   if (startOffset !== undefined && Number(partitionIndex) < 0) return true;
   return [partitions, partitionData, partitionIndexes].some((each) => Array.isArray(each) && each.length === 0);
 }

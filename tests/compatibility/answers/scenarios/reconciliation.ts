@@ -24,7 +24,10 @@ const first = 'bWVtYmVyLW9uZS1mb3ItYQ';
 const second = 'bWVtYmVyLXR3by1mb3ItYQ';
 const third = 'bWVtYmVyLTMtZm9yLWEtZw';
 
-/** Assignments are recomputed at most once per second, so each step polls for the state that it needs. */
+/**
+ * The coordinator recomputes assignments at most once per second, so each step of this scenario polls for the state
+ * that it needs.
+ */
 const consumers: Scenario = {
   name: 'Consumer groups: several members',
   async run(side) {

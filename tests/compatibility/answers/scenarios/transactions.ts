@@ -58,7 +58,10 @@ const inits: Scenario = {
   },
 };
 
-/** Each combination of request and state uses its own transactional id, so that the cases are independent. */
+/**
+ * This scenario uses a separate transactional id for each combination of request and state, so that the cases are
+ * independent.
+ */
 const states: Scenario = {
   name: 'Transactions: requests in every state',
   async run(side) {

@@ -36,7 +36,7 @@ const settings: Readonly<Record<string, readonly string[]>> = {
   'segment.bytes': ['1073741824', '1048576'],
 };
 
-/** Whether the config can reject most writes, in which case it is always reset after one write. */
+/** Whether changing this config can cause most writes to be rejected. Such a config is always reset after one write. */
 const isStrict = (name: string): boolean => /^(max|min|message\.timestamp\.before)/.test(name);
 
 class Log {
@@ -215,7 +215,8 @@ class Log {
       'message.timestamp.before.max.ms': '9223372036854775807',
     });
     const { side } = this.#walk;
-    // Markers have current timestamps, so only a later timestamp rolls a segment that starts with one.
+    // Transaction markers have current timestamps, so a segment that starts with a marker rolls only for a record with
+    // a later timestamp.
     let timestamp = Date.now();
     const last = async (key: string): Promise<void> => {
       timestamp += hourMs / 5;

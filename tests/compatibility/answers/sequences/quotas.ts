@@ -35,7 +35,7 @@ const entities: readonly Entity[] = [
   [['client-id', null]],
   [['user', 'ann']],
 ];
-/** One rate that never throttles, and one that a single request exceeds. */
+/** Two quota values: one that never throttles, and one that a single request exceeds. */
 const rates = [1e12, 2000] as const;
 const valueBytes = 30_000;
 const keys = ['producer_byte_rate', 'consumer_byte_rate'] as const;

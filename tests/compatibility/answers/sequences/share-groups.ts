@@ -127,8 +127,8 @@ class Group {
   }
 
   /**
-   * Picks a run of offsets that the member holds to acknowledge. Occasionally the run includes an offset that it does
-   * not hold.
+   * Picks a range of the member's acquired offsets to acknowledge. Occasionally the range includes an offset that the
+   * member has not acquired.
    */
   #some(member: Member, known = [accept, accept, release, release, reject]): Rows {
     const held = [...new Set(member.held)].sort((a, b) => a - b);
@@ -185,7 +185,7 @@ class Group {
     });
     member.session = 0;
     member.held = [];
-    // The response arrives before the records are released.
+    // Wait briefly, because the broker responds before it releases the records.
     await pause(200);
     return true;
   }

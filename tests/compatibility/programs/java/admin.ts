@@ -63,7 +63,7 @@ const expected: Readonly<Record<string, RegExp>> = {
   // Delegation tokens are not available over plaintext.
   createDelegationToken: /error UnsupportedByAuthenticationException/,
   describeDelegationToken: /error UnsupportedByAuthenticationException/,
-  // The cluster has static voters.
+  // Voter changes are unsupported, because the test cluster has a static voter set.
   addRaftVoter: /error UnsupportedVersionException/,
   removeRaftVoter: /error UnsupportedVersionException/,
   'unregisterBroker, none such': /error BrokerIdNotRegisteredException/,

@@ -37,8 +37,8 @@ export const serializersProgram: Program = {
 };
 
 /**
- * Builds one case per format. If `given`, the registry's URL, is null, the cases start their own cluster, because the
- * one shared by the other programs has no registry.
+ * Builds one case per schema format. `given` is the registry's URL. If it is null, the cases start their own cluster,
+ * because the cluster shared by the other programs has no registry.
  */
 function casesOf(all: readonly Serializer[], given: string | null): readonly Case[] {
   let registry: Promise<TestCluster> | null = null;
