@@ -27,6 +27,7 @@
   import { type AppState, type Page, setModel, setPage } from './state/context.ts';
   import { DrillFeed } from './state/drill-feed.svelte.ts';
   import { Generations } from './state/generation.svelte.ts';
+  import { PreferenceStore } from './state/preference-store.svelte.ts';
   import { ProbeFeed } from './state/probe-feed.svelte.ts';
   import { ProductionGuard } from './state/production-guard.svelte.ts';
   import { Screen } from './state/screen.svelte.ts';
@@ -67,7 +68,12 @@
     const probes = new ProbeFeed(link);
     const generations = new Generations(ownCluster.bridge);
     const own = { cluster: ownCluster, drills, probes, generations, screen: new Screen(), actions: ownActions };
-    return { ...owners, ...own, production, notices };
+    const clusterPreferences = new PreferenceStore({
+      link: owners.link,
+      scope: { workspace },
+      onRefused: (what, refusal) => notices.refused(what, refusal),
+    });
+    return { ...owners, ...own, clusterPreferences, production, notices };
   });
   setPage(page);
   setLateRefusalHandler((what, refusal) => page.notices.refused(what, refusal));
@@ -76,6 +82,7 @@
   // Menus are created when they open, so start tracking the input device now. A menu opened by keyboard highlights its
   // first item.
   new IsUsingKeyboard();
+  onMount(() => page.clusterPreferences.follow());
   onMount(() => cluster.follow());
   onMount(() => page.drills.follow());
   onMount(() => page.probes.follow());
@@ -153,7 +160,11 @@
   };
 </script>
 
-<svelte:window {onkeydown} oncontextmenu={(event) => openMenuAt(event.target) && event.preventDefault()} />
+<svelte:window
+  {onkeydown}
+  onpagehide={() => void page.clusterPreferences.flush()}
+  oncontextmenu={(event) => openMenuAt(event.target) && event.preventDefault()}
+/>
 
 <div class="app">
   <Rail />

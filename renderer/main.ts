@@ -7,18 +7,32 @@ import { mount } from 'svelte';
 import App from './App.svelte';
 import { chooseLink } from './engine/choose-link.ts';
 import { UnsavedInput } from './state/unsaved-input.svelte.ts';
+import { readBrowserPreferences } from './state/browser-preferences.ts';
 import { Notices } from './state/notices.svelte.ts';
+import { PreferenceStore } from './state/preference-store.svelte.ts';
 import { Preferences } from './state/preferences.svelte.ts';
 import { Router } from './state/router.svelte.ts';
 import { Schemas } from './state/schemas.svelte.ts';
 import { WorkspaceActions } from './state/workspace-actions.svelte.ts';
 import { WorkspacesState } from './state/workspaces.svelte.ts';
 
+/** The page waits this long for its preferences, so that it does not appear in the wrong theme first. */
+const preferencesWaitMs = 300;
+
 const target = document.getElementById('app');
 if (!target) throw new Error('index.html has no #app');
 
 const link = await chooseLink(window);
 const notices = new Notices();
+const stored = new PreferenceStore({
+  link,
+  scope: 'app',
+  onRefused: (what, refusal) => notices.refused(what, refusal),
+  imported: readBrowserPreferences(window),
+});
+addEventListener('pagehide', () => void stored.flush());
+stored.follow();
+await Promise.race([stored.loaded, new Promise((resolve) => setTimeout(resolve, preferencesWaitMs))]);
 mount(App, {
   target,
   props: {
@@ -26,9 +40,9 @@ mount(App, {
       link,
       kept: new UnsavedInput(),
       notices,
-      preferences: new Preferences(),
+      preferences: new Preferences(stored),
       router: new Router(),
-      schemas: new Schemas(),
+      schemas: new Schemas(stored),
       workspaces: new WorkspacesState(link),
       workspaceActions: new WorkspaceActions(link.bridge, notices),
     },

@@ -4,8 +4,8 @@
 // Client and host types are both derived from these lists, so a mismatch is a compile error. Types do not protect
 // against what arrives at run time, so the host also validates every input against its schema before calling a handler.
 //
-// The `workspaces.*` endpoints address the app. All others address the cluster of the workspace named in the message,
-// which defaults to the workspace that the app was started with.
+// The `workspaces.*` and `preferences.*` endpoints address the app. All others address the cluster of the workspace
+// named in the message, which defaults to the workspace that the app was started with.
 
 import * as v from 'valibot';
 import { accessInputs, type AccessOutputs } from './endpoints/access.ts';
@@ -17,6 +17,7 @@ import { groupInputs, type GroupOutputs } from './endpoints/groups.ts';
 import { incidentInputs, type IncidentOutputs } from './endpoints/incidents.ts';
 import { labInputs, type LabOutputs } from './endpoints/labs.ts';
 import { messageInputs, type MessageOutputs } from './endpoints/messages.ts';
+import { preferenceInputs, type PreferenceOutputs } from './endpoints/preferences.ts';
 import { probeInputs, type ProbeOutputs } from './endpoints/probes.ts';
 import { moveInputs, type MoveOutputs } from './endpoints/moves.ts';
 import { producerInputs, type ProducerOutputs } from './endpoints/producers.ts';
@@ -46,6 +47,7 @@ export const inputs = {
   ...groupInputs,
   ...incidentInputs,
   ...labInputs,
+  ...preferenceInputs,
   ...probeInputs,
   ...producerInputs,
   ...quorumInputs,
@@ -69,6 +71,7 @@ export type Outputs = AccessOutputs &
   GroupOutputs &
   IncidentOutputs &
   LabOutputs &
+  PreferenceOutputs &
   ProbeOutputs &
   ProducerOutputs &
   QuorumOutputs &
@@ -85,7 +88,7 @@ export type Outputs = AccessOutputs &
 
 export type Endpoint = keyof typeof inputs & keyof Outputs;
 /** Endpoints that address the app as a whole. */
-export type AppEndpoint = keyof WorkspaceOutputs;
+export type AppEndpoint = keyof WorkspaceOutputs | keyof PreferenceOutputs;
 /** Endpoints that address one cluster. */
 export type ClusterEndpoint = Exclude<Endpoint, AppEndpoint>;
 export type InputOf<Name extends Endpoint> = v.InferOutput<(typeof inputs)[Name]>;

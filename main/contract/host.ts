@@ -20,6 +20,7 @@ import {
   type PushPayloads,
   type Refusal,
 } from './contract.ts';
+import { preferenceInputs } from './endpoints/preferences.ts';
 import { workspaceInputs } from './endpoints/workspaces.ts';
 
 /** One handler per cluster endpoint. A missing handler is a compile error. */
@@ -159,7 +160,7 @@ async function answer(
 }
 
 function isAppEndpoint(name: Endpoint): name is AppEndpoint {
-  return Object.hasOwn(workspaceInputs, name);
+  return Object.hasOwn(workspaceInputs, name) || Object.hasOwn(preferenceInputs, name);
 }
 
 function isEndpoint(name: string): name is Endpoint {

@@ -5,6 +5,7 @@ import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
 import { fixtureFault } from './fixture-faults.ts';
 import { FixtureData } from './fixture-data.ts';
 import { fixtureWorkspaces } from './fixture-workspaces.ts';
+import { FixturePreferences } from './fixture-preferences.ts';
 import { FixtureTraffic } from './fixture-traffic.ts';
 import { FixtureViews } from './fixture-views.ts';
 import {
@@ -27,6 +28,7 @@ export class FixtureCluster {
   readonly #views: FixtureViews;
   readonly #traffic: FixtureTraffic;
   readonly #data: FixtureData;
+  readonly #preferences = new FixturePreferences();
 
   constructor(scenario: Scenario, wallMs: number) {
     this.#world = new FixtureWorld(scenario, wallMs);
@@ -73,6 +75,7 @@ export class FixtureCluster {
     const brokerId = Number(input['brokerId']);
     if (endpoint === 'cluster.snapshot') return this.#views.snapshot();
     if (endpoint === 'workspaces.list') return fixtureWorkspaces(this.#views.snapshot().view);
+    if (endpoint.startsWith('preferences.')) return this.#preferences.request(endpoint, input);
     if (endpoint === 'broker.kill') return this.#kill(brokerId);
     if (endpoint === 'broker.pause') return this.#pause(brokerId);
     if (endpoint === 'broker.resume') return this.#resume(brokerId);

@@ -11,6 +11,7 @@ import type { DrillFeed } from './drill-feed.svelte.ts';
 import type { Generations } from './generation.svelte.ts';
 import type { ProbeFeed } from './probe-feed.svelte.ts';
 import type { ProductionGuard } from './production-guard.svelte.ts';
+import type { PreferenceStore } from './preference-store.svelte.ts';
 import type { Preferences } from './preferences.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { Schemas } from './schemas.svelte.ts';
@@ -34,6 +35,7 @@ export type AppState = {
 export type Page = Omit<AppState, 'notices'> & {
   readonly notices: Notifier;
   readonly cluster: ClusterState;
+  readonly clusterPreferences: PreferenceStore;
   readonly drills: DrillFeed;
   readonly generations: Generations;
   readonly probes: ProbeFeed;

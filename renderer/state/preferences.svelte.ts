@@ -1,6 +1,8 @@
-// Display preferences, stored in the browser.
+// Display preferences, stored by the app.
 
+import * as v from 'valibot';
 import { setTimeZoneSource, type TimeZone } from '../text/time-zone.ts';
+import type { PreferenceStore } from './preference-store.svelte.ts';
 
 export type Theme = 'system' | 'dark' | 'light';
 export type Density = 'compact' | 'comfortable';
@@ -8,56 +10,75 @@ export type Density = 'compact' | 'comfortable';
 /** The editor for entering values that are encoded with a schema. */
 export type ValueEditor = 'json' | 'form';
 
-type Saved = {
-  theme: Theme;
-  density: Density;
-  showInternal: boolean;
-  reduceMotion: boolean;
-  welcomed: boolean;
-  valueEditor: ValueEditor;
-  timeZone: TimeZone;
-  messageFilters: readonly string[];
-};
-
 const messageFiltersMax = 30;
-const storageKey = 'highwater.preferences';
-const initial: Saved = {
-  theme: 'system',
-  density: 'compact',
-  showInternal: false,
-  reduceMotion: false,
-  welcomed: false,
-  valueEditor: 'json',
-  timeZone: 'local',
-  messageFilters: [],
-};
 
 export class Preferences {
-  theme = $state<Theme>(initial.theme);
-  density = $state<Density>(initial.density);
-  showInternal = $state(initial.showInternal);
-  /** Reduces motion even if the operating system does not request it. The system's setting always applies. */
-  reduceMotion = $state(initial.reduceMotion);
-  /** Whether the user has followed or dismissed the invitation to the first drill. */
-  welcomed = $state(initial.welcomed);
-  valueEditor = $state<ValueEditor>(initial.valueEditor);
-  timeZone = $state<TimeZone>(initial.timeZone);
-  /** Recently used message filter expressions, newest first. */
-  messageFilters = $state.raw<readonly string[]>(initial.messageFilters);
   /** Whether the operating system prefers a dark theme. */
   systemDark = $state(true);
+  readonly #store: PreferenceStore;
+  /** Cached, because it is read for every time that is displayed. */
+  readonly #timeZone: TimeZone;
 
-  constructor() {
-    const saved = read();
-    this.theme = saved.theme;
-    this.density = saved.density;
-    this.showInternal = saved.showInternal;
-    this.reduceMotion = saved.reduceMotion;
-    this.welcomed = saved.welcomed;
-    this.valueEditor = saved.valueEditor;
-    this.timeZone = saved.timeZone;
-    this.messageFilters = saved.messageFilters;
+  constructor(store: PreferenceStore) {
+    this.#store = store;
+    this.#timeZone = $derived(store.get<TimeZone>('timeZone', v.picklist(['local', 'utc']), 'local'));
     setTimeZoneSource(() => this.timeZone);
+  }
+
+  get theme(): Theme {
+    return this.#store.get('theme', v.picklist(['system', 'dark', 'light']), 'system');
+  }
+  set theme(value: Theme) {
+    this.#store.set('theme', value);
+  }
+
+  get density(): Density {
+    return this.#store.get('density', v.picklist(['compact', 'comfortable']), 'compact');
+  }
+  set density(value: Density) {
+    this.#store.set('density', value);
+  }
+
+  get showInternal(): boolean {
+    return this.#store.get('showInternal', v.boolean(), false);
+  }
+  set showInternal(value: boolean) {
+    this.#store.set('showInternal', value);
+  }
+
+  /** Reduces motion even if the operating system does not request it. The system's setting always applies. */
+  get reduceMotion(): boolean {
+    return this.#store.get('reduceMotion', v.boolean(), false);
+  }
+  set reduceMotion(value: boolean) {
+    this.#store.set('reduceMotion', value);
+  }
+
+  /** Whether the user has followed or dismissed the invitation to the first drill. */
+  get welcomed(): boolean {
+    return this.#store.get('welcomed', v.boolean(), false);
+  }
+  set welcomed(value: boolean) {
+    this.#store.set('welcomed', value);
+  }
+
+  get valueEditor(): ValueEditor {
+    return this.#store.get('valueEditor', v.picklist(['json', 'form']), 'json');
+  }
+  set valueEditor(value: ValueEditor) {
+    this.#store.set('valueEditor', value);
+  }
+
+  get timeZone(): TimeZone {
+    return this.#timeZone;
+  }
+  set timeZone(value: TimeZone) {
+    this.#store.set('timeZone', value);
+  }
+
+  /** Recently used message filter expressions, newest first. */
+  get messageFilters(): readonly string[] {
+    return this.#store.get('messageFilters', v.array(v.string()), []);
   }
 
   get resolvedTheme(): 'dark' | 'light' {
@@ -65,7 +86,7 @@ export class Preferences {
     return this.systemDark ? 'dark' : 'light';
   }
 
-  /** Applies the preferences to the document and saves them on every change. Call it inside an effect root. */
+  /** Applies the preferences to the document. Call it inside an effect root. */
   apply(): void {
     const query = matchMedia('(prefers-color-scheme: dark)');
     this.systemDark = query.matches;
@@ -76,46 +97,15 @@ export class Preferences {
       document.documentElement.dataset['theme'] = this.resolvedTheme;
       document.documentElement.dataset['density'] = this.density;
       document.documentElement.dataset['motion'] = this.reduceMotion ? 'reduced' : 'full';
-      const { theme, density, showInternal, reduceMotion, welcomed, valueEditor, timeZone, messageFilters } = this;
-      write({ theme, density, showInternal, reduceMotion, welcomed, valueEditor, timeZone, messageFilters });
     });
   }
 
   rememberFilter(expression: string): void {
     const others = this.messageFilters.filter((each) => each !== expression);
-    this.messageFilters = [expression, ...others].slice(0, messageFiltersMax);
+    this.#store.set('messageFilters', [expression, ...others].slice(0, messageFiltersMax));
   }
 
   nextTheme(): void {
     this.theme = this.theme === 'system' ? 'dark' : this.theme === 'dark' ? 'light' : 'system';
-  }
-}
-
-function read(): Saved {
-  try {
-    const saved = JSON.parse(localStorage.getItem(storageKey) ?? '{}') as Partial<Saved>;
-    return {
-      theme: saved.theme === 'dark' || saved.theme === 'light' ? saved.theme : 'system',
-      density: saved.density === 'comfortable' ? 'comfortable' : 'compact',
-      showInternal: saved.showInternal === true,
-      reduceMotion: saved.reduceMotion === true,
-      welcomed: saved.welcomed === true,
-      valueEditor: saved.valueEditor === 'form' ? 'form' : 'json',
-      timeZone: saved.timeZone === 'utc' ? 'utc' : 'local',
-      messageFilters: Array.isArray(saved.messageFilters)
-        ? saved.messageFilters.filter((each) => typeof each === 'string')
-        : [],
-    };
-  } catch {
-    // Storage may be blocked or contain invalid data. Use the defaults.
-    return initial;
-  }
-}
-
-function write(saved: Saved): void {
-  try {
-    localStorage.setItem(storageKey, JSON.stringify(saved));
-  } catch {
-    // Storage is blocked or full. The preferences still apply, but are not saved.
   }
 }

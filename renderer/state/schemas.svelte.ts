@@ -1,50 +1,40 @@
 // Schemas that the user pasted or loaded for decoding and encoding messages. They belong to no cluster, so they are
-// stored in the browser.
+// stored with the app's preferences, one entry each.
 
+import * as v from 'valibot';
 import type { SavedSchema } from '../../main/serde/decoders/schema-decoders.ts';
+import type { PreferenceStore } from './preference-store.svelte.ts';
 
-const storageKey = 'highwater.schemas';
-const schemasMax = 100;
+const entryPrefix = 'schema:';
+const savedSchema = v.looseObject({
+  name: v.string(),
+  kind: v.picklist(['avro', 'protobuf', 'json']),
+  text: v.string(),
+  message: v.nullable(v.string()),
+});
+
+export const schemaEntryName = (name: string): string => entryPrefix + name;
 
 export class Schemas {
-  list = $state.raw<readonly SavedSchema[]>(read());
+  /** Sorted by name. */
+  readonly list: readonly SavedSchema[];
+  readonly #store: PreferenceStore;
+
+  constructor(store: PreferenceStore) {
+    this.#store = store;
+    // Compare the names by value, so that a new entry of another kind does not rebuild every decoder.
+    const names = $derived(JSON.stringify(store.namesStartingWith(entryPrefix).sort()));
+    this.list = $derived(
+      (JSON.parse(names) as string[]).flatMap((name) => store.get<SavedSchema | null>(name, savedSchema, null) ?? []),
+    );
+  }
 
   /** Saves a schema, replacing any schema with the same name. */
   save(schema: SavedSchema): void {
-    this.#keep([...this.list.filter((one) => one.name !== schema.name), schema].slice(-schemasMax));
+    this.#store.set(schemaEntryName(schema.name), schema);
   }
 
   remove(name: string): void {
-    this.#keep(this.list.filter((one) => one.name !== name));
+    this.#store.set(schemaEntryName(name), null);
   }
-
-  #keep(list: readonly SavedSchema[]): void {
-    this.list = list.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-    try {
-      localStorage.setItem(storageKey, JSON.stringify(this.list));
-    } catch {
-      // Storage is blocked or full. The schemas remain available until the page is closed.
-    }
-  }
-}
-
-function read(): readonly SavedSchema[] {
-  try {
-    const saved: unknown = JSON.parse(localStorage.getItem(storageKey) ?? '[]');
-    return Array.isArray(saved) ? saved.filter(isSchema) : [];
-  } catch {
-    // Storage may be blocked or contain invalid data.
-    return [];
-  }
-}
-
-function isSchema(value: unknown): value is SavedSchema {
-  if (typeof value !== 'object' || value === null) return false;
-  const { name, kind, text, message } = value as Record<string, unknown>;
-  return (
-    typeof name === 'string' &&
-    (kind === 'avro' || kind === 'protobuf' || kind === 'json') &&
-    typeof text === 'string' &&
-    (message === null || typeof message === 'string')
-  );
 }

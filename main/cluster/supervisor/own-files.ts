@@ -16,7 +16,7 @@ const ownNames = [
   {
     folder: 'highwater',
     names:
-      /^((cluster|running|throttles|offsets|cordons|workspace|secrets|ephemeral|broker-\d+)\.json(\.tmp)?|(lock|node-\d+\.lock)(\..+)?)$/,
+      /^((cluster|running|throttles|offsets|cordons|workspace|secrets|preferences|ephemeral|broker-\d+)\.json(\.tmp)?|(lock|node-\d+\.lock)(\..+)?)$/,
   },
 ] as const;
 

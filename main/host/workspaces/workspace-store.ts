@@ -25,6 +25,7 @@ import { topologyBrokersFrom } from './topology-brokers.ts';
 import { readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
 import { copyTree, treeBytes } from './copy-tree.ts';
 import { freePortRange, portsOf } from './port-ranges.ts';
+import { preferencesFileName } from './preference-files.ts';
 import { readWorkspaceFile, workspaceId, writeWorkspaceFile, type WorkspaceFile } from './workspace-file.ts';
 
 const fileName = 'workspace.json';
@@ -389,7 +390,8 @@ export class WorkspaceStore {
 
   #names(): string[] {
     const { disk } = this.#runtime;
-    return disk.exists(this.root) ? disk.list(this.root).filter((name) => /^[\w.-]{1,64}$/.test(name)) : [];
+    const names = disk.exists(this.root) ? disk.list(this.root) : [];
+    return names.filter((name) => /^[\w.-]{1,64}$/.test(name) && name !== preferencesFileName);
   }
 }
 

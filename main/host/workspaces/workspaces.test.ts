@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { InputOf } from '../../contract/contract.ts';
+import { preferenceLimits } from '../../contract/endpoints/preferences.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { ExternalWorkspace } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -31,7 +32,7 @@ const secured: ExternalWorkspace = {
 };
 
 /** If `opening` returns null, the cluster opens immediately. */
-function open(opening: () => Promise<HostedCluster> | null = () => null) {
+function open(opening: () => Promise<HostedCluster> | null = () => null, isEphemeral = false) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
   const processes = { pid: 1, isAlive: () => false, lockHolder: () => null } as unknown as Processes;
@@ -46,8 +47,8 @@ function open(opening: () => Promise<HostedCluster> | null = () => null) {
     runtime,
     processes,
     root,
-    isRootEphemeral: false,
-    home: { dataDir: `${root}/home`, ephemeral: false, cluster, reopen: () => Promise.resolve(cluster) },
+    isRootEphemeral: isEphemeral,
+    home: { dataDir: `${root}/home`, ephemeral: isEphemeral, cluster, reopen: () => Promise.resolve(cluster) },
     open: () => opening() ?? Promise.resolve(cluster),
     checkConfigs: () => [],
   });
@@ -246,4 +247,40 @@ test('a workspace cannot start during a copy, and closing the app deletes the pa
   await world.settle(app.close());
   await refused;
   expect(runtime.disk.list('/highwater')).toEqual([id]);
+});
+
+test('preferences are stored per cluster and deleted with it', async () => {
+  const { handlers, runtime } = open();
+  const { id } = await handlers['workspaces.create']({ name: 'remote', settings: secured });
+  const scope = { workspace: id };
+  await handlers['preferences.write']({ scope, name: '__proto__', value: '1' });
+  await handlers['preferences.write']({ scope: 'app', name: 'theme', value: '"dark"' });
+  expect(await handlers['preferences.read']({ scope })).toEqual({ entries: [['__proto__', '1']], isPersistent: true });
+
+  await handlers['workspaces.delete']({ id });
+  expect(() => handlers['preferences.write']({ scope, name: 'late', value: '1' })).toThrow('there is no workspace');
+  expect(() => handlers['preferences.read']({ scope: { workspace: '..' } })).toThrow('there is no workspace');
+  expect(runtime.disk.list('/highwater')).toEqual(['preferences.json']);
+  expect((await handlers['preferences.read']({ scope: 'app' })).entries).toEqual([['theme', '"dark"']]);
+});
+
+test('an ephemeral run keeps preferences only in memory', async () => {
+  const { handlers, runtime } = open(undefined, true);
+  for (const scope of ['app', { workspace: null }] as const) {
+    await handlers['preferences.write']({ scope, name: 'a', value: '1' });
+    expect(await handlers['preferences.read']({ scope })).toEqual({ entries: [['a', '1']], isPersistent: false });
+  }
+  expect(runtime.disk.exists('/highwater')).toBe(false);
+});
+
+test('a write beyond the size limit or into a damaged preferences file is refused and changes nothing', async () => {
+  const { handlers, runtime } = open();
+  const write = (name: string, value: string) => handlers['preferences.write']({ scope: 'app', name, value });
+  await write('a', '1');
+  expect(() => write('b', 'x'.repeat(preferenceLimits.bytesMax))).toThrow('limited to');
+  expect((await handlers['preferences.read']({ scope: 'app' })).entries).toEqual([['a', '1']]);
+
+  runtime.disk.writeFileAtomic('/highwater/preferences.json', Buffer.from('{"entr'));
+  expect(() => write('a', '2')).toThrow("/highwater/preferences.json can't be read");
+  expect(Buffer.from(runtime.disk.readFile('/highwater/preferences.json')).toString()).toBe('{"entr');
 });

@@ -3,6 +3,7 @@
 
 import type { Channel, ClusterChannel, PushPayloads } from '../../contract/contract.ts';
 import type { ConnectionSecrets, ConnectionStep, ExternalSettings } from '../../contract/connection-views.ts';
+import type { PreferenceScope } from '../../contract/endpoints/preferences.ts';
 import type { AppApi, AppHandlers, EngineApi } from '../../contract/host.ts';
 import { Pushes } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
@@ -19,6 +20,7 @@ import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { secretsFor } from './connection-secrets.ts';
 import type { HostedCluster } from './hosted-cluster.ts';
 import { HostedWorkspace } from './hosted-workspace.ts';
+import { PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
 import { SharedRegistries } from './shared-registries.ts';
 import { readWorkspaceFile, writeWorkspaceFile } from './workspace-file.ts';
 import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
@@ -57,6 +59,7 @@ export class Workspaces implements AppApi {
   readonly #options: WorkspacesOptions;
   readonly #store: WorkspaceStore;
   readonly #registries: SharedRegistries;
+  readonly #preferences: PreferenceFiles;
   readonly #tests: ConnectionTests;
   readonly #hosted = new Map<string, HostedWorkspace>();
   readonly #pushes = new Pushes();
@@ -72,6 +75,7 @@ export class Workspaces implements AppApi {
     this.#store = new WorkspaceStore({ root, runtime, processes, home: home.dataDir, homeName });
     this.homeId = this.#store.idOf(home.dataDir) ?? 'default';
     this.#registries = new SharedRegistries(this.#store);
+    this.#preferences = new PreferenceFiles(runtime.disk);
     this.#tests = new ConnectionTests(runtime);
     this.handlers = this.#handlers();
     this.#workspace(this.homeId).attach(home.cluster, 'stopped');
@@ -176,7 +180,9 @@ export class Workspaces implements AppApi {
       },
       'workspaces.delete': ({ id }) => {
         this.#requireIdle(id, 'is deleted');
+        const preferences = this.#preferenceLocation({ workspace: id });
         store.remove(id);
+        this.#preferences.forget(preferences);
         this.#hosted.delete(id);
         return told(null);
       },
@@ -204,7 +210,22 @@ export class Workspaces implements AppApi {
       },
       'workspaces.testProgress': ({ testId, seen }) => this.#tests.progress(testId, seen),
       'workspaces.checkConfigs': ({ configs }) => ({ problems: this.#options.checkConfigs(configs) }),
+      'preferences.read': ({ scope }) => this.#preferences.read(this.#preferenceLocation(scope)),
+      'preferences.write': ({ scope, name, value }) => {
+        this.#preferences.write(this.#preferenceLocation(scope), name, value);
+        return null;
+      },
     };
+  }
+
+  /** Throws ClusterError for an unknown workspace, so that an id from the page never becomes a path unchecked. */
+  #preferenceLocation(scope: PreferenceScope): PreferenceLocation {
+    const { root, isRootEphemeral, home } = this.#options;
+    if (scope === 'app') return { directory: root, isEphemeral: isRootEphemeral };
+    const id = scope.workspace ?? this.homeId;
+    // The directory of an ephemeral cluster is deleted when it stops, so the store may no longer list it.
+    if (id === this.homeId && home.ephemeral) return { directory: home.dataDir, isEphemeral: true };
+    return { directory: `${this.#store.get(id).path}/highwater`, isEphemeral: isRootEphemeral };
   }
 
   async #import(text: string, name: string | null): Promise<string> {

@@ -1,5 +1,5 @@
 <!--
-  Manages the schemas that the user pastes or loads to decode and encode messages. They are stored in the browser.
+  Manages the schemas that the user pastes or loads to decode and encode messages. They are stored by the app.
 -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
@@ -53,7 +53,7 @@
 <Dialog
   bind:open
   title="Manage saved schemas"
-  description="To read and produce messages without a registry. They stay in this browser. Confluent’s framing before the bytes is recognised."
+  description="To read and produce messages without a registry. They are saved with your preferences. Confluent’s framing before the bytes is recognised."
   width={680}
 >
   <DialogForm

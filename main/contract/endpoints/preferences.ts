@@ -1,0 +1,31 @@
+// The page's preferences. The app stores them, because a browser's own storage is tied to a port that changes at every
+// start. The app treats a value as opaque text. The page parses it and validates its shape.
+
+import * as v from 'valibot';
+
+/** Limits of one scope. The size allows for schemas that the user pasted. */
+export const preferenceLimits = { entriesMax: 2_000, bytesMax: 8 * 1024 * 1024, nameLengthMax: 512 } as const;
+
+/** The whole app, or one cluster. A null `workspace` is the one that the app was started with. */
+const scope = v.union([v.literal('app'), v.object({ workspace: v.nullable(v.string()) })]);
+export type PreferenceScope = v.InferOutput<typeof scope>;
+
+export const preferenceInputs = {
+  'preferences.read': v.object({ scope }),
+  /** Changes one entry and leaves the others alone, so that two open pages do not overwrite each other. */
+  'preferences.write': v.object({
+    scope,
+    name: v.pipe(v.string(), v.minLength(1), v.maxLength(preferenceLimits.nameLengthMax)),
+    /** Null removes the entry. */
+    value: v.nullable(v.pipe(v.string(), v.maxLength(preferenceLimits.bytesMax))),
+  }),
+} as const;
+
+export type PreferenceOutputs = {
+  'preferences.read': {
+    readonly entries: readonly (readonly [name: string, value: string])[];
+    /** False in an ephemeral run, which keeps preferences only in memory. */
+    readonly isPersistent: boolean;
+  };
+  'preferences.write': null;
+};

@@ -1,0 +1,30 @@
+// Reads the preferences and schemas that earlier versions kept in localStorage, so that they carry over. The old keys
+// are left in place for those versions. A marker prevents a second import, which would restore deleted schemas.
+
+import * as v from 'valibot';
+import type { PreferenceImport } from './preference-store.svelte.ts';
+import { schemaEntryName } from './schemas.svelte.ts';
+
+const markerKey = 'highwater.preferencesImported';
+const json = v.pipe(v.string(), v.parseJson());
+const preferencesSchema = v.fallback(v.pipe(json, v.record(v.string(), v.unknown())), {});
+const schemasSchema = v.fallback(v.pipe(json, v.array(v.unknown())), []);
+const namedSchema = v.looseObject({ name: v.string() });
+
+/** Returns null if there is nothing to import. */
+export function readBrowserPreferences(page: {
+  readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
+}): PreferenceImport | null {
+  try {
+    const { localStorage } = page;
+    if (localStorage.getItem(markerKey) !== null) return null;
+    const entries = new Map(Object.entries(v.parse(preferencesSchema, localStorage.getItem('highwater.preferences'))));
+    for (const schema of v.parse(schemasSchema, localStorage.getItem('highwater.schemas'))) {
+      if (v.is(namedSchema, schema)) entries.set(schemaEntryName(schema.name), schema);
+    }
+    return entries.size === 0 ? null : { entries, done: () => localStorage.setItem(markerKey, 'true') };
+  } catch {
+    // The browser blocks its storage, so earlier versions saved nothing there.
+    return null;
+  }
+}

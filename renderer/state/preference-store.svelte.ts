@@ -1,0 +1,142 @@
+// The page's copy of the preferences of one scope, which is the app or a cluster. A change applies immediately and is
+// sent to the engine in the background. Changes made while disconnected are sent after reconnecting.
+
+import { untrack } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
+import * as v from 'valibot';
+import type { Refusal } from '../../main/contract/contract.ts';
+import type { PreferenceScope } from '../../main/contract/endpoints/preferences.ts';
+import { type EngineLink, toRefusal } from '../engine/engine-link.ts';
+
+/** The engine syncs a file for each write, so typing is saved at most this often. */
+const writeIntervalMs = 300;
+
+/** Values from another source, which are adopted where the store has none. */
+export type PreferenceImport = {
+  readonly entries: ReadonlyMap<string, unknown>;
+  /** Called once the values are on disk. */
+  done(): void;
+};
+
+type Options = {
+  readonly link: EngineLink;
+  readonly scope: PreferenceScope;
+  readonly onRefused: (what: string, refusal: Refusal) => void;
+  readonly imported?: PreferenceImport | null;
+};
+
+export class PreferenceStore {
+  /** Whether the first read has ended. If it failed, the defaults apply. */
+  isLoaded = $state(false);
+  /** Resolves when `isLoaded` becomes true. */
+  readonly loaded: Promise<void>;
+  readonly #options: Options;
+  readonly #entries = new SvelteMap<string, string>();
+  /** Names whose current value has not been sent yet. */
+  readonly #unsent = new Set<string>();
+  /** Names changed on this page. A read that was in flight must not undo those changes. */
+  readonly #changed = new Set<string>();
+  #isConnected = false;
+  /** Nothing is written before a successful read, since a list derived from the defaults would replace the stored one. */
+  #wasRead = false;
+  #resolveLoaded = (): void => undefined;
+  #timer: ReturnType<typeof setTimeout> | null = null;
+  #lastRefusalCode: string | null = null;
+
+  constructor(options: Options) {
+    this.#options = options;
+    this.loaded = new Promise((resolve) => (this.#resolveLoaded = resolve));
+  }
+
+  /** Loads the preferences once connected. Returns a function that sends pending changes and stops. */
+  follow(): () => void {
+    const stop = this.#options.link.watch(({ phase }) => {
+      this.#isConnected = phase === 'connected';
+      if (!this.#isConnected) return;
+      void (this.#wasRead ? this.flush() : this.#load());
+    });
+    return () => {
+      void this.flush();
+      stop();
+    };
+  }
+
+  /** Returns `fallback` if the entry is missing or invalid, for example because another version wrote it. */
+  get<Value>(name: string, schema: v.GenericSchema<unknown, Value>, fallback: Value): Value {
+    const text = this.#entries.get(name);
+    if (text === undefined) return fallback;
+    const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), text);
+    return parsed.success ? parsed.output : fallback;
+  }
+
+  namesStartingWith(prefix: string): string[] {
+    return [...this.#entries.keys()].filter((name) => name.startsWith(prefix));
+  }
+
+  /** A null value removes the entry. */
+  set(name: string, value: unknown): void {
+    const text = value === null ? undefined : JSON.stringify(value);
+    if (untrack(() => this.#entries.get(name)) === text) return;
+    if (text === undefined) this.#entries.delete(name);
+    else this.#entries.set(name, text);
+    this.#changed.add(name);
+    this.#unsent.add(name);
+    if (this.#timer === null) this.#flushAndPause();
+  }
+
+  /** Sends the pending changes now. Resolves to whether all of them were stored. */
+  async flush(): Promise<boolean> {
+    if (!this.#isConnected || !this.#wasRead) return false;
+    const names = [...this.#unsent];
+    this.#unsent.clear();
+    return (await Promise.all(names.map((name) => this.#write(name)))).every(Boolean);
+  }
+
+  #flushAndPause(): void {
+    this.#timer = null;
+    if (this.#unsent.size === 0) return;
+    void this.flush();
+    if (this.#isConnected && this.#wasRead) this.#timer = setTimeout(() => this.#flushAndPause(), writeIntervalMs);
+  }
+
+  async #write(name: string): Promise<boolean> {
+    const { link, scope } = this.#options;
+    const value = untrack(() => this.#entries.get(name)) ?? null;
+    try {
+      await link.bridge.request('preferences.write', { scope, name, value });
+      return true;
+    } catch (error) {
+      const refusal = toRefusal(error);
+      if (refusal.code === 'DISCONNECTED' || refusal.code === 'BUSY') this.#unsent.add(name);
+      else this.#report('Preferences were not saved', refusal);
+      return false;
+    }
+  }
+
+  async #load(): Promise<void> {
+    const { link, scope, imported = null } = this.#options;
+    const stored = await link.bridge.request('preferences.read', { scope }).catch((error: unknown) => toRefusal(error));
+    if ('code' in stored && stored.code === 'DISCONNECTED') return;
+    // The screen already reports a cluster that does not exist.
+    if ('code' in stored && stored.code !== 'UNKNOWN_WORKSPACE') this.#report('Preferences were not loaded', stored);
+    for (const [name, value] of 'code' in stored ? [] : stored.entries) {
+      if (!this.#changed.has(name)) this.#entries.set(name, value);
+    }
+    const adopted = [...(imported?.entries ?? [])].filter(([name]) => !this.#entries.has(name));
+    for (const [name, value] of adopted) this.#entries.set(name, JSON.stringify(value));
+    this.isLoaded = true;
+    this.#resolveLoaded();
+    if ('code' in stored) return;
+    this.#wasRead = true;
+    let isStored = await this.flush();
+    // Write one at a time, because there can be more entries than the link allows requests in flight.
+    for (const [name] of adopted) isStored = (await this.#write(name)) && isStored;
+    if (isStored && stored.isPersistent) imported?.done();
+  }
+
+  /** Reports a lasting problem, such as a full disk, once instead of at every keystroke. */
+  #report(what: string, refusal: Refusal): void {
+    if (refusal.code !== this.#lastRefusalCode) this.#options.onRefused(what, refusal);
+    this.#lastRefusalCode = refusal.code;
+  }
+}

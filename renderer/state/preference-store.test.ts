@@ -1,0 +1,102 @@
+import * as v from 'valibot';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Bridge } from '../../main/contract/contract.ts';
+import { type Connection, type EngineLink, RequestRefused } from '../engine/engine-link.ts';
+import { readBrowserPreferences } from './browser-preferences.ts';
+import { type PreferenceImport, PreferenceStore } from './preference-store.svelte.ts';
+import { Preferences } from './preferences.svelte.ts';
+import { Schemas } from './schemas.svelte.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+function fakeEngine(isPersistent = true) {
+  const stored = new Map<string, string>();
+  const state = { writes: 0, refusal: '', reported: [] as string[] };
+  let notify = (_connection: Connection): void => undefined;
+  const request = async (endpoint: string, { name, value }: { name: string; value: string | null }) => {
+    if (state.refusal !== '') throw new RequestRefused({ code: state.refusal, message: '', advice: null });
+    if (endpoint === 'preferences.read') return { entries: [...stored], isPersistent };
+    state.writes += 1;
+    if (value === null) stored.delete(name);
+    else stored.set(name, value);
+    return null;
+  };
+  const link: EngineLink = {
+    bridge: { request } as unknown as Bridge,
+    watch(receive) {
+      notify = receive;
+      receive({ phase: 'connected' });
+      return () => undefined;
+    },
+    retry: () => undefined,
+  };
+  async function openPage(imported: PreferenceImport | null = null): Promise<PreferenceStore> {
+    const onRefused = (what: string): void => void state.reported.push(what);
+    const store = new PreferenceStore({ link, scope: 'app', onRefused, imported });
+    store.follow();
+    await vi.runAllTimersAsync();
+    return store;
+  }
+  return { stored, state, openPage, reconnect: () => notify({ phase: 'connected' }) };
+}
+
+function oldBrowser() {
+  const items = new Map([
+    ['highwater.preferences', '{"theme":"dark","density":"comfortable","timeZone":7}'],
+    ['highwater.schemas', '[{"name":"order","kind":"avro","text":"\\"int\\"","message":null},3]'],
+  ]);
+  const getItem = (key: string) => items.get(key) ?? null;
+  return { localStorage: { getItem, setItem: (key: string, value: string) => void items.set(key, value) } };
+}
+
+test('rapid changes are coalesced, and the next page sees the last one', async () => {
+  const { openPage, state } = fakeEngine();
+  const store = await openPage();
+  for (const text of ['a', 'ab', 'abc', 'abcd']) store.set('text', text);
+  await vi.runAllTimersAsync();
+  expect(state.writes).toBe(2);
+  expect((await openPage()).get('text', v.string(), '')).toBe('abcd');
+});
+
+test('a change that a disconnect interrupted is sent after reconnecting', async () => {
+  const { openPage, state, stored, reconnect } = fakeEngine();
+  const store = await openPage();
+  state.refusal = 'DISCONNECTED';
+  store.set('theme', 'dark');
+  await vi.advanceTimersByTimeAsync(0);
+  state.refusal = '';
+  reconnect();
+  expect([...stored]).toEqual([['theme', '"dark"']]);
+  expect(state.reported).toEqual([]);
+});
+
+test('a refused write is reported once, and the change still applies on the page', async () => {
+  const { openPage, state } = fakeEngine();
+  const preferences = new Preferences(await openPage());
+  state.refusal = 'PREFERENCES_FULL';
+  preferences.theme = 'light';
+  preferences.density = 'comfortable';
+  await vi.runAllTimersAsync();
+  expect(state.reported).toEqual(['Preferences were not saved']);
+  expect(preferences.theme).toBe('light');
+});
+
+test('localStorage values carry over once, and neither replace stored values nor restore deleted schemas', async () => {
+  const { openPage, stored } = fakeEngine();
+  const browser = oldBrowser();
+  stored.set('theme', '"light"');
+  const store = await openPage(readBrowserPreferences(browser));
+  const { theme, density, timeZone } = new Preferences(store);
+  expect([theme, density, timeZone]).toEqual(['light', 'comfortable', 'local']);
+  expect(new Schemas(await openPage()).list.map(({ name }) => name)).toEqual(['order']);
+
+  new Schemas(store).remove('order');
+  expect(new Schemas(await openPage(readBrowserPreferences(browser))).list).toEqual([]);
+});
+
+test('an ephemeral run uses localStorage values and leaves them to be imported by a persistent one', async () => {
+  const browser = oldBrowser();
+  expect(new Preferences(await fakeEngine(false).openPage(readBrowserPreferences(browser))).theme).toBe('dark');
+  expect(readBrowserPreferences(browser)).not.toBeNull();
+});
