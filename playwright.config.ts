@@ -13,7 +13,13 @@ register('./build/typescript/hooks.mjs', { parentURL: import.meta.url, data: { f
 
 const executablePath = chromiumPath();
 /** These specs use a fixture and start no brokers, so they can run in parallel. */
-const fixtureSpecs = ['renderer.spec.ts', 'topics.spec.ts', 'messages.spec.ts', 'dialogs.spec.ts'];
+const fixtureSpecs = [
+  'renderer.spec.ts',
+  'topics.spec.ts',
+  'messages.spec.ts',
+  'message-browsing.spec.ts',
+  'dialogs.spec.ts',
+];
 
 export default defineConfig({
   testDir: 'tests/e2e',

@@ -138,6 +138,8 @@
   :global(.menu) {
     z-index: 60;
     min-width: 200px;
+    max-height: var(--bits-floating-available-height);
+    overflow-y: auto;
     padding: 4px;
     border-radius: var(--radius-panel);
     background: var(--surface-2);

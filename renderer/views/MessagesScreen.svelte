@@ -1,5 +1,7 @@
-<!-- The Messages screen for the topic in the URL, or for the busiest topic if the URL names none. -->
+<!-- The Messages screen for the topic in the URL, or for the last visited topic if the URL names none. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import { BrowserMemory } from '../features/messages/browsing/browser-memory.ts';
   import MessageBrowser from '../features/messages/MessageBrowser.svelte';
   import { topicsByTraffic } from '../features/messages/topics-by-traffic.ts';
   import { getModel, getPage } from '../state/context.ts';
@@ -9,22 +11,36 @@
   import PageHead from '../ui/PageHead.svelte';
   import StartWorkload from '../features/workload/StartWorkload.svelte';
 
-  const { router, screen } = getPage();
+  const { router, screen, clusterPreferences } = getPage();
+  const memory = new BrowserMemory(clusterPreferences);
   const model = getModel();
   const named = $derived(router.route.path[0]);
   const exists = $derived(named !== undefined && model.current.topics.some((one) => one.topic === named));
 
-  // Write the busiest topic to the URL, so that the screen does not switch when another topic becomes busier.
+  // Resume the last visit, or else start with the busiest topic. The choice is written to the URL, so that the screen
+  // does not switch when another topic becomes busier. Parameters that the URL already has win over remembered ones.
   $effect(() => {
-    if (named !== undefined || router.route.screen !== 'messages') return;
-    const [busiest] = topicsByTraffic(model.current);
-    if (busiest) router.replace('messages', [busiest.topic]);
+    if (named !== undefined || router.route.screen !== 'messages' || !clusterPreferences.isLoaded) return;
+    const last = memory.visits.find(({ topic }) => model.current.topics.some((one) => one.topic === topic));
+    const topic = last?.topic ?? topicsByTraffic(model.current)[0]?.topic;
+    if (topic === undefined) return;
+    router.replace('messages', [topic]);
+    if (last !== undefined && Object.keys(router.route.query).length === 0) router.setQuery(last.query);
+  });
+
+  // An expression from a link is not recorded until the user applies it. Otherwise the next visit would run it.
+  $effect(() => {
+    const { screen: shown, query } = router.route;
+    if (shown !== 'messages' || named === undefined || !exists) return;
+    if (clusterPreferences.isLoaded && router.isChosen('where')) untrack(() => memory.recordVisit(named, query));
   });
 </script>
 
 <main>
   {#if named !== undefined && exists}
     {#key named}<MessageBrowser topic={named} />{/key}
+  {:else if named === undefined && !clusterPreferences.isLoaded}
+    <PageHead title="Messages" />
   {:else}
     <PageHead title="Messages" />
     <EmptyState title={named === undefined ? 'No topics yet' : `There is no topic ${named}`}>

@@ -31,7 +31,8 @@
   import { allDecoders, toDecoderChoice, decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
   import SchemasDialog from './SchemasDialog.svelte';
   import SendToDialog from './SendToDialog.svelte';
-  import TopicFields from './TopicFields.svelte';
+  import QueriesMenu from './browsing/QueriesMenu.svelte';
+  import TopicFields from './browsing/TopicFields.svelte';
   import UndecodedNotice from './UndecodedNotice.svelte';
   import { loadFullMessage } from './full-messages.ts';
 
@@ -226,6 +227,7 @@
     >
   {/snippet}
   {#snippet actions()}
+    <QueriesMenu {topic} />
     <Button size="small" onclick={() => (screen.generateInto = topic)}><Factory size={13} /> Generate</Button>
     <Button size="small" onclick={() => (importOpen = true)}><Upload size={13} /> Import</Button>
     <Button size="small" onclick={() => (exportOpen = true)}><Download size={13} /> Export</Button>

@@ -2,11 +2,15 @@
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { shownName } from '../../../main/core/header-name.ts';
+  import { getPage } from '../../state/context.ts';
   import Badge from '../../ui/Badge.svelte';
+  import ColoredText from '../../ui/ColoredText.svelte';
   import { cellText, type Part } from './message-parts.ts';
 
   type Props = { message: MessageView; part: Part };
   const { message, part }: Props = $props();
+  const { router } = getPage();
+  const search = $derived(router.query('text'));
   const shown = $derived(message.decoded[part]);
 </script>
 
@@ -31,13 +35,13 @@
     >{:else}{#if shown.problem !== null}<Badge tone="degraded" tip={shown.problem}>not decoded</Badge
       >{:else if shown.guess !== null}<span class="null" data-tip="A guess: {shown.guess}">guess</span
       >{:else if shown.kind === 'hex'}<span class="null" data-tip="Binary data, shown as hex">hex</span>{/if}<span
-      class="mono truncate">{cellText(shown)}</span
+      class="mono truncate"><ColoredText text={cellText(shown)} {search} /></span
     >{/if}
 {/if}
 
 <style>
   .null {
-    color: var(--text-3);
+    color: var(--text-2);
     font-style: italic;
   }
 </style>

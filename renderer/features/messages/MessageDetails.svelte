@@ -7,6 +7,7 @@
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import { zoneText } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
+  import ColoredText from '../../ui/ColoredText.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import { bytesOfBase64, hexOf } from '../../../main/core/bytes.ts';
   import { shownName } from '../../../main/core/header-name.ts';
@@ -35,6 +36,8 @@
   let look = $state<'pretty' | 'raw' | 'hex'>('pretty');
   /** The maximum number of characters to render. */
   const textShownMax = 200_000;
+  /** About a thousand lines. Coloring more would delay moving from one message to the next. */
+  const coloredTokensMax = 2_000;
   /** Larger messages are loaded only on request. */
   const loadedAtOnceMax = 1024 * 1024;
   const full = new Loaded<MessageView>();
@@ -58,6 +61,10 @@
     const start = text.slice(0, textShownMax);
     return isPretty ? unescapeUnicode(start) : start;
   });
+  const search = $derived(router.query('text'));
+  function revealMatch(region: HTMLElement): void {
+    if (search !== '' && shownStart !== '') region.querySelector('mark')?.scrollIntoView({ block: 'nearest' });
+  }
   function save(): void {
     saveBlob(`${topic}-${message.partition}-${message.offset}.${tab}`, new Blob([bytes]));
   }
@@ -198,7 +205,12 @@
       {:else}
         <!-- A region that scrolls must be reachable by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-        <pre tabindex="0" role="region" aria-label="Text of the {tab}">{shownStart}</pre>
+        <pre tabindex="0" role="region" aria-label="Text of the {tab}" {@attach revealMatch}><ColoredText
+            text={shownStart}
+            {search}
+            isJson={decoded.kind === 'json' || undefined}
+            countMax={coloredTokensMax}
+          /></pre>
         {#if isLong}<p class="caption padded">
             The first {formatCount(textShownMax)} characters are shown. Copy and Save include everything.
           </p>{/if}

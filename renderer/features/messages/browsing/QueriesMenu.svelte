@@ -1,0 +1,102 @@
+<!-- The saved and recent queries of a topic, and the dialog that saves the current one. -->
+<script lang="ts">
+  import Bookmark from '@lucide/svelte/icons/bookmark';
+  import History from '@lucide/svelte/icons/history';
+  import { getPage } from '../../../state/context.ts';
+  import type { Query } from '../../../state/route.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import DialogForm from '../../../ui/DialogForm.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import Menu, { type MenuItem } from '../../../ui/Menu.svelte';
+  import { BrowserMemory, type SavedQuery } from './browser-memory.ts';
+  import { filterLabel, isSameQuery, startLabel, withoutSelection } from './query-history.ts';
+
+  const { topic }: { topic: string } = $props();
+  const { router, clusterPreferences, notices } = getPage();
+  const memory = new BrowserMemory(clusterPreferences);
+  const current = $derived(withoutSelection(router.route.query));
+  const saved = $derived(memory.savedQueries(topic));
+  let isSaving = $state(false);
+  let name = $state('');
+  const isNameTaken = $derived(saved.some((other) => other.name === name.trim()));
+
+  function run(query: Query): void {
+    router.go('messages', [topic]);
+    router.setQuery(query);
+  }
+
+  function remove(entry: SavedQuery): void {
+    // The notice outlives this component, so its action must not read the prop.
+    const owner = topic;
+    memory.saveQuery(owner, entry.name, null);
+    notices.done(`Deleted the query “${entry.name}”`, {
+      label: 'Undo',
+      run: () => memory.saveQuery(owner, entry.name, entry.query),
+    });
+  }
+
+  const items = $derived.by((): readonly MenuItem[] => {
+    const { recent } = memory.visitOf(topic);
+    const entry = (label: string, query: Query, icon: typeof Bookmark): MenuItem => ({
+      kind: 'action',
+      label,
+      icon,
+      hint: startLabel(query),
+      run: () => run(query),
+    });
+    const commands: MenuItem[] = [
+      {
+        kind: 'action',
+        label: 'Save this query…',
+        blocked: router.isChosen('where') ? null : 'apply or remove the link’s filter first',
+        run() {
+          name = filterLabel(current);
+          isSaving = true;
+        },
+      },
+      ...saved
+        .filter(({ query }) => isSameQuery(query, current))
+        .map((one): MenuItem => ({ kind: 'action', label: `Delete “${one.name}”`, run: () => remove(one) })),
+    ];
+    if (recent.length > 0) {
+      commands.push({ kind: 'action', label: 'Clear recent queries', run: () => memory.clearRecent(topic) });
+    }
+    return [
+      saved.map((one) => entry(one.name, one.query, Bookmark)),
+      recent.map((query) => entry(filterLabel(query), query, History)),
+      commands,
+    ]
+      .filter((group) => group.length > 0)
+      .flatMap((group, index): MenuItem[] => (index === 0 ? group : [{ kind: 'separator' }, ...group]));
+  });
+</script>
+
+<Menu heading="Saved and recent queries" {items}>
+  {#snippet trigger({ props })}<Button {...props} size="small"><Bookmark size={13} /> Queries</Button>{/snippet}
+</Menu>
+<Dialog
+  bind:open={isSaving}
+  title="Save query"
+  description="Saves the start position, partition, filters and decoders for {topic}."
+>
+  <DialogForm
+    submit={isNameTaken ? 'Replace query' : 'Save query'}
+    disabled={name.trim() === ''}
+    onclose={() => (isSaving = false)}
+    onsubmit={() => {
+      memory.saveQuery(topic, name.trim(), current);
+      isSaving = false;
+    }}
+  >
+    <Field label="Name">
+      {#snippet control(props)}<input
+          {...props}
+          type="text"
+          maxlength="64"
+          autocomplete="off"
+          bind:value={name}
+        />{/snippet}
+    </Field>
+  </DialogForm>
+</Dialog>

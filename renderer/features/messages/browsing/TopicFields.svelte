@@ -1,0 +1,55 @@
+<!-- Chooses the topic and the partition whose messages are shown. -->
+<script lang="ts">
+  import Star from '@lucide/svelte/icons/star';
+  import { tick } from 'svelte';
+  import { getModel, getPage } from '../../../state/context.ts';
+  import IconButton from '../../../ui/IconButton.svelte';
+  import { BrowserMemory } from './browser-memory.ts';
+  import TopicPicker from './TopicPicker.svelte';
+
+  const { topic, partition }: { topic: string; partition: number | null } = $props();
+  const { router, clusterPreferences } = getPage();
+  const model = getModel();
+  const memory = new BrowserMemory(clusterPreferences);
+  const partitions = $derived(model.current.partitions.get(topic) ?? []);
+  const favorites = $derived(memory.favorites);
+  const isFavorite = $derived(favorites.has(topic));
+
+  async function openTopic(name: string): Promise<void> {
+    router.go('messages', [name]);
+    router.setQuery(memory.visitOf(name).query);
+    // The screen is recreated for the new topic, so move the focus to the new picker.
+    await tick();
+    document.querySelector<HTMLElement>('[data-topic-picker]')?.focus();
+  }
+</script>
+
+<TopicPicker {topic} {favorites} onchoose={(name) => void openTopic(name)} />
+<IconButton
+  label="Favorite topic"
+  tip="Favorites are listed first"
+  aria-pressed={isFavorite}
+  onclick={() => memory.setFavorite(topic, !isFavorite)}
+>
+  <Star size={14} fill={isFavorite ? 'currentColor' : 'none'} />
+</IconButton>
+<label
+  ><span class="visually-hidden">Partition</span>
+  <select
+    value={partition === null ? '' : `${partition}`}
+    onchange={(event) => router.setQuery({ partition: event.currentTarget.value })}
+  >
+    <option value="">{partitions.length === 1 ? '1 partition' : `all ${partitions.length} partitions`}</option>
+    {#each partitions as one (one.partition)}<option value={`${one.partition}`}>partition {one.partition}</option
+      >{/each}
+  </select></label
+>
+
+<style>
+  select {
+    /* Size the select to its current value instead of its longest option. */
+    field-sizing: content;
+    font-weight: 550;
+    color: var(--text-1);
+  }
+</style>

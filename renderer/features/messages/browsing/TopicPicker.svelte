@@ -1,0 +1,199 @@
+<!-- A button that opens a searchable list of topics. Only the visible options are rendered. -->
+<script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import Star from '@lucide/svelte/icons/star';
+  import { Popover } from 'bits-ui';
+  import { tick } from 'svelte';
+  import { getModel, getPage } from '../../../state/context.ts';
+  import { plural } from '../../../text/format.ts';
+  import ColoredText from '../../../ui/ColoredText.svelte';
+  import { scrollToRow, visibleRowWindow } from '../../../ui/window-of-rows.ts';
+  import { searchTopics } from './topic-search.ts';
+
+  type Props = { topic: string; favorites: ReadonlySet<string>; onchoose: (topic: string) => void };
+  const { topic, favorites, onchoose }: Props = $props();
+  const { preferences } = getPage();
+  const model = getModel();
+  const uid = $props.id();
+  const rowHeight = 28;
+  const rowsShown = 12;
+  const listHeight = rowHeight * rowsShown;
+
+  let open = $state(false);
+  let text = $state('');
+  let active = $state(0);
+  let scrollTop = $state(0);
+  let list = $state<HTMLElement>();
+  /** A copy taken when the list opens, so that options do not move under the pointer. */
+  let topics = $state.raw<typeof model.current.topics>([]);
+  const found = $derived(
+    searchTopics(topics, { text, favorites, current: topic, showInternal: preferences.showInternal }),
+  );
+  const visible = $derived(visibleRowWindow(scrollTop, listHeight, rowHeight, found.length));
+
+  function search(typed: string): void {
+    text = typed;
+    activate(0);
+  }
+
+  function activate(index: number): void {
+    active = Math.max(0, Math.min(found.length - 1, index));
+    const top = scrollToRow(active, scrollTop, listHeight, rowHeight, 0);
+    if (top === null) return;
+    scrollTop = top;
+    void tick().then(() => list?.scrollTo({ top }));
+  }
+
+  function choose(name: string | undefined): void {
+    if (name === undefined) return;
+    open = false;
+    if (name !== topic) onchoose(name);
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    const actions: Readonly<Record<string, () => void>> = {
+      ArrowDown: () => activate(active + 1),
+      ArrowUp: () => activate(active - 1),
+      PageDown: () => activate(active + rowsShown),
+      PageUp: () => activate(active - rowsShown),
+      Enter: () => choose(found[active]),
+    };
+    const action = actions[event.key];
+    if (action === undefined || event.isComposing) return;
+    event.preventDefault();
+    action();
+  }
+</script>
+
+<Popover.Root
+  bind:open
+  onOpenChange={(isOpen) => {
+    if (!isOpen) return;
+    topics = model.current.topics;
+    search('');
+  }}
+>
+  <Popover.Trigger>
+    {#snippet child({ props })}
+      <button {...props} type="button" class="trigger" aria-label="Topic: {topic}" data-topic-picker>
+        <span class="truncate">{topic}</span><ChevronDown size={14} />
+      </button>
+    {/snippet}
+  </Popover.Trigger>
+  <Popover.Portal to="#menus">
+    <Popover.Content class="menu" role="dialog" aria-label="Topics" align="start" sideOffset={4} collisionPadding={8}>
+      <div class="picker">
+        <input
+          type="text"
+          role="combobox"
+          aria-label="Find a topic"
+          aria-autocomplete="list"
+          aria-expanded={found.length > 0}
+          aria-controls="{uid}-list"
+          aria-activedescendant={active >= visible.first && active < visible.end ? `${uid}-${active}` : undefined}
+          placeholder="Find a topic"
+          autocomplete="off"
+          spellcheck="false"
+          value={text}
+          oninput={(event) => search(event.currentTarget.value)}
+          {onkeydown}
+        />
+        <div
+          bind:this={list}
+          id="{uid}-list"
+          class="list"
+          role="listbox"
+          aria-label="Topics"
+          tabindex="-1"
+          hidden={found.length === 0}
+          style:height="{Math.min(listHeight, found.length * rowHeight)}px"
+          onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
+          onmousedown={(event) => event.preventDefault()}
+        >
+          <div style:height="{found.length * rowHeight}px"></div>
+          {#each found.slice(visible.first, visible.end) as name, offset (name)}
+            {@const index = visible.first + offset}
+            <!-- The search field keeps the focus and handles the keyboard for all options. -->
+            <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
+            <div
+              id="{uid}-{index}"
+              class="option"
+              class:current={name === topic}
+              role="option"
+              aria-selected={index === active}
+              aria-posinset={index + 1}
+              aria-setsize={found.length}
+              style:top="{index * rowHeight}px"
+              style:height="{rowHeight}px"
+              onpointermove={() => (active = index)}
+              onclick={() => choose(name)}
+            >
+              <span class="truncate"><ColoredText text={name} search={text.trim()} isJson={false} /></span>
+              {#if favorites.has(name)}<Star size={12} fill="currentColor" /><span class="visually-hidden"
+                  >favorite</span
+                >{/if}
+            </div>
+          {/each}
+        </div>
+        <p class="caption truncate" role="status">
+          {found.length === 0 ? `No topic matches “${text}”` : plural(found.length, 'topic')}
+        </p>
+      </div>
+    </Popover.Content>
+  </Popover.Portal>
+</Popover.Root>
+
+<style>
+  .trigger {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    min-width: 0;
+    max-width: min(480px, 24vw);
+    height: 26px;
+    padding: 0 6px 0 8px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-control);
+    background: var(--surface-2);
+    color: var(--text-1);
+    font-weight: 550;
+  }
+  .trigger:hover {
+    background: var(--surface-3);
+  }
+  .trigger :global(svg),
+  .option :global(svg) {
+    flex: none;
+    color: var(--text-2);
+  }
+  .picker {
+    display: grid;
+    grid-template-columns: 400px;
+    gap: 4px;
+  }
+  .list {
+    position: relative;
+    overflow-y: auto;
+  }
+  .option {
+    position: absolute;
+    inset-inline: 0;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    padding: 0 8px;
+    border-radius: var(--radius-control);
+    user-select: none;
+  }
+  .option[aria-selected='true'] {
+    background: var(--surface-3);
+    box-shadow: inset 2px 0 var(--accent);
+  }
+  .current {
+    font-weight: 600;
+  }
+  p {
+    padding: 2px 8px;
+  }
+</style>

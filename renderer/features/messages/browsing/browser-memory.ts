@@ -1,0 +1,74 @@
+// The state of the Messages screen that is stored with a cluster's preferences. Anything that the user saves explicitly
+// has an entry of its own and is never evicted. Visits are recorded automatically in one bounded list.
+
+import * as v from 'valibot';
+import type { PreferenceStore } from '../../../state/preference-store.svelte.ts';
+import type { Query } from '../../../state/route.ts';
+import { withRecentQuery } from './query-history.ts';
+
+const visitsMax = 30;
+/** A link can carry a query of any length. Longer ones are not recorded. */
+const queryLengthMax = 8_192;
+const visitsEntry = 'messages.visits';
+const favoritePrefix = 'messages.favorite:';
+/** Topic names cannot contain a colon, so the prefix of one topic never matches another. */
+const savedPrefix = (topic: string): string => `messages.query:${topic}:`;
+
+const querySchema = v.record(v.string(), v.string());
+const visitsSchema = v.array(v.object({ topic: v.string(), query: querySchema, recent: v.array(querySchema) }));
+
+export type Visit = { readonly topic: string; readonly query: Query; readonly recent: readonly Query[] };
+export type SavedQuery = { readonly name: string; readonly query: Query };
+
+export class BrowserMemory {
+  readonly #store: PreferenceStore;
+
+  constructor(store: PreferenceStore) {
+    this.#store = store;
+  }
+
+  /** The last visit of each topic, most recent first. */
+  get visits(): readonly Visit[] {
+    return this.#store.get(visitsEntry, visitsSchema, []);
+  }
+
+  visitOf(topic: string): Visit {
+    return this.visits.find((visit) => visit.topic === topic) ?? { topic, query: {}, recent: [] };
+  }
+
+  /** A recorded query is later restored without confirmation, so it must not contain an unconfirmed expression. */
+  recordVisit(topic: string, query: Query): void {
+    if (JSON.stringify(query).length > queryLengthMax) return;
+    const visit = { topic, query, recent: withRecentQuery(this.visitOf(topic).recent, query) };
+    this.#store.set(visitsEntry, [visit, ...this.visits.filter((other) => other.topic !== topic)].slice(0, visitsMax));
+  }
+
+  clearRecent(topic: string): void {
+    const cleared = this.visits.map((visit) => (visit.topic === topic ? { ...visit, recent: [] } : visit));
+    this.#store.set(visitsEntry, cleared);
+  }
+
+  get favorites(): ReadonlySet<string> {
+    return new Set(this.#store.namesStartingWith(favoritePrefix).map((name) => name.slice(favoritePrefix.length)));
+  }
+
+  setFavorite(topic: string, isFavorite: boolean): void {
+    this.#store.set(favoritePrefix + topic, isFavorite ? true : null);
+  }
+
+  savedQueries(topic: string): readonly SavedQuery[] {
+    const prefix = savedPrefix(topic);
+    return this.#store
+      .namesStartingWith(prefix)
+      .sort()
+      .flatMap((entry) => {
+        const query = this.#store.get<Query | null>(entry, querySchema, null);
+        return query === null ? [] : [{ name: entry.slice(prefix.length), query }];
+      });
+  }
+
+  /** A null `query` deletes the saved query. */
+  saveQuery(topic: string, name: string, query: Query | null): void {
+    this.#store.set(savedPrefix(topic) + name, query);
+  }
+}

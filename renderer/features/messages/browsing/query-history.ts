@@ -1,0 +1,42 @@
+// Maintains and describes a topic's recent queries. A query is the set of URL parameters of the Messages screen. Pure.
+
+import type { Query } from '../../../state/route.ts';
+
+const recentQueriesMax = 8;
+const labelLengthMax = 64;
+
+/** Drops the selected message, which belongs to a visit and not to a query that is run again. */
+export function withoutSelection(query: Query): Query {
+  return Object.fromEntries(Object.entries(query).filter(([name]) => name !== 'message'));
+}
+
+export function isSameQuery(one: Query, other: Query): boolean {
+  const names = new Set([...Object.keys(one), ...Object.keys(other)]);
+  return [...names].every((name) => one[name] === other[name]);
+}
+
+/**
+ * Puts a query with a filter at the front of the list, replacing any entry with the same filters. The search text
+ * changes at every keystroke, so a longer text replaces the entry that it extends, and deleting characters adds none.
+ */
+export function withRecentQuery(recent: readonly Query[], query: Query): readonly Query[] {
+  const { text = '', where = '' } = query;
+  if (text === '' && where === '') return recent;
+  const hasSameFilters = (other: Query): boolean => (other['text'] ?? '') === text && (other['where'] ?? '') === where;
+  const { text: lastText = '', where: lastWhere = '' } = recent[0] ?? {};
+  const isTyping = where === lastWhere && text !== '' && lastText !== '' && !recent.some(hasSameFilters);
+  if (isTyping && lastText.startsWith(text)) return recent;
+  const kept = isTyping && text.startsWith(lastText) ? recent.slice(1) : recent;
+  return [withoutSelection(query), ...kept.filter((other) => !hasSameFilters(other))].slice(0, recentQueriesMax);
+}
+
+/** Describes the filters in one line. Returns an empty string if there are none. */
+export function filterLabel({ text, where }: Query): string {
+  const label = [text && `“${text}”`, where].filter(Boolean).join(' and ');
+  return label.length > labelLengthMax ? `${label.slice(0, labelLengthMax - 1)}…` : label;
+}
+
+export function startLabel({ from = 'newest', offset = '0', partition }: Query): string {
+  const start = from === 'offset' ? `offset ${offset}` : from;
+  return partition === undefined ? start : `${start}, partition ${partition}`;
+}

@@ -1,0 +1,40 @@
+<!-- Text with JSON syntax colors and highlighted matches. It renders only text nodes, so data never becomes markup. -->
+<script lang="ts">
+  import { startsLikeJson, textSpans } from './text-spans.ts';
+
+  type Props = {
+    text: string;
+    search?: string;
+    /** By default, this is guessed from the start of the text. */
+    isJson?: boolean | undefined;
+    /** The number of tokens to color. The default fills a table cell. */
+    countMax?: number;
+  };
+  const { text, search = '', isJson, countMax = 32 }: Props = $props();
+  const spans = $derived(textSpans(text, { isJson: isJson ?? startsLikeJson(text), search, countMax }));
+</script>
+
+{#each spans as span, index (index)}{#if span.kind === 'plain'}{span.text}{:else if span.kind === 'match'}<mark
+      >{span.text}</mark
+    >{:else}<span class={span.kind}>{span.text}</span>{/if}{/each}
+
+<style>
+  .name {
+    color: var(--syntax-name);
+  }
+  .string {
+    color: var(--syntax-string);
+  }
+  .number {
+    color: var(--syntax-number);
+  }
+  .literal {
+    color: var(--syntax-literal);
+  }
+  /* The underline marks a match without relying on color. */
+  mark {
+    background: var(--match);
+    color: var(--text-1);
+    text-decoration: underline;
+  }
+</style>

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { startsLikeJson, textSpans } from './text-spans.ts';
+
+const colored = (text: string, search = '', isJson = true): string[] =>
+  textSpans(text, { isJson, search, countMax: 100 }).flatMap((span) =>
+    span.kind === 'plain' ? [] : [`${span.kind} ${span.text}`],
+  );
+
+test('names, strings, numbers and literals are told apart, also in truncated JSON', () => {
+  expect(colored('{"a\\"": "1:true", "b":[-1.5e3,null,"cu')).toEqual([
+    'name "a\\""',
+    'string "1:true"',
+    'name "b"',
+    'number -1.5e3',
+    'literal null',
+    'string "cu',
+  ]);
+});
+
+test('a match may span tokens, ignores case, and is never read as a pattern', () => {
+  expect(colored('{"ab":"cd"}', 'B":"C')).toEqual(['name "a', 'match b":"c', 'string d"']);
+  expect(colored('İİ a.* abc', 'A.*', false)).toEqual(['match a.*']);
+});
+
+test('the spans concatenate to the text for every search', () => {
+  const text = '{"k":["<b>",12,true],"kk":"\\\\"}';
+  for (let start = 0; start < text.length; start++) {
+    for (let end = start; end <= text.length; end++) {
+      const spans = textSpans(text, { isJson: true, search: text.slice(start, end), countMax: 5 });
+      expect(spans.map((span) => span.text).join('')).toBe(text);
+    }
+  }
+});
+
+test('a large value yields few spans, and matches beyond the colored part are still highlighted', () => {
+  const spans = textSpans(`[${'1,'.repeat(100_000)}"needle"]`, { isJson: true, search: 'needle', countMax: 10 });
+  expect(spans.length).toBeLessThan(25);
+  expect(spans.at(-2)).toEqual({ text: 'needle', kind: 'match' });
+});
+
+test('log lines and templates do not count as JSON', () => {
+  expect(['{"a":1', '[{', '[INFO] 3', '{name}'].map(startsLikeJson)).toEqual([true, true, false, false]);
+});

@@ -1,0 +1,71 @@
+// Splits text into spans for JSON syntax colors and search highlights. The spans always concatenate to the input, and
+// their number is bounded, so that a large value cannot flood the page with elements. Pure.
+
+export type SpanKind = 'plain' | 'name' | 'string' | 'number' | 'literal' | 'match';
+export type TextSpan = { readonly text: string; readonly kind: SpanKind };
+export type SpanOptions = {
+  readonly isJson: boolean;
+  /** Highlighted wherever it occurs, ignoring case. */
+  readonly search: string;
+  /** The limit for colored tokens, and separately for matches. The remaining text is plain. */
+  readonly countMax: number;
+};
+
+type Range = { readonly start: number; readonly end: number; readonly kind: SpanKind };
+
+/** The closing quote is optional, because previews are truncated. */
+const tokenPattern = /("[^"\\]*(?:\\.[^"\\]*)*"?)(\s*:)?|(-?\d[\d.eE+-]*)|true|false|null/g;
+
+/** Whether the text starts like a JSON object or array. Unlike parsing, this also works for a truncated value. */
+export function startsLikeJson(text: string): boolean {
+  return /^\s*(?:\{\s*["}]|\[\s*[[\]{"\d-])/.test(text);
+}
+
+export function textSpans(text: string, { isJson, search, countMax }: SpanOptions): readonly TextSpan[] {
+  const tokens = isJson ? jsonTokens(text, countMax) : [];
+  const spans: TextSpan[] = [];
+  let position = 0;
+  let tokenIndex = 0;
+  const addUntil = (end: number, kind: SpanKind): void => {
+    if (end <= position) return;
+    spans.push({ text: text.slice(position, end), kind });
+    position = end;
+  };
+  const colorUntil = (end: number): void => {
+    for (let token = tokens[tokenIndex]; token !== undefined && token.start < end; token = tokens[++tokenIndex]) {
+      addUntil(token.start, 'plain');
+      addUntil(Math.min(token.end, end), token.kind);
+      // A match interrupts this token, which continues after it.
+      if (token.end > end) return;
+    }
+    addUntil(end, 'plain');
+  };
+  for (const match of matches(text, search, countMax)) {
+    colorUntil(match.start);
+    addUntil(match.end, 'match');
+  }
+  colorUntil(text.length);
+  return spans;
+}
+
+function jsonTokens(text: string, countMax: number): readonly Range[] {
+  const tokens: Range[] = [];
+  for (const { 0: whole, 1: quoted, 2: colon, 3: number, index } of text.matchAll(tokenPattern)) {
+    if (tokens.length === countMax) break;
+    const unquotedKind = number === undefined ? 'literal' : 'number';
+    const quotedKind = colon === undefined ? 'string' : 'name';
+    tokens.push({ start: index, end: index + (quoted ?? whole).length, kind: quoted ? quotedKind : unquotedKind });
+  }
+  return tokens;
+}
+
+/** Uses a pattern instead of comparing in lower case, which changes the length of some characters. */
+function matches(text: string, search: string, countMax: number): readonly Range[] {
+  if (search === '' || search.length > text.length) return [];
+  const ranges: Range[] = [];
+  for (const { 0: found, index } of text.matchAll(new RegExp(search.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'giu'))) {
+    if (ranges.length === countMax) break;
+    ranges.push({ start: index, end: index + found.length, kind: 'match' });
+  }
+  return ranges;
+}

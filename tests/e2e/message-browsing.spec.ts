@@ -1,0 +1,117 @@
+// Tests finding messages again, against the fixture cluster: the topic picker, saved queries, remembered visits,
+// highlights and field columns.
+
+import { expect, test as base, type Page } from '@playwright/test';
+import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
+import { expectAccessibleInBothThemes } from '../support/accessible.ts';
+
+const test = base.extend<{ server: FixtureServer }>({
+  server: async ({ page }, use) => {
+    const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
+    const errors: string[] = [];
+    page.on('pageerror', (error) => errors.push(error.message));
+    await use(server);
+    await server.close();
+    expect(errors).toEqual([]);
+  },
+});
+
+const searchBox = (page: Page) => page.getByRole('textbox', { name: /Text in key/ });
+const screenLink = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
+
+function produce(server: FixtureServer, value: string): void {
+  server.cluster.request('messages.produce', { topic: 'payments', key: null, value: btoa(value) });
+}
+
+test('the topic picker searches by keyboard, renders only visible topics and lists favorites first', async ({
+  page,
+  server,
+}) => {
+  for (let index = 0; index < 60; index++) {
+    server.cluster.request('topic.create', { topic: `zone-${index}`, partitions: 1, replicationFactor: 1 });
+  }
+  await page.goto(`${server.url}#/messages/orders?from=oldest`);
+  await page.getByRole('button', { name: 'Topic: orders' }).press('Enter');
+  const options = page.getByRole('listbox', { name: 'Topics' }).getByRole('option');
+  await page.getByRole('combobox', { name: 'Find a topic' }).fill('ZONE');
+  await expect(options.first()).toHaveAttribute('aria-setsize', '60');
+  expect(await options.count()).toBeLessThan(30);
+  await expectAccessibleInBothThemes(page, 'topic picker', '#menus');
+  for (const key of ['PageDown', 'PageDown', 'ArrowDown']) await page.keyboard.press(key);
+  await expect(page.getByRole('option', { name: 'zone-25', selected: true })).toBeInViewport();
+  await page.keyboard.press('Enter');
+  const picker = page.getByRole('button', { name: 'Topic: zone-25' });
+  await expect(picker).toBeFocused();
+
+  await page.getByRole('button', { name: 'Favorite topic' }).click();
+  await picker.click();
+  await expect(options.first()).toHaveAccessibleName('zone-25 favorite');
+  await page.getByRole('option', { name: 'orders', exact: true }).click();
+  await expect(page).toHaveURL(/messages\/orders\?from=oldest$/);
+});
+
+test('the last visit is resumed, an address wins over it, and a linked expression is never resumed', async ({
+  page,
+  server,
+}) => {
+  produce(server, '{"rare":1}');
+  await page.goto(`${server.url}#/messages/payments?partition=0`);
+  const expression = page.getByLabel('Filter expression');
+  await expression.fill('value.rare == 1');
+  await expression.press('Enter');
+  await expect(page).toHaveURL(/where=/);
+  await page.getByRole('row', { name: 'rare' }).click();
+  const address = page.url();
+  await screenLink(page, 'Topics').click();
+  await screenLink(page, 'Messages').click();
+  await expect(page).toHaveURL(address);
+  await expect(page.getByRole('complementary', { name: 'Chosen message' })).toBeVisible();
+
+  await page.goto(`${server.url}#/messages/payments?where=size+>+1`);
+  await expect(page.getByText('This link has a filter expression')).toBeVisible();
+  await screenLink(page, 'Topics').click();
+  await screenLink(page, 'Messages').click();
+  await expect(page).toHaveURL(address);
+
+  await page.goto(`${server.url}#/messages/payments`);
+  await expect(expression).toHaveValue('');
+});
+
+test('saved and recent queries belong to their topic, and a deleted one can be restored', async ({ page, server }) => {
+  await page.goto(`${server.url}#/messages/payments?from=oldest`);
+  const choose = async (name: string) => {
+    await page.getByRole('button', { name: 'Queries' }).click();
+    await page.getByRole('menuitem', { name }).click();
+  };
+  await searchBox(page).fill('eur');
+  await choose('Save this query');
+  await page.getByRole('dialog').getByLabel('Name').fill('Euro payments');
+  await page.keyboard.press('Enter');
+  await searchBox(page).fill('usd');
+  await choose('Euro payments');
+  await expect(searchBox(page)).toHaveValue('eur');
+  await choose('Delete “Euro payments”');
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await choose('“usd”');
+  await expect(searchBox(page)).toHaveValue('usd');
+  await choose('Euro payments');
+  await expect(page).toHaveURL(/from=oldest&text=eur$/);
+
+  await page.goto(`${server.url}#/messages/orders`);
+  await page.getByRole('button', { name: 'Queries' }).click();
+  await expect(page.getByRole('menuitem')).toHaveText([/Save this query/]);
+});
+
+test('JSON is colored, matches are highlighted, and markup in a value stays text', async ({ page, server }) => {
+  const value = '{"n":1,"ok":true,"note":"<b>Needle</b>"}';
+  produce(server, value);
+  await page.goto(`${server.url}#/messages/payments?text=needle`);
+  const row = page.getByRole('row', { name: value });
+  await row.click();
+  await expect(row.locator('mark')).toHaveText('Needle');
+  const text = page.getByRole('region', { name: 'Text of the value' });
+  await expect(text.locator('mark')).toHaveText('Needle');
+  expect(await text.textContent()).toBe(JSON.stringify(JSON.parse(value), null, 2));
+  await expect(text.locator('.number')).toHaveText('1');
+  await expectAccessibleInBothThemes(page, 'colored JSON', 'main');
+});
