@@ -208,7 +208,7 @@
         <pre tabindex="0" role="region" aria-label="Text of the {tab}" {@attach revealMatch}><ColoredText
             text={shownStart}
             {search}
-            isJson={decoded.kind === 'json' || undefined}
+            isJson={decoded?.kind === 'json' || undefined}
             countMax={coloredTokensMax}
           /></pre>
         {#if isLong}<p class="caption padded">
