@@ -77,8 +77,8 @@ export function raftConfig(settings: BrokerSettings): RaftConfig {
   const number = (name: string) => settings.number(name);
   return {
     electionTimeoutMs: number('controller.quorum.election.timeout.ms'),
-    // Kafka waits one to two full election timeouts before the first election too. A shorter wait starts a new cluster
-    // sooner, and is still enough to keep the nodes from becoming candidates simultaneously.
+    // Kafka waits one to two election timeouts even before the first election. This shorter wait starts a new cluster
+    // sooner, and is still long enough to keep the nodes from becoming candidates simultaneously.
     firstElectionTimeoutMs: Math.ceil(number('controller.quorum.election.timeout.ms') / 4),
     fetchTimeoutMs: number('controller.quorum.fetch.timeout.ms'),
     electionBackoffMaxMs: number('controller.quorum.election.backoff.max.ms'),

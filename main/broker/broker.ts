@@ -51,8 +51,8 @@ export type RunningBroker = {
   /** Performs a controlled shutdown: moves leadership away, flushes the logs and writes the clean-shutdown file. */
   shutdown(): Promise<void>;
   /**
-   * Signals that no controller will respond again, so a shutdown in progress stops waiting for the controller's
-   * approval.
+   * Tells the broker that the controller quorum has stopped permanently, so that a shutdown in progress stops waiting
+   * for the controller's approval.
    */
   quorumGone(): void;
   /** Reports client requests for the next `forMs` milliseconds. With `brokers`, also reports inter-broker requests. */
@@ -215,9 +215,9 @@ class BrokerNode implements RunningBroker {
     await this.#servers.openForClients((protocol) => protocol !== 'PLAINTEXT');
     // Coordinators compress their records synchronously, so the codec must be loaded before they start.
     if (groupCoordinatorConfig(this.#settings).offsetsTopicCompression === 'zstd') await prepareCompression();
-    // Publish metadata only now. Until the broker has read its own new registration, the metadata may still list it as
-    // the leader from before it crashed. If it lost the tail of a log (for example in a power loss), leading even
-    // briefly would make its followers truncate.
+    // Do not publish metadata any earlier. Until the broker has read its own new registration, the metadata may still
+    // list it as a leader from before it crashed. If it lost the tail of a log (for example in a power loss), leading
+    // even briefly would make its followers truncate.
     this.#services.startPublishing();
     // Wait for the logs to open before unfencing, or the broker could be elected leader while it cannot serve.
     await this.#services.replicasApplied();
@@ -234,7 +234,8 @@ class BrokerNode implements RunningBroker {
     this.#phase('stopping', this.#lifecycle.brokerEpoch);
     this.#maintenance?.stop();
     if (this.#settings.boolean('controlled.shutdown.enable')) {
-      // Only a controller can move leadership away, so wait no longer than it takes to elect one.
+      // Only an active controller can move leadership away. Limit the shutdown wait to the time that it takes to elect
+      // one.
       const { fetchTimeoutMs, electionTimeoutMs } = raftConfig(this.#settings);
       await this.#lifecycle.controlledShutdown(2 * (fetchTimeoutMs + electionTimeoutMs));
     } else this.#lifecycle.stop();

@@ -25,7 +25,7 @@ export type BrokerProcessConfig = {
   readonly privateSockets?: { readonly directory: string; readonly ports: readonly number[] };
   /** The ports of the other brokers, which network faults use to identify the peer of a connection. */
   readonly neighbours?: NeighbourPorts;
-  /** Faults that are already active when the process starts. */
+  /** Injected faults that are already active when the process starts. */
   readonly faults?: BrokerFaults;
 };
 
@@ -47,9 +47,12 @@ export type BrokerCommand =
    * sends 0 to stop. With `brokers`, inter-broker requests are reported too.
    */
   | { readonly type: 'watch-requests'; readonly forMs: number; readonly brokers: boolean }
-  /** Updates the port map that faults use to identify peers, after brokers were added or removed. */
+  /**
+   * Updates the other brokers' ports after brokers were added or removed. Network faults use them to identify the peer
+   * of a connection.
+   */
   | { readonly type: 'neighbours'; readonly neighbours: NeighbourPorts }
-  /** Drops the message that this fault is holding and breaks its connection. */
+  /** Drops the message that this `hold` fault has intercepted, and breaks its connection. */
   | { readonly type: 'drop-message'; readonly faultId: string }
   /** Applies retention to this topic now. Other topics wait for `log.retention.check.interval.ms`. */
   | { readonly type: 'check-retention'; readonly topic: string }
@@ -150,7 +153,7 @@ export type BrokerCounters = {
   readonly longestTurnMs: number;
 };
 
-/** One connection to a broker, with its traffic totals since the watch began. */
+/** One connection to a broker, with its traffic totals since request watching began. */
 export type ConnectionReport = {
   /** The connection id, unique within the broker process. */
   readonly connection: string;
@@ -164,7 +167,7 @@ export type ConnectionReport = {
   readonly isBroker: boolean;
   readonly isOpen: boolean;
   readonly requests: number;
-  /** How many of the requests have no RequestReport because too many arrived at once. */
+  /** The number of requests that have no RequestReport because too many arrived at once. */
   readonly unreported: number;
   /** The number of responses that contain at least one error code. */
   readonly errors: number;
@@ -216,8 +219,8 @@ export type RequestReport = {
   readonly queuedMs: number;
   readonly bytes: number;
   /**
-   * Null in the second report of a request, for requests that may contain secrets, and when too many requests arrived
-   * to capture them all.
+   * The captured request bytes. Null if the request was already reported while in progress, may contain secrets, or
+   * arrived in a burst too large to capture.
    */
   readonly request: CapturedBytes | null;
   readonly outcome: RequestOutcome | null;

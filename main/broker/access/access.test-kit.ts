@@ -1,4 +1,4 @@
-// Test helpers that build an authorizer from ACLs and topics given as text.
+// Test helpers that build an authorizer from ACL strings and topic names.
 
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';

@@ -75,7 +75,8 @@ export class Access {
   #decide(requester: Requester, operation: AclOperation, type: ResourceType, name: string): boolean {
     const isAllowed = this.#authorizer.allows(requester, operation, type, name);
     const { log } = this.#options;
-    // Listings are filtered by checking DESCRIBE on every resource, so those denials are routine and logged at DEBUG.
+    // List requests check DESCRIBE on every resource to filter their results, so DESCRIBE denials are routine and are
+    // logged at DEBUG.
     const level = isAllowed ? 'TRACE' : operation === AclOperation.DESCRIBE ? 'DEBUG' : 'INFO';
     if (log?.isOn(level) === true) log.log(level, formatDecision(requester, operation, type, name, isAllowed));
     return isAllowed;
@@ -114,7 +115,10 @@ export class Access {
   }
 }
 
-/** Formats a decision like Kafka's authorizer log, so that the same searches find it. */
+/**
+ * Formats an authorization decision as Kafka's authorizer log does, so that searches written for Kafka's log also work
+ * here.
+ */
 function formatDecision(
   { principal, clientAddress }: Requester,
   operation: AclOperation,

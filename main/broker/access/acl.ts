@@ -97,7 +97,7 @@ export type AclFilter = {
   readonly permissionType: number;
 };
 
-/** Returns the name of a code, or `UNKNOWN` if the table does not contain it. */
+/** Returns the name that `codes` gives to `code`, or `UNKNOWN` if it has none. */
 export function codeName(codes: Readonly<Record<string, number>>, code: number): string {
   for (const [name, each] of Object.entries(codes)) if (each === code) return name;
   return 'UNKNOWN';

@@ -22,7 +22,7 @@ const readFoo = 'ALLOW User:alice READ on TOPIC foo';
 
 describe('Authorizer with a single ACL', () => {
   const table: readonly (readonly [entry: string, question: Question, answer: boolean])[] = [
-    // Principals and resources.
+    // Cases that vary the principal and the resource.
     [readFoo, ['User:alice', 'READ', 'foo'], true],
     [readFoo, ['User:bob', 'READ', 'foo'], false],
     [readFoo, ['Group:alice', 'READ', 'foo'], false],
@@ -32,12 +32,12 @@ describe('Authorizer with a single ACL', () => {
     ['ALLOW Group:* READ on TOPIC foo', ['Group:staff', 'READ', 'foo'], false],
     ['ALLOW User:alice READ on TOPIC *', ['User:alice', 'READ', 'any'], true],
     ['ALLOW User:alice READ on GROUP foo', ['User:alice', 'READ', 'foo'], false],
-    // Prefixes.
+    // Cases with prefixed resource patterns.
     ['ALLOW User:alice READ on TOPIC foo*', ['User:alice', 'READ', 'foo'], true],
     ['ALLOW User:alice READ on TOPIC foo*', ['User:alice', 'READ', 'foobar'], true],
     ['ALLOW User:alice READ on TOPIC foo*', ['User:alice', 'READ', 'fo'], false],
     ['ALLOW User:alice READ on TOPIC foo*', ['User:alice', 'READ', 'barfoo'], false],
-    // Hosts.
+    // Cases that restrict the client's host.
     [`${readFoo} from 10.0.0.1`, ['User:alice@10.0.0.1', 'READ', 'foo'], true],
     [`${readFoo} from 10.0.0.1`, ['User:alice@10.0.0.2', 'READ', 'foo'], false],
     // ALL, and operations that imply other operations.
@@ -54,7 +54,7 @@ describe('Authorizer with a single ACL', () => {
     ['ALLOW User:alice DESCRIBE on TOPIC foo', ['User:alice', 'READ', 'foo'], false],
   ];
 
-  it.each(table)('%s decides request %j as %s', (entry, question, answer) => {
+  it.each(table)('given the ACL %s, request %j is allowed: %s', (entry, question, answer) => {
     expect(ask([entry], question)).toBe(answer);
   });
 });
@@ -79,7 +79,7 @@ describe('Authorizer with DENY ACLs', () => {
     [['DENY User:* ALL on TOPIC *'], ['User:root', 'DELETE', 'foo'], true],
   ];
 
-  it.each(table)('%j decide request %j as %s, in either order', (entries, question, answer) => {
+  it.each(table)('given the ACLs %j in either order, request %j is allowed: %s', (entries, question, answer) => {
     expect(ask(entries, question)).toBe(answer);
     expect(ask([...entries].reverse(), question)).toBe(answer);
   });
@@ -94,7 +94,7 @@ describe('Authorizer with allow.everyone.if.no.acl.found', () => {
     [['ALLOW User:bob READ on TOPIC *'], 'foo', false],
     [['ALLOW User:bob READ on TOPIC bar'], 'foo', true],
     [['ALLOW User:bob READ on GROUP foo'], 'foo', true],
-  ] as const)('with ACLs %j, the setting opens topic %s to everyone: %s', (entries, topic, answer) => {
+  ] as const)('given the ACLs %j, a user without an ACL may access topic %s: %s', (entries, topic, answer) => {
     expect(ask(entries, ['User:alice', 'READ', topic], true)).toBe(answer);
     expect(ask(entries, ['User:alice', 'READ', topic], false)).toBe(false);
   });
@@ -119,7 +119,7 @@ describe('Authorizer.allowsWithAny (KIP-679)', () => {
     // Other names with that prefix are still allowed.
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foo'], true],
     [['ALLOW User:alice WRITE on TOPIC *', 'DENY User:alice WRITE on TOPIC fo*'], true],
-  ] as const)('ACLs %j allow writing to some topic: %s', (entries, answer) => {
+  ] as const)('given the ACLs %j, writing to at least one topic is allowed: %s', (entries, answer) => {
     expect(authorizer(entries).allowsWithAny(alice, AclOperation.WRITE, ResourceType.TOPIC)).toBe(answer);
   });
 

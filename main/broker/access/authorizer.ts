@@ -67,8 +67,8 @@ export class Authorizer {
 
   /**
    * Whether the operation is allowed on at least one resource of the type (KIP-679). Like Kafka, this first checks a
-   * dummy resource name, which covers super users and `allow.everyone.if.no.acl.found`. The search that follows ignores
-   * implied operations.
+   * dummy resource name, which covers super users and `allow.everyone.if.no.acl.found`. It then searches the ACLs,
+   * without considering implied operations (such as READ implying DESCRIBE).
    */
   allowsWithAny(requester: Requester, operation: AclOperation, resourceType: ResourceType): boolean {
     if (this.allows(requester, operation, resourceType, 'hardcode')) return true;

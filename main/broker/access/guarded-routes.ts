@@ -52,8 +52,8 @@ const openApis: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * APIs that the handler authorizes itself on the client listener. Fetch checks each partition as it reads it, because a
- * fetch session retains partitions that the request does not list.
+ * APIs that have no guard on the client listener, because their handler authorizes them. Fetch must check each
+ * partition as it reads it, since a fetch session includes partitions that the request does not list.
  */
 const authorizedByHandler: ReadonlySet<string> = new Set(['Fetch']);
 

@@ -41,7 +41,7 @@ type Instance = {
   readonly attributes: ClientAttributes;
   readonly connectionId: string;
   readonly subscriptionId: number;
-  /** The version of the subscription set that this instance was computed from. */
+  /** The version of the subscriptions when this client instance was matched against them. */
   readonly subscriptionsVersion: number;
   readonly metrics: readonly string[];
   readonly intervalMs: number;
@@ -154,8 +154,8 @@ export class ClientMetrics {
   #validatePush(instance: Instance, request: PushTelemetryRequest): number {
     if (instance.isTerminating) return ErrorCode.INVALID_REQUEST;
     const nowMs = this.#options.clock.monotonicMs();
-    // The first push after GetTelemetrySubscriptions may come at any time, because clients jitter it between 0.5 and
-    // 1.5 intervals.
+    // Accept the first push after GetTelemetrySubscriptions at any time, because clients delay it randomly by 0.5 to
+    // 1.5 push intervals.
     const isInTime = instance.lastGetMs > instance.lastPushMs || nowMs - instance.lastPushMs >= instance.intervalMs;
     if (isInTime) instance.lastPushMs = nowMs;
     if (!isInTime && !request.terminating) {

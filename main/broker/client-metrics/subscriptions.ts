@@ -31,7 +31,8 @@ function subscriptionOf(values: ReadonlyMap<string, string>): Subscription {
   return {
     metrics: listValues(values.get('metrics') ?? ''),
     intervalMs: Number(values.get('interval.ms') ?? pushIntervalMsDefault),
-    // This controller validates patterns. An invalid one was written by another implementation, and matches no client.
+    // Highwater's controller rejects invalid patterns, so one found here was written by another implementation. Treat
+    // it as matching no client.
     match: listValues(values.get('match') ?? '').map((pattern) => {
       const [attribute = '', expression = ''] = pattern.split('=');
       return [attribute.trim(), compileOrNothing(expression.trim())];

@@ -1,5 +1,5 @@
 // Tracks each broker's last heartbeat time and metadata offset on the active controller. This state is kept in memory
-// only, so a newly active controller starts by giving every unfenced broker a full session.
+// only, so a newly active controller gives every unfenced broker a full session timeout.
 
 export type BrokerContact = {
   /**
@@ -64,7 +64,7 @@ export class BrokerHeartbeats {
   }
 
   /**
-   * Restarts the ended session of a broker that could not be fenced, so that it expires again and fencing is retried.
+   * Restarts the session of a broker whose fencing failed. The session then expires again, which retries the fencing.
    */
   renewUnlessFenced(brokerId: number, nowMs: number): void {
     const contact = this.#brokers.get(brokerId);

@@ -1,5 +1,5 @@
-// Decisions about brokers and controllers: registration, heartbeats, fencing and controlled shutdown. The functions are
-// pure, except that they read heartbeat times, which are soft state.
+// Decision functions for brokers and controllers: registration, heartbeats, fencing and controlled shutdown. They are
+// pure, except that they read heartbeat times, which are kept in memory rather than in the metadata log.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -267,7 +267,10 @@ function stateChange(view: ControllerView, broker: BrokerRegistration, next: Bro
   }
 }
 
-/** Removes replicas in newly offline log directories from their ISRs. Cordoned directories are only recorded. */
+/**
+ * Returns the records for the log directory changes in a heartbeat. Replicas in newly offline directories leave their
+ * ISRs, while cordoning a directory only updates the registration.
+ */
 function directoryChanges(
   view: ControllerView,
   broker: BrokerRegistration,

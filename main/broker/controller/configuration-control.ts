@@ -98,8 +98,8 @@ function changeRecords(
 }
 
 /**
- * Clears the ELR of one topic, or of all topics if `topicName` is empty. Kafka also clears it where no other replica
- * can lead; here `restoreElrRecord` restores it for those partitions.
+ * Returns the records that clear the eligible leader replicas (ELR) of one topic, or of all topics if `topicName` is
+ * empty. Unlike Kafka, they restore the ELR of partitions where no other replica could lead (see `restoreElrRecord`).
  */
 function clearedElr({ image }: ControllerView, topicName: string): MetadataRecord[] {
   const records: MetadataRecord[] = [{ name: 'ClearElrRecord', version: 0, value: { topicName } }];

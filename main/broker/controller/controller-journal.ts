@@ -29,7 +29,8 @@ export function journalChange(journal: Journal, change: CommittedChange): void {
 }
 
 /**
- * Journals the broker changes. Returns the last event, if any, as the cause of the partition changes in the same batch.
+ * Records journal events for the broker changes. Returns the id of the last one, if any, which becomes the cause of the
+ * partition events in the same batch.
  */
 function journalBrokers(journal: Journal, { delta, after, cause }: CommittedChange): EventId | null {
   let explaining: EventId | null = null;

@@ -23,8 +23,9 @@ import type { QuorumController } from './quorum-controller.ts';
 const principalVersionBytes = 2;
 
 /**
- * `access` is null if there is no authorizer. `alsoForwarded` lists routes that brokers may forward although the
- * controller does not decide them, such as DescribeQuorum. Those routes must already be guarded by the authorizer.
+ * Builds the controller listener's routes. `access` is null if there is no authorizer. `alsoForwarded` lists other
+ * routes that may arrive in an Envelope, such as DescribeQuorum, and they must already include their authorization
+ * guards.
  */
 export function controllerRoutes(
   controller: QuorumController,

@@ -165,8 +165,8 @@ type Change = { readonly errorCode: number; readonly expiryTimestampMs: number; 
 
 function unchanged(errorCode: number): Decision<Change> {
   const isAsked = errorCode !== ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
-  // Kafka returns -1 if the request is not allowed at all, and leaves the timestamp at 0 for the errors that its
-  // controller produces.
+  // Match Kafka's expiry timestamp in error responses: -1 if the client may not use the token APIs at all, and 0 for
+  // other errors.
   return { records: [], response: { errorCode, expiryTimestampMs: isAsked ? 0 : noTokenTimestamp, throttleTimeMs: 0 } };
 }
 

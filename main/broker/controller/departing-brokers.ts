@@ -32,15 +32,18 @@ export type DepartingBrokersOptions = {
     onWritten?: () => void,
   ) => Promise<void>;
   readonly onFenced: (brokerId: number) => void;
-  /** Called when processing of a broker ends: it was fenced, resumed heartbeating, or could not be fenced. */
+  /**
+   * Called when the work for a broker ends, because the broker was fenced, resumed heartbeating, or could not be
+   * fenced.
+   */
   readonly onFinished: (brokerId: number) => void;
 };
 
 export class DepartingBrokers {
   readonly #options: DepartingBrokersOptions;
   /**
-   * Queue of brokers; the first is in progress. They are processed one at a time, so that each sees the results for the
-   * previous one.
+   * The brokers waiting to be removed from their partitions. Only the first is in progress, so that its decisions see
+   * the changes made for the previous broker.
    */
   readonly #brokers: number[] = [];
   #remaining: BrokerPartitions | null = null;

@@ -132,7 +132,7 @@ class History {
     }
   }
 
-  /** Has a leader remove a follower from the ISR, or add one that has caught up. */
+  /** Simulates a leader that shrinks its ISR, or expands it with a follower that has caught up. */
   #changeIsr(): void {
     const partitions = [...this.#partitions];
     const [index, partition] = partitions[this.#random.below(partitions.length)] ?? [];

@@ -28,8 +28,8 @@ function viewOf(image: MetadataImage): ControllerView {
 const heartbeat = { wantFence: false, wantShutDown: false, offlineLogDirs: [], cordonedLogDirs: null };
 
 /**
- * Returns the records that this controller generates for the event behind `trigger`, or null if the record is not a
- * broker lifecycle event.
+ * Returns the records that this controller generates for the broker lifecycle event that `trigger` records, or null if
+ * `trigger` is another kind of record.
  */
 function decide(image: MetadataImage, trigger: MetadataRecord): readonly MetadataRecord[] | null {
   const view = viewOf(image);

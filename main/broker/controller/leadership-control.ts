@@ -102,8 +102,8 @@ export function leadershipChanges(
     if (!isAffected(partition, event)) continue;
     const rules = known.get(topic) ?? topicElectionConfig(view, topic);
     known.set(topic, rules);
-    // The options are listed explicitly because a spread is slower, and in a large cluster this runs ten thousand times
-    // in a row.
+    // List the options explicitly instead of spreading them. A spread is slower, and a large cluster runs this ten
+    // thousand times in a row.
     const record = partitionChange({
       topicId: topic.id,
       partitionId,

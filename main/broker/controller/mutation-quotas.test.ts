@@ -1,5 +1,5 @@
-// Tests the controller mutation quota: a burst is allowed and throttled afterwards. Strict clients are rejected while
-// throttled; others only receive a throttle time.
+// Tests the controller mutation quota. After a burst, clients that support THROTTLING_QUOTA_EXCEEDED (strict clients)
+// are rejected, and older clients only receive a throttle time.
 
 import { expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -13,7 +13,7 @@ const client = { principal: 'User:ANONYMOUS', clientId: 'app' };
 const entity = [{ entityType: 'user', entityName: 'ANONYMOUS' }];
 const image = new Map([[quotaKey(entity), { entity, quotas: new Map([['controller_mutation_rate', 2]]) }]]);
 
-it('allows a burst, then rejects strict clients until the token bucket has refilled', async () => {
+it('allows a burst, then throws THROTTLING_QUOTA_EXCEEDED until the token bucket has refilled', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const quotas = new MutationQuotas(world.runtimeFor(1).clock, new BrokerSettings({ 'node.id': '1' }));
   const strict = quotas.begin(image, client, true);

@@ -16,8 +16,8 @@ const bucketCountMax = 10_000;
 
 type MutationUse = {
   /**
-   * Call before creating or deleting partitions. Throws THROTTLING_QUOTA_EXCEEDED if a strict client is still
-   * throttled.
+   * Charges `count` partition creations or deletions. Throws THROTTLING_QUOTA_EXCEEDED if the client is still throttled
+   * and supports that error.
    */
   use(count: number): void;
   /** Returns how long the client must wait, given all mutations charged so far. */

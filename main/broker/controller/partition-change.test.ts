@@ -108,13 +108,13 @@ describe('eligible leader replicas', () => {
     });
   });
 
-  it('fall back to the last known leader when none is left', () => {
+  it('are replaced by the last known leader as the election candidate once the ELR is empty', () => {
     const lost = partition({ leader: -1, inSyncReplicas: [], lastKnownEligibleLeaders: [3] });
     expect(after(lost, [1, 2])).toBeNull();
     expect(after(lost, [1, 2, 3])).toMatchObject({ leader: 3, inSyncReplicas: [3], leaderRecoveryState: 1 });
   });
 
-  it('record the last ISR member as last known leader if the partition was already leaderless', () => {
+  it('use the last ISR member as the last known leader if the partition had no leader', () => {
     // The replica's log directory is offline, so it is in the ISR but cannot lead.
     const before = partition({ leader: -1, inSyncReplicas: [1] });
     const empty = after(before, [], { inSyncReplicas: [], uncleanShutdownReplicas: [1] });
@@ -149,7 +149,7 @@ describe('reassignment', () => {
     expect(done?.directories).toHaveLength(3);
   });
 
-  it('completes without a retained replica that is down, unless too few in-sync replicas would remain', () => {
+  it('completes while a remaining replica is down, unless the ISR would become too small', () => {
     const moving = partition({
       replicas: [1, 2, 4, 3],
       addingReplicas: [4],

@@ -136,8 +136,9 @@ function isNoOp(change: Change): boolean {
 /**
  * Completes a reassignment once all added replicas are in sync, by dropping the replicas marked for removal.
  *
- * A retained replica may be out of sync at that point, with two exceptions: the replication factor is being reduced, or
- * the removal would shrink the ISR below min.insync.replicas. Kafka does not check the second condition.
+ * It normally does not wait for the other remaining replicas to be in sync. It does wait if the replication factor is
+ * being reduced, or if the removal would shrink the ISR below min.insync.replicas. Kafka does not check the second
+ * condition.
  */
 function completeReassignment(target: Target, minInSyncReplicas: number): void {
   const { removing, adding } = target;
@@ -232,9 +233,7 @@ function writeEligible(options: PartitionChangeOptions, target: Target, change: 
   }
 }
 
-/**
- * Records the leader at the time the ISR becomes empty, and clears that entry once the partition has a leader again.
- */
+/** Stores the last known leader when the ISR becomes empty, and clears it once the partition has a leader again. */
 function writeLastKnownLeader(options: PartitionChangeOptions, change: Change): void {
   if (!options.isElrEnabled) return;
   const { inSyncReplicas, lastKnownEligibleLeaders: lastKnown } = options.partition;

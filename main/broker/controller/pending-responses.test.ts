@@ -24,7 +24,7 @@ function setUp() {
 }
 
 describe('pending controller responses', () => {
-  it('resolve when their records are committed, including read-only requests that saw those records', () => {
+  it('resolve only once the records that they wrote or read are committed', () => {
     const { answers: responses, told, wait, commit } = setUp();
     wait(10, 3);
     wait(10, 3);
@@ -45,7 +45,7 @@ describe('pending controller responses', () => {
     expect(told).toEqual(['10 done', '15 not done']);
   });
 
-  it('fail with NOT_CONTROLLER if this node leads again without their records, and with an unknown outcome on shutdown', () => {
+  it('fail with NOT_CONTROLLER after re-election without their records, and with REQUEST_TIMED_OUT on shutdown', () => {
     const { answers: responses, told, wait } = setUp();
     wait(10, 3);
     responses.replaced(notController());

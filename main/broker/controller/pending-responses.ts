@@ -47,8 +47,8 @@ export class PendingResponses {
     for (const each of this.#waiting) {
       if (each.lastOffset > batch.lastOffset) break;
       count++;
-      // Records with the same offset and epoch are identical. A different epoch means that another leader overwrote
-      // them, so the request had no effect.
+      // Records with the same offset and epoch are identical. If the committed batch has a different epoch, another
+      // leader replaced this request's records, so the request had no effect.
       if (each.epoch !== batch.epoch) {
         each.reject(replaced());
         continue;

@@ -17,7 +17,7 @@ export type PeriodicActions = {
   /** `lateMs` is how long after its deadline the timer fired. */
   checkSessions(lateMs: number): void;
   writeNoOp(): void;
-  // This and the following actions return true if work remains, in which case they run again after `nextRunMs`.
+  // `balanceLeaders` and the actions below it return true if work remains. They then run again after `nextRunMs`.
   balanceLeaders(): boolean;
   electUncleanLeaders(): boolean;
   removeExpiredTokens(): boolean;
@@ -104,8 +104,8 @@ export class PeriodicTasks {
 
   #beat(): void {
     if (this.#idleIntervalMs === null) return;
-    // Write just before the shared clock beat, so that the followers' fetches, which complete on that beat, carry the
-    // record.
+    // Write the no-op record just before the next multiple of the idle interval. The followers' idle fetches complete
+    // at that time (see `nextBeat`), so their responses carry the record.
     this.#at(nextBeat(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#beat();

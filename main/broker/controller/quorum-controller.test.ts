@@ -149,7 +149,7 @@ describe('a broker that stops heartbeating', () => {
     expect(elections.every(({ cause }) => cause === fencing?.id)).toBe(true);
   });
 
-  it('is removed from thousands of partitions in several batches, leaderships first, and is fenced last', async () => {
+  it('is removed from thousands of partitions in several batches before it is fenced', async () => {
     const { cluster, create } = await threeBrokers(5);
     await create(topicRequest('orders', 3000, 3));
     const partitions = (): PartitionRegistration[] => [
@@ -319,7 +319,7 @@ describe('kraft.version', () => {
 });
 
 describe('controller requests', () => {
-  it('get their real outcome if in flight when leadership is lost, while new ones get NOT_CONTROLLER', async () => {
+  it('complete with their true outcome if leadership is lost while they are in flight', async () => {
     const { cluster } = await threeBrokers(6);
     const request = topicRequest('in-between', 1, 1);
     const pending = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));

@@ -62,8 +62,8 @@ export type QuorumControllerOptions = {
   readonly bootstrapRecords: () => readonly MetadataRecord[];
   readonly raft: ControllerRaft;
   /**
-   * Must be registered with Raft before the controller, so that its image is complete when the controller becomes
-   * active.
+   * The metadata loader. Register it with Raft before the controller, so that its image is complete when the controller
+   * becomes active.
    */
   readonly loader: MetadataLoader;
   /** The maximum number of replicas that one broker has memory for. */
@@ -88,7 +88,9 @@ export class QuorumController {
   readonly #options: QuorumControllerOptions;
   readonly #mutationQuotas: MutationQuotas;
   #active: Active | null = null;
-  /** Includes responses from earlier epochs in which this node was the leader. */
+  /**
+   * The responses that are waiting for a commit, including those from earlier epochs in which this node was the leader.
+   */
   readonly #pending = new PendingResponses();
 
   constructor(options: QuorumControllerOptions) {

@@ -18,7 +18,9 @@ import { basePartitionChangeOptions } from './leadership-control.ts';
 import { partitionChange } from './partition-change.ts';
 import { checkAssignment } from './topic-control.ts';
 
-/** Kafka does not process a request without topics, so its response contains the schema's default values. */
+/**
+ * The response to a request without topics. Kafka skips such a request, so every field has the schema's default value.
+ */
 const emptyRequestResponse: AlterPartitionReassignmentsResponse = {
   throttleTimeMs: 0,
   allowReplicationFactorChange: true,

@@ -7,8 +7,8 @@ import { isActiveBroker } from './metadata-queries.ts';
 import { ApiError, type ControllerView } from './decision.ts';
 
 /**
- * Heap usage per replica, including its share of the metadata. Usage measured with 50,000 partitions on three brokers
- * is below this.
+ * The heap budget per replica, including its share of the metadata. The usage measured with 50,000 partitions on three
+ * brokers was lower.
  */
 const heapBytesPerReplica = 20_000;
 

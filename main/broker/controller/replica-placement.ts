@@ -1,7 +1,7 @@
 // Places the replicas of new partitions round-robin across racks, and round-robin across the brokers of each rack. This
 // spreads leaders and followers evenly and puts each partition in as many racks as possible. A fenced broker gets a
-// replica only when its rack has no unfenced broker left, and never the first replica. The result depends only on the
-// arguments, including the random source.
+// replica only when its rack has no unfenced broker left, and is never the preferred leader. The result depends only on
+// the arguments, including the random source.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Random } from '../../runtime/runtime.ts';
@@ -85,7 +85,7 @@ class RackRing {
 
   place(replicationFactor: number): number[] {
     const count = this.#racks.length;
-    // Assignments would repeat after one round per unfenced broker, so shuffle.
+    // Shuffle after one round per unfenced broker, because the same assignments would otherwise repeat from here.
     if (this.#round === this.#aliveCount && this.#aliveCount > 1) {
       shuffle(this.#racks, this.#random);
       for (const rack of this.#racks) {

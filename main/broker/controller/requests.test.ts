@@ -99,7 +99,7 @@ describe('CreateTopics', () => {
     expect(cluster.create({ name: 'c', numPartitions: 1 }).code).toBe(0);
   });
 
-  it('applies the defaults for −1 and returns the topic configs', () => {
+  it('uses the broker defaults when the partition count and replication factor are −1', () => {
     const cluster = new Cluster();
     const { result } = cluster.create({ name: 'a', configs: [{ name: 'retention.ms', value: '5' }] });
     expect(result).toMatchObject({ errorCode: 0, numPartitions: 4, replicationFactor: 3 });
@@ -180,7 +180,7 @@ describe('CreateTopics', () => {
     expect(cluster.image.topics.byName.size).toBe(0);
   });
 
-  it('rejects duplicate names and names that collide with an existing topic or another in the request', () => {
+  it('rejects duplicate topic names and names that collide in metric names', () => {
     const cluster = new Cluster();
     cluster.create({ name: 'a.b' });
     expect(cluster.create({ name: 'a_b' }).message).toBe("Topic 'a_b' collides with existing topic: a.b");
@@ -248,7 +248,7 @@ describe('IncrementalAlterConfigs', () => {
     return cluster.run((view) => incrementalAlterConfigs(view, request)).responses[0];
   };
 
-  it('sets, appends, subtracts and deletes', () => {
+  it('applies the SET, APPEND, SUBTRACT and DELETE operations', () => {
     const cluster = new Cluster();
     cluster.create({ name: 'a' });
     expect(alter(cluster, 2, 'a', [['cleanup.policy', 2, 'compact']])?.errorCode).toBe(0);
@@ -352,11 +352,14 @@ describe('IncrementalAlterConfigs', () => {
       'consumer.heartbeat.interval.ms must be less than or equal to group.consumer.max.heartbeat.interval.ms',
     ],
     [99, 'g', [['nope', 0, '1']], 42, 'Unknown resource type 99'],
-  ] as const)('resource type %i, name %s, changes %j: returns error code %i', (type, name, configs, code, message) => {
-    const cluster = new Cluster();
-    cluster.create({ name: 'a' });
-    expect(alter(cluster, type, name, configs)).toMatchObject({ errorCode: code, errorMessage: message });
-  });
+  ] as const)(
+    'for resource type %i named %s, changes %j return error code %i',
+    (type, name, configs, code, message) => {
+      const cluster = new Cluster();
+      cluster.create({ name: 'a' });
+      expect(alter(cluster, type, name, configs)).toMatchObject({ errorCode: code, errorMessage: message });
+    },
+  );
 
   it('clears the ELR when min.insync.replicas changes', () => {
     const cluster = new Cluster();
@@ -412,7 +415,7 @@ describe('other requests', () => {
     });
   });
 
-  it('UpdateFeatures rejects unsupported levels, unknown features and unflagged downgrades', () => {
+  it('UpdateFeatures rejects unsupported levels, unknown features and downgrades that were not requested as such', () => {
     const cluster = new Cluster();
     const update = (feature: string, maxVersionLevel: number, upgradeType = 1) => {
       const featureUpdates = [{ feature, maxVersionLevel, upgradeType, allowDowngrade: false }];

@@ -1,5 +1,6 @@
-// AlterUserScramCredentials (KIP-554), decided like Kafka's ScramControlManager: each user succeeds or fails as a whole
-// and can be in a request only once. Only derived keys are stored, never the password or a fast hash of it.
+// The decision function for AlterUserScramCredentials (KIP-554), modeled on Kafka's ScramControlManager. Each user
+// succeeds or fails as a whole, and may appear only once in a request. Only derived keys are stored, never the password
+// or a fast hash of it.
 
 import {
   scramIterationsMax,

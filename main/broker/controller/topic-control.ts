@@ -265,7 +265,8 @@ function usableBrokers(view: ControllerView): UsableBroker[] {
   for (const broker of view.image.cluster.brokers.values()) {
     const cordoned = broker.cordonedDirectories ?? [];
     const isCordoned = broker.directories.length > 0 && broker.directories.every((each) => cordoned.includes(each));
-    // A broker in controlled shutdown is about to be fenced, so it must not get the first replica either.
+    // Treat a broker in controlled shutdown as fenced, so that it does not become the preferred leader of a new
+    // partition.
     const isFenced = broker.isFenced || broker.inControlledShutdown;
     if (!isCordoned) brokers.push({ id: broker.id, rack: broker.rack, isFenced });
   }
@@ -316,8 +317,8 @@ function placedPartitions(view: ControllerView, topic: CreatableTopic): Partitio
 type DeletionResult = DeleteTopicsResponse['responses'][number];
 
 /**
- * Each entry must have a name or an id, but not both. As in Kafka, an entry with both is rejected and does not affect
- * the other entries.
+ * Decides a DeleteTopics request. Each entry must have a topic name or a topic id, but not both. As in Kafka, an entry
+ * with both fails without affecting the other entries.
  */
 export function deleteTopics(
   view: ControllerView,

@@ -19,7 +19,8 @@ export function hasCollisionChars(name: string): boolean {
 }
 
 /**
- * Metric names replace periods with underscores, so topics that differ only in those characters would share metrics.
+ * Returns the form in which topic names are compared for collisions. Metric names replace periods with underscores, so
+ * topics that differ only in those characters would share metrics.
  */
 export function collisionName(name: string): string {
   return name.replaceAll('.', '_');

@@ -461,7 +461,7 @@ export function subscription(...topics: string[]): Buffer {
   return Buffer.concat([head, ...names, Buffer.from([0xff, 0xff, 0xff, 0xff])]);
 }
 
-/** Share groups are tested on whole clusters, so their state is not stored here. */
+/** This harness stores no share state, because share group delivery is tested on whole clusters. */
 const emptyResults = () => Promise.resolve({ results: [] });
 /** A stub that stores nothing and reports every initialization as successful. */
 const noShareState: ShareStateStore = {

@@ -33,7 +33,7 @@ const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, DESCRIBE } = AclOperation;
 type Code = { readonly errorCode: number };
 const codeOnly = (_request: unknown, { errorCode }: Code): Code => ({ errorCode });
 
-/** Requests between nodes. */
+/** Guards for the APIs that only brokers and controllers send. */
 const nodeGuards: readonly GuardEntry[] = [
   clusterGuard(fetchApi, CLUSTER_ACTION, codeOnly),
   clusterGuard(fetchSnapshotApi, CLUSTER_ACTION, codeOnly),

@@ -74,7 +74,8 @@ const findCoordinatorGuard = guard(findCoordinatorApi, (access, context, request
     key,
     ...noCoordinator,
     errorCode: refusalOf(key)?.errorCode ?? errorCode,
-    // Only brokers may look up a share coordinator, and only that denial carries a message.
+    // Only brokers may look up a share coordinator. That denial includes an error message, unlike those for other key
+    // types.
     errorMessage: keyType === CoordinatorType.SHARE ? authorizationErrors.cluster.errorMessage : '',
   }));
   return mapResponse(serve({ ...request, coordinatorKeys: allowed }), (response) => ({

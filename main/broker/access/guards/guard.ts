@@ -1,6 +1,8 @@
-// Types and helpers for guards. When an authorizer is configured, a guard runs before the handler. It either passes the
-// request through, passes on the authorized part and merges errors for the rest into the response, or responds without
-// calling the handler.
+// Types and helpers for authorization guards. When an authorizer is configured, a guard runs before an API's handler
+// and does one of the following:
+// - passes the whole request to the handler
+// - passes only the authorized items, and adds errors for the other items to the response
+// - denies the request without calling the handler
 
 import type { Requester } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';

@@ -17,7 +17,7 @@ describe('Metadata guard', () => {
     expect(answer.topics.map(({ name }) => name)).toEqual(['mine']);
   });
 
-  it('v0 treats an empty list as all topics, but does not return all topics when every named topic is denied', async () => {
+  it('v0 returns all topics for an empty list, but not when the list is empty only because every topic was denied', async () => {
     const everything = await sendAsAlice({ acls, topics }, metadataApi, 0, { topics: [] }, () => all(topics));
     expect(everything.answer.topics.map(({ name }) => name)).toEqual(['mine']);
     const other = await sendAsAlice({ acls, topics }, metadataApi, 0, { topics: [{ name: 'other' }] }, () =>

@@ -76,7 +76,7 @@ function authorizeTopics(
   for (const topic of topics) {
     const byId = topic.topicId !== zeroUuid || topic.name === null;
     const name = byId ? access.topicName(topic.topicId) : topic.name;
-    // The handler rejects unknown topic ids, and ids in versions that do not support them.
+    // Let the handler reject an unknown topic id, or a topic id in a request version that does not support ids.
     if (name === null || (byId && context.apiVersion < topicIdsFrom)) allowed.push(topic);
     else if (!access.topic(context, AclOperation.DESCRIBE, name)) {
       // Echo only what the client sent, so that the response does not reveal which name belongs to which id.

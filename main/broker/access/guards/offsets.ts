@@ -130,7 +130,7 @@ function nameOf({ name, topicId }: { readonly name: string; readonly topicId: st
   return { name, topicId };
 }
 
-// OffsetFetch helpers.
+// The remaining declarations are helpers for OffsetFetch.
 
 type RequestedGroup = OffsetFetchRequest['groups'][number];
 type RequestedTopic = NonNullable<RequestedGroup['topics']>[number];
@@ -138,8 +138,8 @@ type GroupResponse = NonNullable<Writable<OffsetFetchResponse>['groups']>[number
 type TopicResponse = NonNullable<GroupResponse['topics']>[number];
 
 /**
- * The authorized part of one group's request (null if the group is denied), and a function that applies the denials to
- * the handler's response.
+ * The result of authorizing one group in an OffsetFetch request. It holds the part of the request to serve (null if the
+ * group is denied), and a function that applies the denials to the handler's response.
  */
 type GroupFilter = {
   readonly groupId: string;

@@ -64,7 +64,7 @@ describe('Produce guard', () => {
     const context = { ...alice, apiVersion: 7 };
     const decoded = produceApi.request.decodeFrom(encoded, 7);
     const answer = serveAuthorized(access, 'client', produceApi.key, context, decoded, failing);
-    // Otherwise the failure would be an unhandled rejection and end the process.
+    // The failure must reach the caller. An unhandled rejection would terminate the process.
     await expect(answer).rejects.toThrow('it can not be written');
   });
 
@@ -78,7 +78,7 @@ describe('Produce guard', () => {
   });
 });
 
-describe('fetchRefusal', () => {
+describe('Fetch authorization', () => {
   const refusal = async (acls: string[], request: Partial<FetchRequest> = {}) => {
     const access = await testAccess({ acls, topics: ['mine', 'other'] });
     const full = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(11, request as object), 11);

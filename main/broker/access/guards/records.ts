@@ -129,7 +129,10 @@ export const recordGuards: readonly GuardEntry[] = [
   })),
 ];
 
-/** Returns true if a Fetch may not read the topic. `topicId` is the zero UUID when the topic is requested by name. */
+/**
+ * A function that returns true if a Fetch is denied access to the topic. `topicId` is the zero UUID when the topic is
+ * requested by name.
+ */
 export type FetchAccessCheck = (topicId: string, topic: string) => boolean;
 
 /**

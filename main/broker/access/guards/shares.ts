@@ -32,7 +32,7 @@ import {
 
 type RequestedState = { readonly topicId: string; readonly partitions: readonly { readonly partition: number }[] };
 
-/** Builds the denial for the share state APIs, which only brokers may call. */
+/** Builds the error response for a share state request from a client. Only brokers may call these APIs. */
 function refusedState(request: { readonly topics: readonly RequestedState[] }, refusal: AuthorizationError) {
   return {
     results: request.topics.map(({ topicId, partitions }) => ({

@@ -22,7 +22,7 @@ describe('delegation token guards', () => {
     return answer.tokens.map(({ tokenId }) => tokenId);
   };
 
-  it('shows a token to its owner, its renewers, and principals that may describe the token or its owner’s tokens', async () => {
+  it('DescribeDelegationToken returns a token only to its owner, its renewers and principals authorized by an ACL', async () => {
     expect(await shown([])).toEqual(['own', 'renewed']);
     expect(await shown(['ALLOW User:alice DESCRIBE_TOKENS on USER User:bob'])).toEqual(['own', 'renewed', 'other']);
     expect(await shown(['ALLOW User:alice DESCRIBE on DELEGATION_TOKEN far'])).toEqual(['own', 'renewed', 'far']);

@@ -24,8 +24,8 @@ const metadataTopic = '__cluster_metadata';
 const { errorCode } = authorizationErrors.topic;
 
 /**
- * Returns a predicate for names that occur only once. Duplicates pass the guards, because the handler rejects them
- * regardless of the principal.
+ * Returns a predicate that is true for names that occur only once. Duplicate names skip authorization, because the
+ * handler rejects them for every principal.
  */
 function namedOnce(names: readonly (string | null)[]): (name: string | null) => boolean {
   const seen = new Set<string | null>();

@@ -32,12 +32,15 @@ export class ClassicGroupMember {
   readonly protocolType: string;
   rebalanceTimeoutMs: number;
   sessionTimeoutMs: number;
-  /** In order of preference. */
+  /** The protocols that the member supports, in order of preference. */
   protocols: readonly MemberProtocol[];
   assignment: Buffer = noAssignment;
   /** True until the member's first JoinGroup completes. It cannot send heartbeats before then. */
   isNew = false;
-  /** Only ClassicGroup may set this, because it counts the members that are awaiting a JoinGroup response. */
+  /**
+   * The callback of the member's pending JoinGroup, or null. Only ClassicGroup may set it, because it keeps a count of
+   * the waiting members.
+   */
   joinReply: JoinReply | null = null;
   syncReply: SyncReply | null = null;
 
@@ -94,8 +97,8 @@ export class ClassicGroupMember {
 }
 
 /**
- * Copies the protocols of a request. Their metadata buffers are views into the request frame, which the member
- * outlives.
+ * Copies the protocols out of a JoinGroup request. Their metadata buffers are views into the request frame, and the
+ * member needs them after the frame is reused.
  */
 export function copyProtocols(protocols: readonly { name: string; metadata: Buffer }[]): MemberProtocol[] {
   // As in Kafka, only the first entry with a given name counts.

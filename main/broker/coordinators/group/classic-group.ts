@@ -166,7 +166,7 @@ export class ClassicGroup {
     info: { protocols: readonly MemberProtocol[]; rebalanceTimeoutMs: number; sessionTimeoutMs: number },
     reply: JoinReply | null,
   ): void {
-    // A new JoinGroup supersedes one that is still waiting. Fail the earlier one, which Kafka leaves without a
+    // A new JoinGroup supersedes one that is still waiting, so fail the earlier request. Kafka would leave it without a
     // response.
     if (reply !== null) {
       this.respondToJoin(member, { memberId: member.memberId, errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
@@ -210,7 +210,10 @@ export class ClassicGroup {
     return true;
   }
 
-  /** Parks a SyncGroup. An earlier one from the same member is failed; its connection has probably been lost. */
+  /**
+   * Holds a SyncGroup until the assignment is ready. An earlier SyncGroup from the same member fails, since its
+   * connection has probably been lost.
+   */
   awaitSync(member: ClassicGroupMember, reply: SyncReply): void {
     this.respondToSync(member, { errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
     member.syncReply = reply;

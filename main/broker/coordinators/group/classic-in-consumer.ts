@@ -69,8 +69,8 @@ export class ClassicMemberAdapter {
       memberEpoch: -1,
       instanceId,
       reported: [],
-      // A dynamic member may be created under the id that it was issued. A static member without an id is either new or
-      // replaces its previous incarnation.
+      // Allow the lookup to create the member in two cases: it is a dynamic member joining with its issued id, or a
+      // static member without a member id (new, or replacing its previous incarnation).
       isNew: instanceId === null || isNew,
       isClassic: true,
     };
@@ -193,8 +193,8 @@ export class ClassicMemberAdapter {
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
     if (member.memberEpoch !== generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     membership.touch(groupId, memberId, classic.sessionTimeoutMs);
-    // Only a ConsumerGroupHeartbeat or a JoinGroup computes a new assignment. If one is due and all members are
-    // classic, make this member rejoin to trigger it. In Kafka such a group keeps waiting.
+    // Only a ConsumerGroupHeartbeat or a JoinGroup computes a new assignment. If an assignment is due and all members
+    // are classic, make this member rejoin to trigger it. In Kafka, such a group keeps waiting.
     const isForgotten = group.classicMemberCount === group.memberCount && heartbeat.isTargetDue(group, group.epoch);
     // The member must rejoin to pick up a new assignment, to revoke partitions, or to receive partitions that were
     // released.

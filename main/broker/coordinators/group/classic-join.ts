@@ -15,9 +15,7 @@ import { emptyGroupRecord, type GroupDecision, groupMetadataRecord, noOpDecision
 import type { GroupRebalance } from './group-rebalance.ts';
 import { newMemberId } from './member-id.ts';
 
-/**
- * A new member's JoinGroup completes within this time, so that dead clients do not accumulate during a long rebalance.
- */
+/** The time limit for a new member's JoinGroup. It keeps dead clients from accumulating during a long rebalance. */
 const newMemberJoinTimeoutMs = 5 * 60_000;
 const requiresKnownMemberIdFrom = 4;
 const skipsAssignmentFrom = 9;
@@ -88,8 +86,8 @@ export class ClassicJoin {
       case 'Dead':
         return true;
       case 'PreparingRebalance':
-        // Count only the members that have rejoined. If the limit was lowered, the last ones to rejoin are then
-        // rejected.
+        // Count only the members that have rejoined, so that the last members to rejoin are rejected if the maximum
+        // group size was lowered.
         return group.members.get(memberId)?.isAwaitingJoin === true || group.awaitingJoinCount < groupMaxSize;
       case 'CompletingRebalance':
       case 'Stable':
@@ -97,7 +95,7 @@ export class ClassicJoin {
     }
   }
 
-  // ── without a member id ──
+  // ── JoinGroup without a member id ──
 
   #joinNew(join: Join, group: ClassicGroup): GroupDecision<null> {
     const { client, request, reply } = join;
@@ -140,7 +138,7 @@ export class ClassicJoin {
     );
   }
 
-  // ── with a member id ──
+  // ── JoinGroup with a member id ──
 
   #joinAgain(join: Join, group: ClassicGroup): GroupDecision<null> {
     const { request, protocols, reply } = join;

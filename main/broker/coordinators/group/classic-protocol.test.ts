@@ -224,7 +224,7 @@ describe('static members', () => {
     );
   });
 
-  it('before version 9, a rejoining leader gets its old id as leader id so that it skips the assignment', async () => {
+  it('before JoinGroup v9, a rejoining leader is given its old id as the leader id, so it computes no assignment', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.settle(harness.join(asStatic, 5));
     const memberId = first.memberId ?? '';
@@ -281,7 +281,7 @@ describe('group journal events', () => {
     expect(events[5]).toMatchObject({ memberId: b, reason: 'left the group: not provided' });
   });
 
-  it('record each member’s partitions when assigned at SyncGroup and as reported in its next JoinGroup', async () => {
+  it('record each member’s partitions after SyncGroup and again when it rejoins', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup((index) => assignmentOf('orders', index === 0 ? [0, 1] : [2]));
     void harness.join({ memberId: a, protocols: [{ name: 'range', metadata: owning('orders', [1]) }] });

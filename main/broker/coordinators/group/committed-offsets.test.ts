@@ -51,7 +51,7 @@ describe('committed offsets', () => {
     expect(await harness.settle(harness.commit(2))).toBe(ErrorCode.NONE);
   });
 
-  it('fetched with requireStable include in-flight commits once those are replicated', async () => {
+  it('that are still replicating are included in an OffsetFetch with requireStable, which waits for them', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
     const commit = harness.commit(7);
@@ -62,7 +62,7 @@ describe('committed offsets', () => {
     expect((await harness.settle(stable)).topics[0]?.partitions[0]?.committedOffset).toBe(7);
   });
 
-  it('time out with COORDINATOR_NOT_AVAILABLE but may still be committed later', async () => {
+  it('fail with COORDINATOR_NOT_AVAILABLE on a replication timeout, but may still take effect later', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
     const startMs = harness.world.nowMs;
@@ -129,7 +129,7 @@ describe('committed offsets', () => {
     expect(code).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
   });
 
-  it('renew the member’s session', async () => {
+  it('restart the session timer of the member that commits them', async () => {
     const harness = await GroupHarness.create();
     const { a, b, generationId } = await harness.stableGroup();
     for (let round = 0; round < 5; round++) {

@@ -28,7 +28,7 @@ export type ConsumerGroupMember = {
   readonly rackId: string | null;
   readonly clientId: string;
   readonly clientHost: string;
-  /** Sorted, without duplicates. */
+  /** The subscribed topic names, sorted and without duplicates. */
   readonly subscribedTopicNames: readonly string[];
   /** Empty if the member has no regex subscription. */
   readonly subscribedTopicRegex: string;
@@ -43,7 +43,10 @@ export type ConsumerGroupMember = {
   readonly pendingRevocation: OwnedPartitions;
 };
 
-/** The member epochs that signal leaving. With `leaveStaticEpoch`, a static member keeps its slot and assignment. */
+/**
+ * The member epochs with which a heartbeat leaves the group. With `leaveStaticEpoch`, a static member leaves
+ * temporarily and keeps its membership and assignment.
+ */
 export const leaveEpoch = -1;
 export const leaveStaticEpoch = -2;
 
@@ -86,14 +89,16 @@ export function isReconciledTo(member: ConsumerGroupMember, epoch: number): bool
 }
 
 /**
- * Returns the member at a new epoch. The previous epoch is kept, because the response that announces the new one may be
- * lost.
+ * Returns a copy of the member at a new epoch. The old epoch is kept as `previousMemberEpoch`, because the response
+ * that announces the new one may be lost.
  */
 export function withMemberEpoch(member: ConsumerGroupMember, memberEpoch: number): ConsumerGroupMember {
   return { ...member, memberEpoch, previousMemberEpoch: member.memberEpoch };
 }
 
-/** Whether all metadata that the member reports about itself is unchanged, not only the subscribed topics. */
+/**
+ * Whether two members have the same self-reported metadata. This compares every such field, not only the subscription.
+ */
 export function isSameMemberMetadata(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean {
   return (
     a.memberId === b.memberId &&

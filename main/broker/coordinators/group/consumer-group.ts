@@ -53,7 +53,7 @@ export class ConsumerGroup {
   metadataRefreshAtMs = 0;
   /** The group's latest journal event, used as the cause of the next one. */
   lastEvent: EventId | null = null;
-  /** The state that was last seen when journaling, used to detect transitions. */
+  /** The group state at the last journal check, used to detect state transitions. */
   reportedState: ConsumerGroupState = 'Empty';
   readonly #members = new Map<string, ConsumerGroupMember>();
   readonly #targets = new Map<string, TopicPartitions>();

@@ -106,7 +106,8 @@ export class ConsumerHeartbeat {
     }
     const { group, records: upgrade } = this.#migration.upgrade(known);
     records.push(...upgrade);
-    // Start the members' timers. If the upgrade cannot be written, they find no consumer group and do nothing.
+    // Start the members' timers now. If the upgrade cannot be written, the timers find no consumer group when they fire
+    // and do nothing.
     this.#membership.loaded(group);
     return group;
   }
@@ -171,8 +172,8 @@ export class ConsumerHeartbeat {
         : 'the subscribed topics changed';
       records.push(this.#membership.newEpoch(group, hash, why));
     }
-    // This is set in memory only. A new group is recreated when its records are replayed, so it refreshes again at its
-    // second heartbeat.
+    // This deadline is kept in memory only. Replaying a new group's records recreates the group without it, so such a
+    // group refreshes its metadata again at its second heartbeat.
     group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
     if (group.hasSubscriptionMetadata) records.push(subscriptionMetadataTombstone(group.groupId));
     return hasNewEpoch ? group.epoch + 1 : group.epoch;

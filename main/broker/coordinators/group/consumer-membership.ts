@@ -106,7 +106,8 @@ export class ConsumerMembership {
     const member = requireStaticMember(group.staticMember(instanceId), instanceId);
     refuseFencedInstance(member, memberId, instanceId);
     if (memberEpoch !== leaveStaticEpoch) return this.fence(group, [member], 'the member left');
-    // A static member that leaves temporarily keeps its slot and target assignment until its session expires.
+    // A static member that leaves temporarily stays in the group, with its target assignment, until its session
+    // expires.
     const away = { ...member, memberEpoch: leaveStaticEpoch, pendingRevocation: noPartitions };
     return { records: [currentAssignmentRecord(group.groupId, away)], response: null };
   }
@@ -216,14 +217,18 @@ export class ConsumerMembership {
         ...decision,
         onSettled: (errorCode) => {
           decision.onSettled?.(errorCode);
-          // The removal could not be written, so the member is still in the group. Retry, or it would stay forever.
+          // The removal could not be written, so the member is still in the group. Retry, or the member would never be
+          // removed.
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },
       };
     });
   }
 
-  /** After a load, gives every member a full session timeout to find this coordinator. */
+  /**
+   * Starts the members' timers after the group is loaded. Each member gets a full session timeout to find this
+   * coordinator.
+   */
   loaded(group: ConsumerGroup): void {
     for (const member of group.members.values()) {
       this.touch(group.groupId, member.memberId, member.classic?.sessionTimeoutMs);

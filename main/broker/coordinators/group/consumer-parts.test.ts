@@ -120,7 +120,7 @@ describe('compileTopicRegex', () => {
 });
 
 describe('topic metadata hash', () => {
-  // Expected values computed with `hash4j`, for inputs whose byte n is 31n + 7.
+  // The expected values were computed with `hash4j`. Byte n of each input is 31n + 7.
   it.each([
     [0, 3244421341483603138n],
     [3, 1582743943441612892n],

@@ -38,7 +38,7 @@ async function twoMembers(): Promise<GroupHarness> {
   return harness;
 }
 
-it('a partition count change is detected again after its records could not be written', async () => {
+it('a partition count change is detected again if the records for it could not be written', async () => {
   const harness = await withTopic(2);
   await harness.enter('a');
   harness.createTopics({ orders: 5 });
@@ -89,7 +89,7 @@ describe('a joining member', () => {
     expect(harness.kinds().filter((kind) => kind === 'group.stable')).toHaveLength(2);
   });
 
-  it('is journaled as a partition’s owner only after the previous owner has revoked it', async () => {
+  it('is recorded in the journal as a partition’s new owner only after revocation', async () => {
     const harness = await twoMembers();
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1, 2, 3]) });
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
@@ -199,7 +199,7 @@ describe('a departing member', () => {
 });
 
 describe('a static member', () => {
-  it('keeps its assignment while away and reclaims it with a new member id', async () => {
+  it('keeps its assignment during a temporary leave and reclaims it with a new member id', async () => {
     const harness = await withTopic(2);
     await harness.enter('a', { instanceId: 'one' });
     expect((await harness.enter('b', { instanceId: 'one' })).errorCode).toBe(ErrorCode.UNRELEASED_INSTANCE_ID);
@@ -211,7 +211,7 @@ describe('a static member', () => {
     expect(late.errorCode).toBe(ErrorCode.FENCED_INSTANCE_ID);
   });
 
-  it('is removed when its session expires while it is away', async () => {
+  it('is removed if its session expires during a temporary leave', async () => {
     const harness = await withTopic(2);
     await harness.enter('a', { instanceId: 'one' });
     await harness.beat({ memberId: 'a', memberEpoch: -2, instanceId: 'one' });
@@ -424,7 +424,7 @@ describe('protocol migration', () => {
     expect(await harness.leave('new')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('the policy `disabled` rejects mixing protocols in both directions', async () => {
+  it('the migration policy `disabled` rejects both upgrades and downgrades', async () => {
     const harness = await withTopic(2, { 'group.consumer.migration.policy': 'disabled' });
     await harness.stableGroup();
     const refused = await harness.enter('new');

@@ -25,7 +25,7 @@ describe('coordinator failover', () => {
     expect(await harness.state()).toBe('Empty');
   });
 
-  it('fails pending requests with NOT_COORDINATOR, and offset fetches while the log is loading', async () => {
+  it('fails pending requests with NOT_COORDINATOR and rejects offset fetches until the log is loaded', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '3000' });
     const { joined } = await harness.joinAsNew();
     harness.log.commitsAtOnce = false;
@@ -83,7 +83,7 @@ describe('coordinator failover', () => {
     expect(await harness.settle(harness.commit(6))).toBe(ErrorCode.NONE);
   });
 
-  it('a coordinator unsure of its leadership returns offsets only after committing a write', async () => {
+  it('a coordinator that may have lost leadership commits a write before it returns offsets', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     harness.isLeadershipCertain = false;
@@ -183,7 +183,7 @@ describe('when an append fails', () => {
 });
 
 describe('administration', () => {
-  it('lists by state and type, describes, and deletes only empty groups', async () => {
+  it('lists groups by state and type, describes them, and deletes only empty ones', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup();
     await harness.settle(harness.commit(1, { groupId: 'simple' }));

@@ -47,7 +47,7 @@ export type MigrationPolicy = { readonly upgrades: boolean; readonly downgrades:
 
 const compressionTypes: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
-/** Pass `image` to include dynamic config changes. */
+/** Reads the group coordinator's settings. Pass `image` to include dynamic config changes. */
 export function groupCoordinatorConfig(settings: BrokerSettings, image?: MetadataImage): GroupCoordinatorConfig {
   const number = (name: string): number => settings.number(name, image);
   return {

@@ -21,8 +21,8 @@ export type GroupContext = {
   /** Runs an operation that the coordinator initiates itself, such as a timeout. */
   readonly run: (operation: () => GroupDecision<null>) => void;
   /**
-   * Returns the offset of the next record, which is the offset that an in-memory change is registered under for
-   * rollback.
+   * Returns the offset that the next record will get. In-memory changes are registered under this offset, so that they
+   * can be rolled back if the append fails.
    */
   readonly nextOffset: () => number;
   /** Marks the group as changed for the next telemetry report. */

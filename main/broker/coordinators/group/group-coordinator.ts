@@ -66,8 +66,8 @@ export type GroupCoordinatorOptions = {
   readonly image: () => MetadataImage;
   readonly shares: Pick<ShareGroupsOptions, 'state' | 'endOffsets'>;
   /**
-   * Returns false if this broker may have lost leadership without knowing it. Offset fetches then verify leadership
-   * with a write.
+   * Returns false if this broker may have lost leadership without knowing it. An OffsetFetch then commits a write
+   * first, to prove that this broker is still the leader.
    */
   readonly isLeadershipCertain?: () => boolean;
   /** Called when a partition fails to load. It has no coordinator until its next leader election. */
@@ -79,7 +79,7 @@ export type FetchedOffsets = { readonly errorCode: number; readonly topics: read
 export class GroupCoordinator {
   readonly #options: GroupCoordinatorOptions;
   readonly #runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupMachine>;
-  /** Shared by all partitions, so that dynamic config changes reach them all. */
+  /** One config object shared by all partitions, so that a dynamic config change reaches all of them. */
   readonly #config: GroupCoordinatorConfig;
   readonly #reports = new GroupReports();
   readonly #shares: ShareGroups;
@@ -112,7 +112,10 @@ export class GroupCoordinator {
 
   // ── partition ownership ──
 
-  /** Must be called after the local replicas have applied the delta. */
+  /**
+   * Loads and unloads coordinator partitions to match a metadata delta. Call it after the local replicas have applied
+   * the delta.
+   */
   onMetadataUpdate(delta: MetadataDelta, image: MetadataImage): void {
     if (delta.topics === null || !this.#isActive) return;
     const { leading, following, removed } = delta.topics.localChanges(this.#options.nodeId);
@@ -124,8 +127,8 @@ export class GroupCoordinator {
     for (const { topic, partition, registration } of following) {
       if (topic === offsetsTopic) this.onResignation(partition, registration.leaderEpoch);
     }
-    // This includes topics that were recreated under the same name: no offsets can have been committed here for the new
-    // topic yet.
+    // Include topics that were recreated under the same name. Their stored offsets all belong to the old topic, because
+    // none can have been committed for the new one yet.
     const deleted = new Set([...delta.topics.deleted.values()].map(({ name }) => name));
     deleted.delete(offsetsTopic);
     this.#onTopicsChanged(delta.topics, image);
@@ -278,7 +281,7 @@ export class GroupCoordinator {
 
   // ── offsets ──
 
-  /** `topics` contains the request's topics that exist, with both name and id resolved. */
+  /** Handles OffsetCommit. `topics` lists the requested topics that exist, each with its name and id. */
   commitOffsets(
     request: OffsetCommitRequest,
     topics: CommitTopics,
@@ -312,7 +315,7 @@ export class GroupCoordinator {
       const look = (machine: GroupMachine): FetchedOffsets => fetch(machine, 'committed');
       return settledResponse<FetchedOffsets>((settle) => this.#runtime.read(partition, look, settle), failed);
     }
-    // Use the write path, which waits for in-flight records to be committed and includes them in the result. If
+    // Run the fetch as a write operation, so that it waits for in-flight offset commits and includes them. If
     // leadership is uncertain, also write a record, which only the real leader can commit. Otherwise a coordinator that
     // was frozen could return offsets that its successor has already advanced.
     const operation = (machine: GroupMachine): GroupDecision<FetchedOffsets> => ({
@@ -324,8 +327,8 @@ export class GroupCoordinator {
   }
 
   /**
-   * `verificationGuard` shows that the transaction coordinator has verified the transaction. It is null if the log
-   * already has the transaction open.
+   * Handles TxnOffsetCommit. `verificationGuard` shows that the transaction coordinator has verified the transaction,
+   * and is null if the transaction is already open in the log.
    */
   commitTransactionalOffsets(
     request: TxnOffsetCommitRequest,

@@ -11,8 +11,8 @@ export function boundedSettingReader(number: (name: string) => number): (name: s
 }
 
 /**
- * Returns a function that reads the group's override `<prefix>.<name>`, clamped to the bounds, or else the broker's
- * value.
+ * Returns a function that reads a group's effective setting: its override `<prefix>.<name>` clamped to the broker's
+ * bounds, or the broker's value if there is no override.
  */
 export function groupSettingReader(
   image: MetadataImage,

@@ -102,8 +102,8 @@ export class GroupMigration {
     member: ClassicGroupMember,
     refuse: (why: string) => CoordinatorError,
   ): ConsumerGroupMember {
-    // Fall back to the member's first protocol: none is selected before the first generation, and a member that joined
-    // since may not support the selected one.
+    // Use the metadata of the member's first protocol if it has none for the group's protocol. No protocol is selected
+    // before the first generation, and a member that joined later may not support the selected one.
     const metadata = member.metadata(classic.protocolName ?? '') ?? member.protocols[0]?.metadata ?? null;
     const assignment = readAssignment(member.assignment);
     const subscription = metadata === null ? null : readSubscription(metadata);
@@ -196,8 +196,8 @@ export class GroupMigration {
   ): GroupDecision<null> & { readonly classic: ClassicGroup } {
     const members = [...group.members.values()].filter(({ memberId }) => memberId !== replaced.memberId);
     const classic = this.#classicGroup(group, [...members, joining]);
-    // The records in `before` move the replaced member's state to the joining member's id, so the tombstones must use
-    // that id too.
+    // The records in `before` have moved the replaced member's state to the joining member's id, so write its
+    // tombstones under that id.
     const tombstones = group
       .tombstones()
       .map((record) =>

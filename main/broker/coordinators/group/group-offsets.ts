@@ -16,7 +16,7 @@ import type { Group } from './group-registry.ts';
 import type { OffsetLayer, OffsetStore } from './offset-store.ts';
 import { ShareGroup } from './share/share-group.ts';
 
-/** One group's part of an OffsetFetch request, in the same form for all versions. */
+/** The offsets requested for one group in an OffsetFetch, in the same form for all request versions. */
 export type OffsetQuery = {
   readonly groupId: string;
   readonly memberId: string | null;
@@ -72,7 +72,8 @@ export class GroupOffsets {
     const { groupId, memberId } = request;
     const group = this.#context.groups.get(groupId);
     if (group === null) {
-      // A commit without a generation is allowed: replaying its records creates a simple group.
+      // The group does not exist. That is an error only if the commit has a generation. Otherwise, replaying the commit
+      // creates a simple group.
       if (request.generationIdOrMemberEpoch >= 0) {
         throw new CoordinatorError(
           apiVersion >= groupNotFoundFrom ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION,
@@ -136,8 +137,8 @@ export class GroupOffsets {
   }
 
   /**
-   * Returns the topic's current id, used to filter out stale offsets. Offsets are normally deleted with their topic,
-   * but not if the group had no coordinator at that time. Kafka would return them for a recreated topic.
+   * Returns the topic's current id, used to hide offsets of an earlier topic with the same name. Such offsets remain if
+   * the group had no coordinator when the topic was deleted. Kafka would return them for the recreated topic.
    */
   #idOf(topic: string): string {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;
@@ -278,7 +279,7 @@ function validateClassicCommit(group: ClassicGroup, request: OffsetCommitRequest
   }
   group.validateMember(memberId, groupInstanceId);
   if (generationId !== group.generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
-  // The member's partitions may move to another member once the leader sends the assignment.
+  // Reject the commit, because the member's partitions may move to another member once the leader sends the assignment.
   if (group.state === 'CompletingRebalance') throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
 }
 

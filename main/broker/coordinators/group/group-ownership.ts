@@ -108,7 +108,7 @@ export class GroupOwnership {
     const text = JSON.stringify(partitions);
     const known = this.#of(group.groupId);
     const before = known.get(memberId);
-    // Skip the event if nothing changed, or if a member that was never journaled with partitions still has none.
+    // Skip the event if the member's partitions are unchanged, or if it has none and none were journaled before.
     if (before === text || (before === '' && held.length === 0)) return;
     known.set(memberId, text);
     const { groupId } = group;

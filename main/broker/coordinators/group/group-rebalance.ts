@@ -100,7 +100,7 @@ export class GroupRebalance {
     group.lastEvent = journal.record(entry, group.lastEvent);
     changed(groupId);
     if (isInitial) {
-      // The group was empty, so wait for more members, which are likely to be starting too.
+      // The group was empty, so apply the initial rebalance delay. More members are probably starting at the same time.
       const delayMs = config.groupInitialRebalanceDelayMs;
       this.#delayInitial(groupId, delayMs, Math.max(group.rebalanceTimeoutMs - delayMs, 0));
       return noOpDecision;
@@ -250,7 +250,10 @@ export class GroupRebalance {
 
   // ── loading and unloading ──
 
-  /** After a load, gives every member a full session timeout to find this coordinator. */
+  /**
+   * Starts the members' timers after the group is loaded. Each member gets a full session timeout to find this
+   * coordinator.
+   */
   loaded(group: ClassicGroup): void {
     for (const member of group.members.values()) this.touch(group, member);
     const { groupMaxSize } = this.#context.config;

@@ -9,7 +9,10 @@ import { noAssignment } from './classic-group-member.ts';
 
 export type GroupDecision<Response> = Decision<GroupCoordinatorRecord, Response>;
 
-/** A decision without records or a response. Any responses have been sent through the members' reply callbacks. */
+/**
+ * A decision that writes no records and returns no response. Any responses were already sent through the members' reply
+ * callbacks.
+ */
 export const noOpDecision: GroupDecision<null> = { records: [], response: null };
 
 const groupMetadataVersion = 3;
@@ -21,11 +24,11 @@ const tombstoneVersion = -1;
 /** A committed offset, with the same fields in memory and in the log. */
 export type OffsetAndMetadata = {
   readonly offset: number;
-  /** −1 when unknown. */
+  /** The leader epoch of the committed offset, or −1 if unknown. */
   readonly leaderEpoch: number;
   readonly metadata: string;
   readonly commitTimestampMs: number;
-  /** −1 if the normal retention rules apply. */
+  /** An explicit expiry time, or −1 if the normal retention rules apply. */
   readonly expireTimestampMs: number;
   readonly topicId: string;
 };

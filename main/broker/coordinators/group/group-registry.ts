@@ -11,14 +11,17 @@ export type Group = ClassicGroup | ConsumerGroup | ShareGroup | StreamsGroup;
 
 type Undo =
   | { readonly offset: number; readonly groupId: string; readonly before: Group | null }
-  /** A change within a group. */
+  /** The undo entry for a change inside a group, as opposed to adding or removing the group. */
   | { readonly offset: number; readonly groupId: string; readonly undo: () => void };
 
 export class GroupRegistry {
   readonly #groups = new Map<string, Group>();
   /** Undo entries for the uncommitted changes, in offset order. */
   #undos: Undo[] = [];
-  /** False while loading, because records that are already in the log are never rolled back. */
+  /**
+   * Whether changes are added to the undo log. False while loading, because records that are already in the log are
+   * never rolled back.
+   */
   isTracking = false;
 
   get size(): number {

@@ -61,7 +61,7 @@ export function topicNamesOf(member: ConsumerGroupMember, regexes: ReadonlyMap<s
   return names;
 }
 
-/** Returns the ids of those named topics that exist. */
+/** Returns the ids of the named topics, skipping topics that do not exist. */
 export function topicIdsOf(names: Iterable<string>, image: MetadataImage): Set<string> {
   const ids = new Set<string>();
   for (const name of names) {
@@ -88,8 +88,8 @@ export class MetadataHashes {
   readonly #known = new Map<string, KnownHash>();
 
   /**
-   * Returns the combined hash of those named topics that exist, or 0 if none does. The value is signed, as in the
-   * records.
+   * Returns the combined hash of the named topics that exist, or 0 if none exists. The hash is a signed value, as
+   * stored in the records.
    */
   of(names: ReadonlySet<string>, image: MetadataImage): bigint {
     const hashes: bigint[] = [];

@@ -61,7 +61,7 @@ describe('loading a log written by Kafka', () => {
     expect(offsetsOf(await fetchAll(harness, 'till-group'))).toEqual(['plain-0 11 from a transaction']);
   });
 
-  it('restores an empty consumer group, which a joining classic member converts', async () => {
+  it('restores an empty consumer group, which becomes a classic group when a classic member joins', async () => {
     const harness = await load('analytics');
     expect(harness.coordinator.listGroups(all).groups).toEqual([
       { groupId: 'analytics', protocolType: 'consumer', groupState: 'Empty', groupType: 'consumer' },
@@ -128,7 +128,7 @@ describe('members of a consumer group written by Kafka', () => {
     fresh.elect();
     await fresh.world.runFor(1);
     expect(fresh.coordinator.listGroups(all).groups).toMatchObject([{ groupState: 'Stable', groupType: 'consumer' }]);
-    // A classic member may join alongside it through online migration.
+    // A classic member may join the restored consumer group, through online migration.
     expect((await fresh.settle(fresh.join({ groupId: 'analytics' }))).errorCode).toBe(ErrorCode.MEMBER_ID_REQUIRED);
     await fresh.world.runFor(46_000);
     expect(fresh.coordinator.listGroups(all).groups).toMatchObject([{ groupState: 'Empty', groupType: 'consumer' }]);

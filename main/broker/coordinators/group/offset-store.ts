@@ -1,6 +1,6 @@
-// The committed offsets of all groups in one partition, kept in two layers. `newest` includes records that are not
-// replicated yet, and is used for decisions. `committed` includes only records below the high watermark, and serves
-// client reads.
+// The committed offsets of all groups in one `__consumer_offsets` partition, kept in two layers. `newest` includes
+// records that are not replicated yet, and is used for decisions. `committed` includes only records below the high
+// watermark, and serves client reads.
 
 import { assert } from '../../../core/assert.ts';
 import type { OffsetAndMetadata } from './group-records.ts';
@@ -35,7 +35,10 @@ export class OffsetStore {
   #changes: Change[] = [];
   /** Offsets in open transactions, by producer id and group. */
   readonly #pending = new Map<number, Map<string, PendingTopics>>();
-  /** False while loading, when replayed records apply to both layers immediately. */
+  /**
+   * Whether changes wait for the high watermark before reaching the `committed` layer. False while loading, when
+   * replayed records apply to both layers immediately.
+   */
   isTracking = false;
 
   get(groupId: string, topic: string, partition: number, layer: OffsetLayer): OffsetAndMetadata | null {

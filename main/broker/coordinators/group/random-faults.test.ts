@@ -18,7 +18,7 @@ class Script {
   readonly #facts = new Map<string, GroupFacts>(
     groupIds.map((id) => [id, { attempted: 0, acknowledged: -1, shown: -1 }]),
   );
-  /** The highest high watermark so far. Every new leader has the log up to this offset. */
+  /** The maximum high watermark seen so far. Every new leader has the log up to this offset. */
   #committedEnd = 0;
   #open = 0;
   #members: { memberId: string; generationId: number; isLeader: boolean }[] = [];

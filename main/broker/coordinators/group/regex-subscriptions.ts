@@ -16,8 +16,9 @@ import { membersAfter, type MetadataHashes, subscriptionOf } from './group-subsc
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/protocol/topic-regex.ts';
 
 /**
- * `changed`: the member has a new regex that is not resolved yet. `resolved`: its regex changed, and the matching
- * topics are already known.
+ * How a heartbeat changed the member's regex:
+ * - `changed`: the new regex has not been matched against the topics yet.
+ * - `resolved`: the topics that match the new regex are already known.
  */
 export type RegexChange = 'none' | 'changed' | 'resolved';
 
@@ -36,7 +37,7 @@ type Matching = {
     readonly topics: string[];
   }[];
   readonly names: readonly string[];
-  /** The metadata offset that `names` was taken at. Topics created after it trigger another resolution. */
+  /** The metadata offset at which `names` was read. Topics created after that offset trigger another resolution. */
   readonly version: number;
   at: number;
 };

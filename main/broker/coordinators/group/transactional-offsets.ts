@@ -59,7 +59,8 @@ export class TransactionalOffsets {
 function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: CommitTopics): void {
   const { memberId, groupInstanceId, generationId } = request;
   if (group === null) {
-    // A commit without a generation is allowed: replaying its records creates a simple group.
+    // The group does not exist. That is an error only if the commit has a generation. Otherwise, replaying the commit
+    // creates a simple group.
     if (generationId >= 0) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     return;
   }
@@ -77,7 +78,7 @@ function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: 
     group.validateOffsetCommit(memberId, generationId, newestErrors, topics);
   } catch (error) {
     if (!(error instanceof CoordinatorError) || error.code !== ErrorCode.STALE_MEMBER_EPOCH) throw error;
-    // TxnOffsetCommit does not define STALE_MEMBER_EPOCH.
+    // Return ILLEGAL_GENERATION instead, because TxnOffsetCommit does not define STALE_MEMBER_EPOCH.
     throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
   }
 }

@@ -84,7 +84,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   readonly #onForeignRecords: () => void;
   readonly #timers: KeyedTimers;
   readonly #commits: CommitQueue;
-  /** Reads that wait for `#readableFrom`. */
+  /** Reads that are waiting for the high watermark to reach `#readableFrom`. */
   readonly #reads: CommitQueue;
   #machine: M | null = null;
   #stopWatching: () => void = () => {};
@@ -163,7 +163,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     const { host, topic } = this.#options;
     this.#nextOffset = endOffset;
     this.#readableFrom = endOffset;
-    // Treat everything loaded as committed. #readableFrom keeps clients from reading it before it really is.
+    // Mark everything that was loaded as committed. Reads still wait until the high watermark reaches `#readableFrom`,
+    // so clients never see uncommitted state.
     machine.commitUpTo(endOffset);
     this.#stopWatching = host.onHighWatermark(topic, this.partition, (offset) => this.#raiseHighWatermark(offset));
     const { highWatermark } = host.read(topic, this.partition, toOffset(Number.MAX_SAFE_INTEGER), 0);
@@ -225,8 +226,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /**
-   * Runs an operation that no client would retry. During loading it is queued, and then runs before any other
-   * operation.
+   * Runs an internal operation that must not be rejected during loading, because no client would retry it. While the
+   * partition is loading, the operation is queued and then runs before any other.
    */
   writeOnceLoaded(operation: (machine: M) => Decision<R, null>): void {
     if (this.state === 'initial' || this.state === 'loading') this.#onceLoaded.push(operation);
@@ -295,7 +296,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   #settleWhenCommitted(machine: M, settle: (errorCode: number) => void): void {
-    // The append may already have advanced the high watermark, before the records were replayed.
+    // Apply the high watermark again, because the append may have advanced it before the records were replayed.
     machine.commitUpTo(this.#highWatermark);
     this.#await(settle);
     this.#commits.release(this.#highWatermark);
@@ -397,8 +398,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     try {
       const appended = host.append(topic, this.partition, batch.builder.build(), this.leaderEpoch);
       appended.committed.catch((error: unknown) => this.#commitFailed(error));
-      // Another writer appended to the partition, so reload it as Kafka does. A client with the id `__admin_client` may
-      // write to internal topics.
+      // Another writer appended to the partition, so reload it as Kafka does. This can happen because the client id
+      // `__admin_client` may write to internal topics.
       if (appended.firstOffset !== batch.firstOffset) return this.#onForeignRecords();
       this.#batch = null;
     } catch (error) {

@@ -44,7 +44,7 @@ export class PartitionLoader<R extends CoordinatorRecordShape> {
     const { host, topic, partition, clock } = this.#options;
     clock.soon(() =>
       this.#guarded(() => {
-        // A read past the end returns no records, but reports the log start offset.
+        // Read past the end of the log to learn the log start offset without loading any records.
         const { logStartOffset } = host.read(topic, partition, toOffset(Number.MAX_SAFE_INTEGER), 0);
         this.#position = logStartOffset;
         this.#readChunk();

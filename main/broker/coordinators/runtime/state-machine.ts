@@ -9,13 +9,13 @@ export type Decision<Record, Response> = {
   readonly records: readonly Record[];
   readonly response: Response;
   /**
-   * Set to false if the records only persist state that the operation has already changed, or will change in
-   * `onSettled`. By default the runtime replays the records to update the state.
+   * Whether the runtime replays the records to update the state. Defaults to true. Set it to false if the operation has
+   * already changed the state, or will change it in `onSettled`.
    */
   readonly isReplayed?: boolean;
   /**
-   * Set to false if the records are independent of each other, so that they may be split across batches. Defaults to
-   * true.
+   * Whether the records must be written in one batch. Defaults to true. Set it to false if they are independent and may
+   * be split across batches.
    */
   readonly isAtomic?: boolean;
   /** Called before the response is sent, with NONE if the records were committed or else with the log's error code. */
@@ -25,7 +25,7 @@ export type Decision<Record, Response> = {
 export type StateMachine<R extends CoordinatorRecordShape> = {
   /** Applies a record that may not be committed yet. `producerId` is −1 outside transactions. */
   replay(record: R, offset: number, producerId: number): void;
-  /** `offset` is the log offset of the marker. */
+  /** Applies the marker that ends a producer's transaction. `offset` is the log offset of the marker. */
   replayEndTransactionMarker(producerId: number, type: 'COMMIT' | 'ABORT', offset: number): void;
   /** Marks everything below `offset` as committed. It may be returned to clients and is never rolled back. */
   commitUpTo(offset: number): void;
@@ -33,7 +33,10 @@ export type StateMachine<R extends CoordinatorRecordShape> = {
   revertFrom(offset: number): void;
   /** Called after the whole log has been replayed. Timers may be started from here on. */
   onLoaded(): void;
-  /** Called when this broker no longer leads the partition. Requests parked in the state machine must be failed. */
+  /**
+   * Called when this broker no longer leads the partition. The state machine must fail any requests that it is still
+   * holding.
+   */
   onUnloaded(): void;
 };
 

@@ -55,8 +55,8 @@ export type ShareCoordinatorOptions = {
   readonly journal: Journal;
   readonly image: () => MetadataImage;
   /**
-   * Returns false if this broker may have lost leadership without knowing it. Reads then verify leadership with a
-   * write.
+   * Returns false if this broker may have lost leadership without knowing it. A read then commits a write first, to
+   * prove that this broker is still the leader.
    */
   readonly isLeadershipCertain?: () => boolean;
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
@@ -99,7 +99,10 @@ export class ShareCoordinator {
 
   // ── partition ownership ──
 
-  /** Must be called after the local replicas have applied the delta. */
+  /**
+   * Loads and unloads coordinator partitions to match a metadata delta. Call it after the local replicas have applied
+   * the delta.
+   */
   onMetadataUpdate(delta: MetadataDelta): void {
     if (delta.topics === null || !this.#isActive) return;
     const { leading, following, removed } = delta.topics.localChanges(this.#options.nodeId);
@@ -278,8 +281,8 @@ export class ShareCoordinator {
    */
   #prune(): void {
     for (const partition of this.#runtime.partitions) {
-      // A write without records completes once all earlier records are committed, so only committed snapshots justify a
-      // deletion.
+      // Use a write without records, which completes once all earlier records are committed. This ensures that records
+      // are deleted only after the snapshots that supersede them are committed.
       this.#runtime.write(
         partition,
         (machine) => ({ records: [], response: machine.redundantBefore }),

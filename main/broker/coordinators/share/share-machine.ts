@@ -33,7 +33,7 @@ type ShareDecision<Result> = Decision<ShareCoordinatorRecord, ShareOutcome<Resul
 export type StateWrite = {
   readonly stateEpoch: number;
   readonly leaderEpoch: number;
-  /** −1 to leave it unchanged. */
+  /** The new start offset, or −1 to leave it unchanged. */
   readonly startOffset: number;
   readonly deliveryCompleteCount: number;
   readonly stateBatches: readonly StateBatch[];
@@ -199,7 +199,8 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
     const { clock, config } = this.#options;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
-    // If every partition's latest snapshot is already a cold one, more snapshots would not allow any further pruning.
+    // Write nothing if every partition's latest snapshot is already a cold snapshot (one written without a state
+    // change). More snapshots would not allow further pruning.
     if (states.every((state) => state.createTimestampMs !== state.writeTimestampMs)) return [];
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)
@@ -249,8 +250,8 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
 }
 
 /**
- * Keeps the start offset from decreasing. A write with a lower start offset is a delayed attempt from the same leader
- * epoch, which later writes have overtaken. Its batches beyond the current start offset still apply.
+ * Keeps a write from lowering the start offset. Such a write is a delayed request from the same leader epoch that later
+ * writes have overtaken. Its state batches beyond the current start offset still apply.
  */
 function clampStartOffset({ startOffset, deliveryCompleteCount }: ShareState, write: StateWrite): StateWrite {
   const isLate = write.startOffset !== -1 && write.startOffset < startOffset;

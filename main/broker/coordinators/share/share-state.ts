@@ -14,16 +14,19 @@ export type ShareState = {
   readonly stateEpoch: number;
   /** The leader epoch in the latest record for this share partition. */
   readonly leaderEpoch: number;
-  /** −1 until it is determined from the group's `share.auto.offset.reset`. */
+  /** The share partition's start offset, or −1 until it is determined from the group's `share.auto.offset.reset`. */
   readonly startOffset: number;
   /** The number of acknowledged or archived records at or after the start offset, or −1 if unknown. */
   readonly deliveryCompleteCount: number;
   readonly batches: readonly StateBatch[];
-  /** Time of the last regular snapshot. A cold snapshot keeps it and only updates `writeTimestampMs`. */
+  /**
+   * The time of the last regular snapshot. A periodic snapshot of an idle partition (a cold snapshot) updates only
+   * `writeTimestampMs`.
+   */
   readonly createTimestampMs: number;
   readonly writeTimestampMs: number;
   // ── not persisted ──
-  /** The highest epochs seen so far. A later record may carry lower ones. */
+  /** The highest leader epoch seen so far. It is tracked separately because a later record may carry a lower epoch. */
   readonly leaderEpochMax: number;
   readonly stateEpochMax: number;
   /** The number of update records, which triggers a snapshot when it reaches the configured limit. */

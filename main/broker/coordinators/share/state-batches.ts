@@ -3,7 +3,7 @@
 
 export type StateBatch = {
   readonly firstOffset: number;
-  /** Inclusive. */
+  /** The last offset of the range, inclusive. */
   readonly lastOffset: number;
   readonly deliveryState: number;
   readonly deliveryCount: number;

@@ -34,9 +34,9 @@ export type EndRequest = {
 type NextProducerId = number | null;
 
 /**
- * Returns the next state, or null if the request is a retry of an end that has already completed. Throws
- * CoordinatorError. `isPending` is true while a state change is being written or a prepared transaction is not complete
- * yet.
+ * Decides an EndTxn request. Returns the next transaction state, or null if the request is a retry that has already
+ * completed. `isPending` is true while a state change is being written or a prepared transaction is not complete yet.
+ * Throws CoordinatorError.
  */
 export function decideEnd(
   current: TransactionMetadata,
@@ -101,8 +101,8 @@ function decideWithEpochBump(
   nowMs: number,
 ): TransactionMetadata | null {
   const { producerId, producerEpoch, type, transactionVersion } = request;
-  // Check this first: while the previous transaction is completing, the client may already use a newer epoch, so epochs
-  // cannot be compared yet.
+  // Check this before the epochs. While the previous transaction is completing, the client may already use a newer
+  // epoch than the stored one.
   if (isPending) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
   const isAfterOverflow =
     current.previousProducerId === producerId && producerEpoch === producerEpochMax - 1 && current.producerEpoch === 0;

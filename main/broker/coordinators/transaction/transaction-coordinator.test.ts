@@ -34,7 +34,7 @@ describe('InitProducerId', () => {
     expect(await harness.init(null, 1000, '')).toMatchObject({ errorCode: ErrorCode.INVALID_REQUEST });
   });
 
-  it('bumps the epoch of the current producer, tolerates a retry, and fences other producers', async () => {
+  it('bumps the epoch only for the current producer or its retry, and fences any other producer', async () => {
     const harness = await TransactionHarness.create();
     const first = await harness.init();
     const second = await harness.init(first);
@@ -75,7 +75,7 @@ describe('InitProducerId', () => {
 });
 
 describe('EndTxn with transaction version 2', () => {
-  it('bumps the epoch, writes markers with the new epoch, and returns the same response to a retry', async () => {
+  it('writes the markers with a bumped epoch and returns the same response to a retry', async () => {
     const { harness, producer } = await withOpenTransaction();
     expect(await harness.end(producer, true)).toEqual({ ...fine, producerId: 1000, producerEpoch: 1 });
     await harness.world.runFor(soon);
@@ -143,7 +143,7 @@ describe('EndTxn before transaction version 2', () => {
 
 describe('transaction markers', () => {
   it.each([ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NOT_ENOUGH_REPLICAS, null])(
-    'are retried after error %s',
+    'are sent again after a broker returns error %s',
     async (code) => {
       const { harness, producer } = await withOpenTransaction();
       harness.markerCode = code;

@@ -53,7 +53,7 @@ export type TransactionCoordinatorOptions = Pick<TransactionMarkersOptions, 'lea
   readonly nextProducerId: () => Promise<number | null>;
   /**
    * Returns false if this broker may have lost leadership without knowing it. Requests to add or verify partitions are
-   * then rejected, since they could be confirmed from stale state.
+   * then rejected, because the coordinator's state may be stale.
    */
   readonly isLeadershipCertain?: () => boolean;
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
@@ -116,7 +116,10 @@ export class TransactionCoordinator {
 
   // ── partition ownership ──
 
-  /** Must be called after the local replicas have applied the delta. */
+  /**
+   * Loads and unloads coordinator partitions to match a metadata delta. Call it after the local replicas have applied
+   * the delta.
+   */
   onMetadataUpdate(delta: MetadataDelta): void {
     if (delta.topics === null || !this.#isActive) return;
     const { leading, following, removed } = delta.topics.localChanges(this.#options.nodeId);
@@ -194,7 +197,10 @@ export class TransactionCoordinator {
     return value === null ? { errorCode, partitions: null } : { errorCode: ErrorCode.NONE, partitions: value };
   }
 
-  /** `transactionVersion` is the version that the client supports, derived from the request's API version. */
+  /**
+   * Handles EndTxn. `transactionVersion` is the version that the client supports, derived from the request's API
+   * version.
+   */
   async endTransaction(request: EndTxnRequest, transactionVersion: number): Promise<Writable<EndTxnResponse>> {
     const { transactionalId, producerId, producerEpoch, committed } = request;
     if (transactionalId === '') return { errorCode: ErrorCode.INVALID_REQUEST };
@@ -238,8 +244,8 @@ export class TransactionCoordinator {
   // ── background operations ──
 
   /**
-   * Deferred, because this is called in the middle of a commit, and a transaction without partitions would write its
-   * next record immediately.
+   * Starts sending the markers of a prepared transaction. This is deferred because it is called while a commit is being
+   * applied, and a transaction without partitions would write its next record in the middle of that.
    */
   #prepared(partition: number, metadata: TransactionMetadata): void {
     this.#options.clock.soon(() => {

@@ -24,7 +24,7 @@ it('journals each step of a transaction, from begin to completion', async () => 
   ]);
 });
 
-it('journals an abort caused by a new producer instance, and the fencing', async () => {
+it('journals the abort and the fencing when a new producer instance takes over', async () => {
   const harness = await TransactionHarness.create();
   const zombie = await harness.init();
   await harness.add(zombie, 'orders', 0);
@@ -48,7 +48,7 @@ it('journals an abort caused by a timeout', async () => {
   );
 });
 
-it('samples frequent commits with a count of the skipped ones, but always journals an abort', async () => {
+it('journals only a sample of frequent commits, but every abort', async () => {
   const harness = await TransactionHarness.create();
   let producer = await harness.init();
   const run = async (commit: boolean) => {

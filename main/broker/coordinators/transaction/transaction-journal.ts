@@ -30,7 +30,9 @@ export class TransactionJournal {
     this.#clock = clock;
   }
 
-  /** Records why the transaction is being ended. Not needed when the client ends it, which is the default. */
+  /**
+   * Records what is ending the transaction, for its journal event. If this is not called, the event names the client.
+   */
   endedBy(transactionalId: string, by: EndedBy): void {
     this.#of(transactionalId).by = by;
   }
@@ -89,7 +91,8 @@ export class TransactionJournal {
   }
 
   #initialized(before: TransactionMetadata | null, after: TransactionMetadata): void {
-    // `lastProducerEpoch` is set when a producer bumps its own epoch, which does not fence another instance.
+    // Detect whether a new producer instance fenced the old one. A producer that bumps its own epoch sets
+    // `lastProducerEpoch` and fences no other instance.
     const isSuccessor = before !== null && before.producerEpoch >= 0 && after.lastProducerEpoch < 0;
     if (!isSuccessor || before.producerEpoch === after.producerEpoch) return;
     const { transactionalId, producerId, producerEpoch } = after;

@@ -204,8 +204,8 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     if (isUsedUp && (expected === null || expected.producerEpoch === known.producerEpoch)) {
       return this.#begin(withNewProducerId(known, required(freshId), timeoutMs, expected !== null, nowMs));
     }
-    // The exhausted epoch differs from the caller's, so it belongs to a newer producer. Fence the caller rather than
-    // allocate a new id.
+    // The stored epoch is exhausted and is not the caller's, so a newer producer instance owns it. Fence the caller
+    // instead of allocating a new producer id.
     if (isUsedUp) throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
     return this.#begin(withNextEpoch(known, timeoutMs, expected?.producerEpoch ?? null, nowMs));
   }
@@ -247,7 +247,9 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     return known !== null && needsNewProducerId(known, transactionVersion);
   }
 
-  /** The response is sent once the prepare record is committed. The markers are written afterwards. */
+  /**
+   * Handles EndTxn. The response is sent once the prepare record is committed, and the markers are written afterwards.
+   */
   end(
     transactionalId: string,
     request: EndRequest,

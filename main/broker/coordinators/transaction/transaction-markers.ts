@@ -45,7 +45,7 @@ export class TransactionMarkers {
   readonly #options: TransactionMarkersOptions;
   readonly #jobs = new Map<string, Job>();
   readonly #destinations = new Map<number, Destination>();
-  /** Parts that failed or have no leader, waiting for the next retry. */
+  /** Markers whose write failed or whose partition has no leader. They are sent again at the next retry. */
   #waiting: Part[] = [];
   #retry: Timer | null = null;
   #isClosed = false;
@@ -68,7 +68,10 @@ export class TransactionMarkers {
     this.#completeIfDone(job);
   }
 
-  /** Cancels the jobs of a partition that has moved. Its new coordinator sends the markers. */
+  /**
+   * Stops sending the markers of a `__transaction_state` partition that this broker no longer leads. The new
+   * coordinator sends them instead.
+   */
   removePartition(partition: number): void {
     for (const { decided, partition: owner } of [...this.#jobs.values()]) {
       if (owner === partition) this.#cancel(decided.transactionalId);
@@ -207,7 +210,7 @@ function markerOf({ job, partitions }: Part, coordinatorEpoch: number): Marker {
 function isDone(code: number): boolean {
   return (
     code === ErrorCode.NONE ||
-    // A partition that returns one of these errors cannot contain transactional records.
+    // A partition that returns one of these errors cannot contain transactional records, so it needs no marker.
     code === ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT ||
     code === ErrorCode.UNSUPPORTED_VERSION
   );

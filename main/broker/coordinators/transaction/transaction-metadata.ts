@@ -10,7 +10,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 
 /**
- * Indexed by their id in the log. The last two are never stored: they are transient in Kafka, but valid in
+ * The transaction states, indexed by their id in the log. The last two are never stored, but are valid in
  * ListTransactions filters.
  */
 export const transactionStates = [
@@ -40,14 +40,14 @@ export type TransactionMetadata = {
    * The producer id to switch to when the current transaction completes, because the epoch is exhausted. −1 if none.
    */
   readonly nextProducerId: number;
-  /** −1 until the first epoch is assigned. */
+  /** The producer epoch, or −1 until the first one is assigned. */
   readonly producerEpoch: number;
   /** The epoch before the producer's own last bump, used to recognize a retry. −1 if none. Not persisted. */
   readonly lastProducerEpoch: number;
   readonly timeoutMs: number;
   readonly state: TransactionState;
   readonly partitions: TransactionPartitions;
-  /** −1 if no transaction has started. */
+  /** The start time of the transaction, or −1 if none has started. */
   readonly startMs: number;
   readonly lastUpdateMs: number;
   /** The transaction version of the latest request that added partitions or ended the transaction. */
@@ -181,8 +181,8 @@ export function toPrepared(before: TransactionMetadata, options: PrepareOptions)
   const { type, transactionVersion, nextProducerId, nowMs } = options;
   const { producerEpoch } = before;
   const bump = supportsEpochBump(transactionVersion);
-  // Only an abort can get here at the maximum epoch. It must succeed without a bump, or the transaction could never
-  // end.
+  // Do not bump past the maximum epoch. Only an abort can get here with that epoch, and it must succeed, or the
+  // transaction could never end.
   const nextEpoch = bump && producerEpoch < producerEpochMax ? producerEpoch + 1 : producerEpoch;
   return transition(before, {
     state: type === 'COMMIT' ? 'PrepareCommit' : 'PrepareAbort',
@@ -195,7 +195,9 @@ export function toPrepared(before: TransactionMetadata, options: PrepareOptions)
   });
 }
 
-/** Fences the producer before transaction version 2 by bumping the epoch, which the abort markers then carry. */
+/**
+ * Bumps the epoch to fence a producer that uses transaction version 0 or 1. The abort markers then carry the new epoch.
+ */
 export function withLegacyFencingEpoch(before: TransactionMetadata): TransactionMetadata {
   const producerEpoch = Math.min(before.producerEpoch + 1, producerEpochMax);
   return { ...before, producerEpoch, lastProducerEpoch: noProducerEpoch };

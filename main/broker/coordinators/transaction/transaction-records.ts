@@ -23,7 +23,10 @@ const tombstoneVersion = -1;
 /** The record version with compact strings and tagged fields, written from transaction.version 1 on. */
 const flexibleVersion = 1;
 
-/** `transactionVersion` is the cluster's feature level, which determines the record version. */
+/**
+ * Builds the record for a transactional id. `transactionVersion` is the cluster's feature level, which determines the
+ * record version.
+ */
 export function transactionRecord(metadata: TransactionMetadata, transactionVersion: number): LiveRecord {
   const isFlexible = transactionVersion >= flexibleVersion;
   return {
@@ -79,7 +82,8 @@ export function transactionTombstone(transactionalId: string): TransactionCoordi
 }
 
 /**
- * Returns null for a tombstone. Throws for a state that Kafka never stores, so that loading fails instead of guessing.
+ * Converts a record to transaction metadata, or to null for a tombstone. Throws for a state that Kafka never stores, so
+ * that loading fails instead of guessing.
  */
 export function metadataOf(record: TransactionCoordinatorRecord): TransactionMetadata | null {
   const { key, value } = record;

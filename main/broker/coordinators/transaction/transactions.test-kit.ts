@@ -121,7 +121,9 @@ export class TransactionHarness {
     await this.world.runFor(1);
   }
 
-  /** Appends a record with the given producer epoch, as if that many transactions had run. */
+  /**
+   * Appends a record with the given producer epoch, to simulate a producer that has already run that many transactions.
+   */
   writeEpoch(producerEpoch: number): void {
     const [newest] = this.states().slice(-1);
     if (newest === undefined) throw new Error('there is no state to go on from');

@@ -1,12 +1,12 @@
-// Input and output types of the server-side assignors for consumer groups. Assignors are pure and deterministic.
-// Members are passed sorted by id, so that every coordinator computes the same result.
+// Input and output types of the server-side assignors for consumer groups. Assignors are pure and deterministic. They
+// receive the members sorted by id, so that every coordinator computes the same result.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 
 export type AssignedMember = {
   readonly memberId: string;
   readonly instanceId: string | null;
-  /** Contains only topics that exist. */
+  /** The ids of the subscribed topics, excluding topics that do not exist. */
   readonly subscribedTopicIds: ReadonlySet<string>;
   /** The member's current target assignment. */
   readonly target: TopicPartitions;

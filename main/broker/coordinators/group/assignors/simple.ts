@@ -7,7 +7,7 @@ import { addPartition, type MutablePartitions } from './assignor.ts';
 
 export type ShareAssignorMember = {
   readonly memberId: string;
-  /** Contains only topics that exist. */
+  /** The ids of the subscribed topics, excluding topics that do not exist. */
   readonly subscribedTopicIds: ReadonlySet<string>;
   /** The member's current target assignment. */
   readonly target: TopicPartitions;

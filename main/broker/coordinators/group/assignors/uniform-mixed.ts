@@ -11,7 +11,7 @@ const noOwner = -1;
 
 type Topic = {
   readonly topicId: string;
-  /** Member indexes. */
+  /** The indexes of the members that subscribe to this topic. */
   readonly subscribers: readonly number[];
   /** The owning member's index for each partition, or `noOwner`. */
   readonly owners: Int32Array;

@@ -19,7 +19,7 @@ export type ShareGroupConfig = {
   readonly maxShareSessions: number;
 };
 
-/** Pass `image` to include dynamic config changes. */
+/** Reads the broker's share group settings. Pass `image` to include dynamic config changes. */
 export function shareGroupConfig(settings: BrokerSettings, image?: MetadataImage): ShareGroupConfig {
   const number = (name: string): number => settings.number(`group.share.${name}`, image);
   const limited = boundedSettingReader(number);

@@ -12,7 +12,7 @@ export type ShareGroupMember = {
   readonly rackId: string | null;
   readonly clientId: string;
   readonly clientHost: string;
-  /** Sorted, without duplicates. */
+  /** The subscribed topic names, sorted and without duplicates. */
   readonly subscribedTopicNames: readonly string[];
   readonly memberEpoch: number;
   readonly previousMemberEpoch: number;
@@ -23,7 +23,10 @@ export const noPartitions: TopicPartitions = new Map();
 const releasedEpoch = -1;
 const memberIdLengthMax = 36;
 
-/** Members generate their own ids, normally UUID strings. Only the length is checked. */
+/**
+ * Whether a member id is valid for a share group. Members generate their own ids, normally UUID strings, so only the
+ * length is checked.
+ */
 export function isShareMemberId(memberId: string | null): memberId is string {
   return memberId !== null && memberId !== '' && memberId.length <= memberIdLengthMax;
 }

@@ -183,7 +183,7 @@ export class ShareGroups {
         .filter((row) => row.topicId === topicId)
         .map((row) => {
           const { partition: partitionIndex, startOffset, leaderEpoch } = row;
-          // As in OffsetFetch, state that cannot be read is reported as missing rather than as an error.
+          // As in OffsetFetch, report share state that cannot be read as "no offset" rather than as an error.
           if (row.errorCode !== ErrorCode.NONE) return { partitionIndex, ...noOffsets };
           const end = endOf.get(row);
           if (end === undefined) return { partitionIndex, startOffset, leaderEpoch, lag: -1 };
@@ -209,7 +209,8 @@ export class ShareGroups {
         partitions: [...byPartition].map(([partition, startOffset]) => ({ partition, stateEpoch, startOffset })),
       })),
     });
-    // Mark the partitions as initialized only if all succeeded. Otherwise a retry starts over.
+    // Mark the partitions as initialized only if every one succeeded. After a partial failure, a retry initializes all
+    // of them again.
     if (splitByOutcome(results).failed.size === 0) await this.#noteInitialized(groupId, results);
     const { byName } = this.#options.image().topics;
     return {

@@ -41,8 +41,8 @@ import {
 export type ShareHeartbeatOutcome = {
   readonly response: Writable<ShareGroupHeartbeatResponse>;
   /**
-   * The partitions to initialize at the share coordinator once the records are committed, with the group epoch as their
-   * state epoch.
+   * The partitions that the caller must initialize at the share coordinator after the records are committed.
+   * `stateEpoch` is the group epoch.
    */
   readonly initialize: { readonly stateEpoch: number; readonly partitions: SharePartitions } | null;
 };

@@ -71,7 +71,8 @@ export class ShareMembership {
       if (!(group instanceof ShareGroup) || member === undefined) return noOpDecision;
       return {
         ...this.remove(group, member, `no heartbeat within ${timeoutMs} ms`),
-        // The removal could not be written, so the member is still in the group. Retry, or it would stay forever.
+        // If the removal could not be written, the member is still in the group. Retry, or the member would never be
+        // removed.
         onSettled: (errorCode) => {
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },
@@ -79,7 +80,10 @@ export class ShareMembership {
     });
   }
 
-  /** After a load, gives every member a full session timeout to find this coordinator. */
+  /**
+   * Starts the members' timers after the group is loaded. Each member gets a full session timeout to find this
+   * coordinator.
+   */
   loaded(group: ShareGroup): void {
     for (const memberId of group.members.keys()) this.touch(group.groupId, memberId);
   }

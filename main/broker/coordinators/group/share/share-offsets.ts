@@ -1,6 +1,6 @@
-// The group coordinator's records of a share group's state at the share coordinators (KIP-932): initialization,
-// altering and deleting offsets, and group deletion. Each method is one decision on the group's latest state.
-// share-groups.ts makes the share coordinator calls between them.
+// Decisions that track which partitions of a share group have state at the share coordinators (KIP-932). They cover
+// initialization, altering and deleting offsets, and group deletion. Each method is one decision on the group's latest
+// state, and share-groups.ts calls the share coordinators between them.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';

@@ -53,7 +53,7 @@ describe('active tasks', () => {
     }
   });
 
-  it('that must move go to a member with a standby first', () => {
+  it('move to a member that has a standby of them, if there is one', () => {
     const of = (activeTasks: readonly number[], standbys: readonly number[]): Tasks => ({
       active: new Map([['0', new Set(activeTasks)]]),
       standby: new Map([['0', new Set(standbys)]]),

@@ -122,7 +122,7 @@ class Quota {
     return count < this.#perMember;
   }
 
-  /** Reports that a member now has `count` tasks. */
+  /** Updates the quota after a member has been given a task and now has `count` tasks. */
   taken(count: number): void {
     if (count !== this.#perMember) return;
     this.#members--;

@@ -23,7 +23,7 @@ export type StreamsGroupSettings = {
   readonly initialRebalanceDelayMs: number;
 };
 
-/** Pass `image` to include dynamic config changes. */
+/** Reads the broker's streams group settings. Pass `image` to include dynamic config changes. */
 export function streamsGroupConfig(settings: BrokerSettings, image?: MetadataImage): StreamsGroupConfig {
   const number = (name: string): number => settings.number(`group.streams.${name}`, image);
   const limited = boundedSettingReader(number);

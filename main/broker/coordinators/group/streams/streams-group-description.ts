@@ -45,7 +45,8 @@ function describedTasks({ active, standby, warmup }: Tasks | HeldTasks) {
 }
 
 /**
- * Describes the topology with its resolved partition counts once it is ready, and until then as the members sent it.
+ * Describes the group's topology. A topology that is ready has its resolved partition counts. Any other is described as
+ * the members sent it.
  */
 function describedTopology({ topology, configured }: StreamsGroup): DescribedTopology | null {
   if (configured?.problem === null && configured.subtopologies !== null) {

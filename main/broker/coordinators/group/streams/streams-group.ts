@@ -47,7 +47,7 @@ export class StreamsGroup {
   readonly groupId: string;
   epoch = firstEpoch;
   metadataHash = 0n;
-  /** The epoch of the topology that was found ready to run, or −1 if it is not ready. */
+  /** The epoch of the topology that passed validation, or −1 if the topology is not ready to run. */
   validatedTopologyEpoch = -1;
   assignmentConfigs: ReadonlyMap<string, string> = new Map();
   /** The group epoch that the target assignment was computed for. */
@@ -62,7 +62,7 @@ export class StreamsGroup {
   endpointEpoch = 0;
   /** The id of the member that requested a shutdown of the whole application. */
   shutdownRequestedBy: string | null = null;
-  /** The state that was last seen when journaling, used to detect transitions. */
+  /** The group state at the last journal check, used to detect state transitions. */
   reportedState: StreamsGroupState = 'Empty';
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, StreamsGroupMember>();
@@ -138,8 +138,8 @@ export class StreamsGroup {
     const holds = (member: StreamsGroupMember, kind: keyof HeldTasks, id: string, partition: number): boolean =>
       has(member.assigned, kind, id, partition) || has(member.pendingRevocation, kind, id, partition);
     const own = this.#members.get(memberId);
-    // The member's own assigned tasks count as owned by its process, but those pending revocation do not. It can
-    // therefore take a task in another role once it has reported the revocation.
+    // Count the member's assigned tasks as owned by its process, but not its tasks pending revocation. The member can
+    // then take a revoked task in another role as soon as it reports the revocation.
     const ownRevoked = (kind: keyof HeldTasks, id: string, partition: number): boolean =>
       own !== undefined && has(own.assigned, kind, id, partition);
     return {

@@ -1,6 +1,6 @@
 // Handles StreamsGroupHeartbeat (KIP-1071). It stores the member's metadata and topology, bumps the group epoch if
 // needed, and moves the member towards its target assignment. Missing internal topics are returned to the caller, which
-// creates them. Until they exist, the response status reports them to the members.
+// creates them, and are listed in the response status until they exist.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';

@@ -90,7 +90,8 @@ export class StreamsMembership {
       if (!(group instanceof StreamsGroup) || member === undefined) return noOpDecision;
       return {
         ...this.remove(group, member, reason),
-        // The removal could not be written, so the member is still in the group. Retry, or it would stay forever.
+        // If the removal could not be written, the member is still in the group. Retry, or the member would never be
+        // removed.
         onSettled: (errorCode) => {
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },
@@ -98,7 +99,10 @@ export class StreamsMembership {
     });
   }
 
-  /** After a load, gives every member a full session timeout to find this coordinator. */
+  /**
+   * Starts the members' timers after the group is loaded. Each member gets a full session timeout to find this
+   * coordinator.
+   */
   loaded(group: StreamsGroup): void {
     for (const member of group.members.values()) {
       this.touch(group.groupId, member.memberId);

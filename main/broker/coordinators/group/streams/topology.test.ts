@@ -70,7 +70,7 @@ describe('configureTopology', () => {
     expect(subtopologies).toBeNull();
   });
 
-  it('names three missing topics and counts the rest', () => {
+  it('lists the first three missing topics by name and gives a count of the others', () => {
     const sourceTopics = ['a', 'b', 'c', 'd', 'e'];
     expect(configured(topologyOf({ sourceTopics }), {}).problem?.statusDetail).toBe(
       'Source topics a, b, c and 2 additional topics are missing.',

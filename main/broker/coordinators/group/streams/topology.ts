@@ -150,8 +150,8 @@ function decidePartitionCounts({ subtopologies }: Topology, image: MetadataImage
 }
 
 /**
- * A repartition topic without an explicit partition count gets that of the largest source of the subtopology that
- * writes to it.
+ * Computes the partition counts of repartition topics. A topic without an explicit count gets as many partitions as the
+ * largest source topic of the subtopology that writes to it.
  */
 function repartitionCounts(subtopologies: readonly Subtopology[], image: MetadataImage): Counts {
   const counts: Counts = new Map();
