@@ -1,5 +1,5 @@
-// Reconciles the logs on disk with the metadata. While the broker was down, some replicas may have been assigned to
-// another of its directories, and others to other brokers.
+// Reconciles the logs on disk with the metadata at startup. While the broker was down, replicas may have been
+// reassigned to another of its log directories or to other brokers.
 
 import type { BrokerId } from '../core/ids.ts';
 import { DiskError } from '../runtime/runtime.ts';
@@ -17,7 +17,10 @@ export type LogPlacementOptions = {
   readonly onDirectoryFailed: (error: DiskError) => void;
 };
 
-/** Call with the first metadata image that the broker applies after startup. */
+/**
+ * Completes interrupted log moves and deletes stray logs. Call it with the first metadata image that the broker applies
+ * after startup.
+ */
 export function placeLogs(options: LogPlacementOptions): void {
   finishMoves(options);
   deleteStrays(options);

@@ -8,7 +8,9 @@ import { DiskError, type Clock, type Timer } from '../runtime/runtime.ts';
 
 /** The minimum pause between maintenance runs, which leaves time to serve requests. */
 const maintenancePauseMsMin = 5;
-/** The maximum pause, which bounds the delay of work that became due after the last run. */
+/**
+ * The maximum pause between maintenance runs. It limits the delay for work that becomes due unexpectedly between runs.
+ */
 const maintenancePauseMsMax = 10_000;
 
 export type Maintenance = {

@@ -22,7 +22,7 @@ if (configFile === undefined || process.send === undefined) {
   process.exit(2);
 }
 
-/** The supervisor shows the first failure it receives, so no further one is sent. */
+/** Only the first failure is reported, because the supervisor shows only one. */
 let hasReportedFailure = false;
 
 const channel: ControlChannel = {
@@ -41,7 +41,7 @@ const channel: ControlChannel = {
 // Exit when the supervisor is gone, or this process would keep holding its ports and locks. All acknowledged data is
 // already in the log.
 process.on('disconnect', () => process.exit(0));
-// Ctrl-C in a terminal reaches the whole process group. The supervisor handles it.
+// Ignore SIGINT. Ctrl-C in a terminal reaches the whole process group, and the supervisor handles it.
 process.on('SIGINT', () => undefined);
 
 function log(text: string): void {

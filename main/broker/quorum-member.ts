@@ -112,8 +112,8 @@ export class QuorumMember {
       connections: () => new NodeConnections(toController),
       activeController: () => this.raft.leaderAndEpoch(),
       responseTimeoutMs: settings.number('controller.socket.timeout.ms'),
-      // On a busy machine, a deposed controller needs time to follow its successor. Waiting for its response is better
-      // than reporting an unknown outcome.
+      // Allow extra time, because a deposed controller on a busy machine is slow to follow its successor and learn a
+      // request's outcome. Waiting is better than reporting an unknown outcome.
       formerLeaderTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }

@@ -1,7 +1,10 @@
 // Keeps a connection's appends in order when a Produce request takes several event-loop iterations. Later requests on
 // the same connection wait until its batches are in the log.
 
-/** `appended` settles once the batches are in the log. It is undefined if they already are. */
+/**
+ * A Produce request whose appends have begun. `appended` settles once its batches are in the log, and is undefined if
+ * they are already there.
+ */
 export type StartedAppend<Response> = {
   readonly response: Response | Promise<Response>;
   readonly appended: Promise<void> | undefined;

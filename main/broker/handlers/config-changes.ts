@@ -1,7 +1,9 @@
 // IncrementalAlterConfigs (versions 0 to 1) and AlterConfigs (versions 0 to 2). Changes are forwarded to the active
-// controller, which validates and stores them. Like Kafka's ConfigAdminManager, the broker first checks what only it
-// can: its own broker id and its TLS stores. Resources rejected here are not forwarded. Neither are logger levels,
-// which are local to the broker.
+// controller, which validates and stores them.
+//
+// Like Kafka's ConfigAdminManager, the broker first runs the checks that the controller cannot: that the broker id is
+// its own, and that its TLS stores are usable. Resources that fail are not forwarded. Logger levels are not forwarded
+// either, because they are local to the broker.
 
 import type { Access } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
@@ -164,7 +166,10 @@ function validateLocally(options: ConfigChangesOptions, resource: Resource, repl
   return problem === null ? null : invalid(`Validation of dynamic config update of SSLFactory failed: ${problem}`);
 }
 
-/** Reproduces Kafka's message, which passes the exception as the value and a fixed phrase as the config name. */
+/**
+ * Builds Kafka's error for an invalid dynamic config, including its odd wording: the exception text appears as the
+ * value, and "Invalid dynamic configuration" as the config name.
+ */
 function invalid(message: string): Outcome {
   const error = `org.apache.kafka.common.config.ConfigException: ${message}`;
   return refused(`Invalid value ${error} for configuration Invalid dynamic configuration`);

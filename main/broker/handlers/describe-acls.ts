@@ -24,7 +24,8 @@ export function createDescribeAclsHandler({ image, isAuthorizerOn }: DescribeAcl
         resources: [],
       };
     }
-    // Kafka closes the connection for unknown codes, which its own clients cannot send.
+    // Detect unknown enum codes in the filter. Kafka closes the connection for them, since its own clients cannot send
+    // them.
     const isUnknown =
       !isKnownCode(ResourceType, request.resourceTypeFilter) ||
       !isKnownCode(PatternType, request.patternTypeFilter) ||

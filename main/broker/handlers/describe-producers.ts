@@ -35,8 +35,8 @@ export function createDescribeProducersHandler(
 }
 
 /**
- * The error for a topic that does not exist. An existing topic whose partition is not hosted here gets an error code
- * without a message.
+ * Returns the error code and message for a topic that does not exist. If the topic exists but the partition is not
+ * hosted here, the handler returns an error code without a message instead.
  */
 function topicRefusal(name: string): { readonly errorCode: number; readonly errorMessage: string } {
   const nameError = topicNameError(name);

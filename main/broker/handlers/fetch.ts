@@ -49,7 +49,8 @@ function withLeaderHints(
   isFollower: boolean,
 ): Writable<FetchResponse> {
   const { responses } = response;
-  // Avoid copying in the common case, because a response to a follower may hold ten thousand partitions.
+  // Copy the response only if a partition needs a leader hint, because a response to a follower may hold ten thousand
+  // partitions.
   if (responses?.some((topic) => topic.partitions?.some(isLedElsewhere)) !== true) return response;
   const hints = new LeaderHints(replicas, listenerName);
   const hinted = responses.map((topic) => ({

@@ -55,7 +55,7 @@ export function createFindCoordinatorHandler(
     const keyType = apiVersion < keyTypesFrom ? groupKey : request.keyType;
     if (apiVersion < severalKeysFrom) {
       const found = find(dependencies, keyType, request.key, context);
-      // In these versions, Kafka always sets an error message, even for NONE.
+      // In the single-key response format, Kafka always sets an error message, even for NONE.
       return { ...found, errorMessage: messages.get(found.errorCode) ?? errorName(found.errorCode) };
     }
     const coordinators = request.coordinatorKeys.map((key) => {

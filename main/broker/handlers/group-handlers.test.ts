@@ -201,7 +201,7 @@ describe('OffsetCommit and OffsetFetch', () => {
     expect(all.groups[0]?.topics).toMatchObject([{ topicId: ordersId, partitions: [{ committedOffset: 8 }] }]);
   });
 
-  it('fetch all or selected topics in both the single-group and the batched format', async () => {
+  it('OffsetFetch returns all or selected topics in both the single-group and the batched format', async () => {
     const handlers = await create();
     await handlers.ask(offsetCommitApi, 2, {
       groupId: 'group',

@@ -29,7 +29,8 @@ export function createInitProducerIdHandler({
       return { ...result, errorCode: fencedErrorForVersion(result.errorCode, apiVersion, fencedFrom) };
     }
     const freshId = await producerIds.next();
-    // Clients retry this error, and the controller may have allocated a block by then.
+    // No producer id is available. Clients retry COORDINATOR_LOAD_IN_PROGRESS, and the controller may have allocated a
+    // block by then.
     if (freshId === null) return { errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS };
     return { errorCode: ErrorCode.NONE, producerId: freshId, producerEpoch: 0 };
   };

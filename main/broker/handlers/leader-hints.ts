@@ -18,7 +18,7 @@ export class LeaderHints {
   private readonly listenerName: string;
   private readonly endpoints = new Map<number, NodeEndpoint>();
 
-  /** `listenerName` is the listener that the client connected to. */
+  /** `listenerName` selects the endpoints in the hints. Pass the listener that the client connected to. */
   constructor(replicas: ReplicaManager, listenerName: string) {
     this.replicas = replicas;
     this.listenerName = listenerName;

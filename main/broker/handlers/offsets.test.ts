@@ -129,7 +129,7 @@ describe('ListOffsets', () => {
     expect(await list(three, { timestamp: latest }, { replicaId: 2 })).toMatchObject({ offset: 1 });
   });
 
-  test('is unavailable on a new leader until the high watermark reaches its epoch', async () => {
+  test('returns OFFSET_NOT_AVAILABLE on a new leader until the high watermark reaches the start of its epoch', async () => {
     const three = await cluster(3);
     three.world.cutBoth(1, 3);
     three.world.cutBoth(2, 3);

@@ -51,9 +51,9 @@ export type PartitionView = {
 
 export type PartitionViewOptions = {
   readonly listenerName: string;
-  /** Metadata version 0 omits unavailable replicas and reports REPLICA_NOT_AVAILABLE. */
+  /** Whether to omit unavailable replicas and report REPLICA_NOT_AVAILABLE, as Metadata version 0 does. */
   readonly hidesUnavailable: boolean;
-  /** Metadata supports LISTENER_NOT_FOUND from version 6 on. */
+  /** Whether the client understands LISTENER_NOT_FOUND, which Metadata supports from version 6 on. */
   readonly knowsListenerError: boolean;
 };
 

@@ -71,7 +71,8 @@ function requestError(request: ProduceRequest): RequestError | null {
       if (records.length < recordBatchOverheadBytes) continue;
       const batch = new RecordBatch(records);
       if (batch.magic < 2 || !batch.isTransactional) continue;
-      // Kafka authorizes the transactional id, and that check fails when the id is missing.
+      // Kafka authorizes the transactional id of every transactional batch, so a missing id is an authorization
+      // failure.
       if (request.transactionalId === null) {
         return { errorCode: ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, errorMessage: null };
       }
@@ -80,7 +81,10 @@ function requestError(request: ProduceRequest): RequestError | null {
   return null;
 }
 
-/** Checked last, because errors in the partition or the records take precedence. */
+/**
+ * Returns the error for an invalid `acks` value. It is checked last, because errors in the partition or the records
+ * take precedence.
+ */
 function acksError(acks: number): number | null {
   return acks === -1 || acks === 0 || acks === 1 ? null : ErrorCode.INVALID_REQUIRED_ACKS;
 }

@@ -11,8 +11,8 @@ import { produceErrorOf, type TransactionVerification, type Verification } from 
 import type { PartitionAppend, TopicAppends } from './produce-parts.ts';
 
 /**
- * The first Produce versions whose clients understand TRANSACTION_ABORTABLE, and whose clients let the broker add
- * partitions to the transaction.
+ * From Produce version 11 on, clients understand TRANSACTION_ABORTABLE. From version 12 on, the broker adds partitions
+ * to the transaction for them.
  */
 const abortableFrom = 11;
 const addsFrom = 12;

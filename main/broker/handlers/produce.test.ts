@@ -79,7 +79,7 @@ describe('Produce', () => {
     expect(cluster.node(1).partition().log.logEndOffset).toBe(0);
   });
 
-  test('writes hundreds of partitions over several event-loop iterations, still ahead of the next request', async () => {
+  test('appends a request with hundreds of partitions before the next request on the same connection', async () => {
     const cluster = new ReplicaCluster({ seed: 3 });
     await cluster.createTopic(900);
     // Node 1 leads every third partition.

@@ -14,12 +14,13 @@ const alreadyDone = {
 
 const noTokens = { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
 
-/** These routes are installed on both listeners. */
+/** Returns the SASL routes, which are installed on both the client listener and the controller listener. */
 export function securityRoutes(): Route[] {
   return [
     route(saslHandshakeApi, {}, () => ({ errorCode: ErrorCode.ILLEGAL_SASL_STATE })),
     route(saslAuthenticateApi, {}, () => alreadyDone),
-    // The client listener has a real handler for this API.
+    // Only the controller listener uses this fixed response. The client listener has a real DescribeDelegationToken
+    // handler.
     route(describeDelegationTokenApi, { listeners: ['controller'] }, () => noTokens),
   ];
 }

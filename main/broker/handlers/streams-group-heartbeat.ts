@@ -73,7 +73,10 @@ function notCreatable(access: Access, context: RequestContext, { missingTopics }
   return missingTopics.map(({ name }) => name).filter((name) => !access.topic(context, AclOperation.CREATE, name));
 }
 
-/** Adds the unauthorized topics to the status. No topic is created unless the member may create all of them. */
+/**
+ * Adds the internal topics that the member may not create to the response status. No topic is created unless the member
+ * may create all of them.
+ */
 function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly string[]): Response {
   const detail = `Unauthorized to CREATE on topics ${refused.join(', ')}.`;
   const statusCode = StreamsStatus.MISSING_INTERNAL_TOPICS;

@@ -92,7 +92,8 @@ async function writeOffsets(
   const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
   const end = { producerId, producerEpoch, type: typeOf(marker), coordinatorEpoch, transactionVersion };
   const code = await groups.endTransaction(place.partitionIndex, end);
-  // The transaction coordinator only handles partition leadership errors, so translate the coordinator errors.
+  // Translate group coordinator errors into partition leadership errors, which are the only ones that the transaction
+  // coordinator handles.
   const isElsewhere =
     code === ErrorCode.NOT_COORDINATOR ||
     code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||

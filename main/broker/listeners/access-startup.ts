@@ -16,7 +16,7 @@ export type AccessStartup = {
   readonly log: Logger;
 };
 
-/** Returns null if no authorizer is configured. Throws StartupError. */
+/** Creates the node's access control, or returns null if no authorizer is configured. Throws StartupError. */
 export function openAccess({ settings, image, whenReady, nodePrincipals, log }: AccessStartup): Access | null {
   let access: Access | null;
   try {
@@ -28,8 +28,8 @@ export function openAccess({ settings, image, whenReady, nodePrincipals, log }: 
   if (access === null) return null;
   const superUsers = superUsersOf(settings);
   const { toControllers, toBrokers } = nodePrincipals;
-  // ACLs are stored in the metadata log, which a node must fetch before it knows any of them. The nodes' own principal
-  // therefore has to be a super user.
+  // The principal that nodes use for the controller listener must be a super user. ACLs cannot authorize it, because a
+  // node learns them only by fetching the metadata log.
   if (!superUsers.has(toControllers)) {
     throw new StartupError(
       `super.users does not name ${toControllers}, the principal that the nodes use to connect to each other`,

@@ -1,5 +1,5 @@
 // Identifies the peer of a connection by the client id in its request headers. Highwater and Kafka brokers both put
-// their node id there, which lets faults aimed at clients spare broker connections.
+// their node id there, so faults that target clients can skip inter-broker connections.
 
 import { isOwnClientId } from '../../core/own-clients.ts';
 

@@ -12,7 +12,7 @@ const controlFlags: readonly string[] = ['REQUIRED', 'REQUISITE', 'SUFFICIENT', 
 
 type Token = { readonly text: string; readonly isSign: boolean };
 
-/** Throws JaasConfigError if the text is malformed. */
+/** Parses the login modules of a JAAS config. Throws JaasConfigError if the text is malformed. */
 export function parseJaasConfig(text: string): LoginModule[] {
   const tokens = tokensOf(text);
   const modules: LoginModule[] = [];

@@ -26,7 +26,7 @@ export type Listeners = {
   readonly endpoints: readonly Endpoint[];
 };
 
-/** Throws StartupError if the listener settings are inconsistent. */
+/** Resolves the node's listeners from its settings. Throws StartupError if the listener settings are inconsistent. */
 export function listenersOf(settings: BrokerSettings): Listeners {
   const advertised = parseListeners(settings.text('advertised.listeners') ?? '');
   const protocolOf = protocolMap(settings);
@@ -118,7 +118,7 @@ function isSecurityProtocol(text: string): text is SecurityProtocol {
   return text in securityProtocols;
 }
 
-/** Looks up settings by name, with or without dynamic changes. */
+/** Looks up a broker setting by name. The source may or may not include dynamic config changes. */
 export type SettingSource = { text(name: string): string | null };
 
 /** Reads a setting for one listener. `listener.name.<name>.<setting>` takes precedence over `<setting>`. */

@@ -24,7 +24,10 @@ export type NodeSecurityOptions = {
 /** The authentication and TLS that a listener's server uses to identify its clients. */
 export type ServerSecurity = { readonly authentication: Authentication | null; readonly tls: ListenerTls | null };
 
-/** How this node connects to one listener of its peers, and the principal that they see. */
+/**
+ * The security settings for connecting to one listener on other nodes, and the principal that this node authenticates
+ * as.
+ */
 type PeerAuthentication = { readonly security: PeerSecurity; readonly principal: string };
 
 export class NodeSecurity {
@@ -62,7 +65,8 @@ export class NodeSecurity {
   }
 
   /**
-   * The principal that peers derive from this node's certificate, assuming that all nodes use the same mapping rules.
+   * Returns the principal that other nodes derive from this node's certificate, assuming that all nodes use the same
+   * mapping rules.
    */
   #nameByCertificate(listener: NodeListener): string {
     const server = this.stores.of(listener)?.server;

@@ -126,7 +126,10 @@ export class NodeServers {
   }
 }
 
-/** Binding is retried because another cluster that is probing for free ports holds each one briefly. */
+/**
+ * The number of attempts to bind a port. Retries are needed because another cluster that is searching for free ports
+ * holds each one briefly.
+ */
 const portAttemptsMax = 20;
 const portPauseMs = 50;
 

@@ -26,7 +26,7 @@ export type OauthbearerStartup = {
 
 const validatorClass = 'org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler';
 
-/** Throws StartupError if the settings are invalid. */
+/** Creates the listener's OAUTHBEARER mechanism. Throws StartupError if the settings are invalid. */
 export function createOauthbearerMechanism(startup: OauthbearerStartup): SaslMechanism {
   const { sessionMsMax, log } = startup;
   const handler = startup.setting('sasl.server.callback.handler.class') ?? '';

@@ -39,7 +39,7 @@ const userPrefix = 'user_';
 const nonceBytes = 18;
 const tokenSaltBytes = 20;
 
-/** Throws StartupError for unsupported mechanisms and malformed settings. */
+/** Builds a listener's SASL authentication. Throws StartupError for unsupported mechanisms and malformed settings. */
 export function saslAuthentication(startup: SaslStartup): Authentication {
   const { settings, listener, runtime } = startup;
   const { clock } = runtime;
@@ -84,8 +84,8 @@ function mechanismNamed(name: string, startup: SaslStartup): SaslMechanism {
 }
 
 /**
- * A delegation token's HMAC is its SCRAM password. It is as long as the derived keys, so a stored salt would add
- * nothing, and a new salt is generated for each login.
+ * Builds the SCRAM login for a delegation token, whose password is the token's HMAC. The salt is generated for each
+ * login rather than stored. A stored salt would add no security, because the HMAC is as long as the derived keys.
  */
 function tokenLogin(tokenId: string, mechanism: ScramMechanism, startup: SaslStartup): TokenLogin | null {
   const { settings, runtime, image } = startup;

@@ -14,7 +14,7 @@ import {
 } from './listener-config.ts';
 import { StartupError } from '../startup-error.ts';
 
-/** Throws StartupError if a setting is invalid. */
+/** Reads a listener's identity and trust settings. Throws StartupError if a setting is invalid. */
 export function tlsSettings(reader: SettingReader): TlsSettings & { readonly identity: TlsIdentity } {
   return {
     identity: identityOf(reader),

@@ -58,18 +58,21 @@ function refusal(properties: Record<string, string>): string {
   return 'started';
 }
 
-/** Made by keytool; the password is `secret`, of the key in broker.jks `other1`. */
+/**
+ * Returns the path of a test key store created with keytool. The stores' password is `secret`, and the key in
+ * broker.jks has the password `other1`.
+ */
 const store = (name: string): string => join(import.meta.dirname, '../../wire/net/tls/key-stores/fixtures', name);
 
 const encrypted = (key: string, cipher = 'aes-256-cbc'): string =>
   createPrivateKey(key).export({ type: 'pkcs8', format: 'pem', cipher, passphrase: 'secret' }).toString();
 
-describe('a TLS listener starts', () => {
-  it('with inline PEM, and reports when its certificate expires', () => {
+describe('starting a TLS listener', () => {
+  it('succeeds with inline PEM, and reports when the certificate expires', () => {
     expect(start(pem).context.certificateEndsMs).toBeGreaterThan(Date.now());
   });
 
-  it('with one PEM file for key and certificate, preferring listener-specific settings', () => {
+  it('succeeds with the key and certificate in one PEM file, preferring listener-specific settings', () => {
     const location = file('both.pem', made.broker.privateKey + made.broker.certificate);
     start({ 'ssl.keystore.type': 'PEM', 'ssl.keystore.location': location });
     const own = {
@@ -79,7 +82,7 @@ describe('a TLS listener starts', () => {
     start({ ...own, 'ssl.keystore.type': 'JKS' });
   });
 
-  it('with an encrypted key and its password', () => {
+  it('succeeds with an encrypted key and its password', () => {
     start({ ...pem, 'ssl.keystore.key': encrypted(made.broker.privateKey), 'ssl.key.password': 'secret' });
   });
 
@@ -87,7 +90,7 @@ describe('a TLS listener starts', () => {
     ['JKS, the default type', { 'ssl.keystore.location': store('broker.jks'), 'ssl.key.password': 'other1' }],
     ['PKCS12', { 'ssl.keystore.location': store('broker.p12'), 'ssl.keystore.type': 'PKCS12' }],
     ['PKCS12 under the type JKS', { 'ssl.keystore.location': store('broker.p12') }],
-  ])('with a key store: %s', (_kind, settings) => {
+  ])('succeeds with a key store: %s', (_kind, settings) => {
     const { context } = start({
       ...settings,
       'ssl.keystore.password': 'secret',
@@ -98,14 +101,14 @@ describe('a TLS listener starts', () => {
     expect(context.isTrustedBy(context)).toBe(true);
   });
 
-  it('with an expired certificate, and logs a warning', () => {
+  it('succeeds with an expired certificate, and logs a warning', () => {
     const log: string[] = [];
     const { certificate, privateKey } = made.expiredBroker;
     start({ ...pem, 'ssl.keystore.key': privateKey, 'ssl.keystore.certificate.chain': certificate }, {}, log);
     expect(log).toEqual([expect.stringMatching(/certificate of listener OUTSIDE expired \d+ days ago/)]);
   });
 
-  it('with Java’s cipher suite names', () => {
+  it('succeeds with Java’s cipher suite names', () => {
     const suites = [
       'TLS_AES_128_GCM_SHA256',
       'TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256',
@@ -118,7 +121,7 @@ describe('a TLS listener starts', () => {
   });
 });
 
-describe('a TLS listener fails to start', () => {
+describe('starting a TLS listener with invalid settings', () => {
   it.each<[string, () => Record<string, string>, RegExp]>([
     ['without a key', () => ({}), /^ssl.keystore.location: is missing/],
     [
@@ -234,7 +237,7 @@ describe('a TLS listener fails to start', () => {
       () => ({ ...pem, 'listener.name.outside.ssl.client.auth': 'maybe' }),
       /^listener.name.outside.ssl.client.auth: Invalid value maybe/,
     ],
-  ])('%s', (_what, properties, message) => {
+  ])('fails %s', (_what, properties, message) => {
     expect(refusal(properties())).toMatch(message);
   });
 });

@@ -11,10 +11,13 @@ const dayMs = 86_400_000;
 
 type Machine = { readonly disk: Disk; readonly network: Network; readonly clock: Clock };
 
-/** `client` is for connections to other nodes, and presents this listener's certificate. */
+/**
+ * The TLS contexts of one listener. `server` accepts connections, and `client` connects to other nodes with the same
+ * certificate.
+ */
 export type NodeTls = { readonly server: ListenerTls; readonly client: ClientTlsContext };
 
-/** Throws StartupError if the TLS settings are invalid. */
+/** Builds a listener's TLS contexts. Throws StartupError if the TLS settings are invalid. */
 export function nodeTls(
   settings: SettingSource,
   listener: NodeListener,

@@ -97,7 +97,7 @@ describe('TlsStores', () => {
     expect(log.at(-1)).toMatch(/listener OUTSIDE keeps its certificate.*gone\.pem/);
   });
 
-  it('rejects a changed distinguished name or fewer host names, unless the settings allow it', async () => {
+  it('rejects a certificate with a different distinguished name or fewer host names, unless the settings allow it', async () => {
     const other = at('outside', file('other.pem', await renewed('CN=other')));
     expect(stores().validate(other)).toBe(
       'Keystore DistinguishedName does not match:  existing={alias=kafka, DN=CN=broker}, new={alias=kafka, DN=CN=other}',

@@ -34,7 +34,7 @@ export class TlsStores {
     }
   }
 
-  /** Returns null if the listener does not use TLS. */
+  /** Returns the listener's current TLS contexts, or null if it does not use TLS. */
   of(listener: NodeListener): NodeTls | null {
     return this.#stores.get(listener) ?? null;
   }
@@ -104,8 +104,8 @@ export class TlsStores {
     }
     const { interBroker, controller } = this.#options.listeners;
     if (listener !== interBroker && listener !== controller) return null;
-    // Assume that the other nodes still have this broker's old stores. Trust must hold in both directions until they
-    // are updated too.
+    // Assume that the other nodes still use the stores that this broker had before the change. The old and new stores
+    // must trust each other until those nodes are updated too.
     if (!after.isTrustedBy(before)) return 'the other nodes would not trust the new certificate';
     return before.isTrustedBy(after) ? null : 'the other nodes would not be trusted any more';
   }

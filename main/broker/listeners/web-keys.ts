@@ -66,7 +66,7 @@ export class WebKeys {
     }
     const nextMs = this.#failureCount === 0 ? refreshMs : this.#backoffMs();
     clock.at(clock.monotonicMs() + nextMs, () => {
-      // Skip if another refresh has started since, because that one schedules its own successor.
+      // Skip this scheduled refresh if another refresh has started since. That refresh schedules the next one.
       if (startedMs === this.#refreshedMs) void this.#refresh();
     });
   }

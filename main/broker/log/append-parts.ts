@@ -5,8 +5,8 @@ import { wholeBatchSize } from '../../wire/records/record-batch.ts';
 import type { AppendResult } from './log-types.ts';
 
 /**
- * Appends the records in parts of at most `bytesMax` each, or of one batch if that is larger. Stops at the first part
- * for which `append` returns null.
+ * Splits the records at batch boundaries into parts of at most `bytesMax`, and appends each part. A batch larger than
+ * `bytesMax` forms its own part. Stops at the first part for which `append` returns null.
  */
 export function appendInParts(
   records: Buffer,

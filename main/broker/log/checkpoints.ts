@@ -1,6 +1,6 @@
-// Reads and formats Kafka's small text files: the offset checkpoints, the leader epoch checkpoint and
-// partition.metadata. Parsing is strict. A missing file returns null and a damaged one throws DamagedCheckpoint, so the
-// caller can handle the two differently.
+// Reads and formats the offset checkpoints, leader-epoch-checkpoint and partition.metadata in Kafka's text formats.
+// Parsing is strict. A missing file returns null and a damaged one throws DamagedCheckpoint, so the caller can handle
+// the two differently.
 
 import { toLeaderEpoch, toOffset, toTopicId, type TopicId } from '../../core/ids.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
@@ -34,7 +34,10 @@ export function offsetCheckpointText(lines: readonly OffsetCheckpointLine[]): st
   return `${version}\n${lines.length}\n${rows.join('')}`;
 }
 
-/** Returns null if the file is missing. An empty file is valid: Kafka creates it before the first epoch. */
+/**
+ * Reads a leader-epoch-checkpoint file, or returns null if it is missing. An empty file is valid, because Kafka creates
+ * one before the first epoch.
+ */
 export function readEpochCheckpoint(disk: Disk, path: string): EpochEntry[] | null {
   const lines = readLines(disk, path);
   if (lines === null) return null;
@@ -103,8 +106,8 @@ export function writeNewFile(disk: Disk, path: string, text: string): void {
 }
 
 /**
- * Returns null if the file is missing. Catching the error saves an existence check for each of thousands of files that
- * nearly always exist.
+ * Reads a file as text, or returns null if it is missing. It catches the error instead of checking for existence first,
+ * which saves a system call for each of thousands of files.
  */
 function readText(disk: Disk, path: string): string | null {
   try {

@@ -6,7 +6,7 @@ import type { LogConfig } from './log-config.ts';
 import type { Segment } from './segment.ts';
 
 export type CleaningRange = {
-  /** Where the last cleaning ended. */
+  /** The offset at which the previous compaction pass ended. */
   readonly firstDirtyOffset: Offset;
   /** Base offset of the first segment that may not be cleaned. */
   readonly firstUncleanableOffset: Offset;

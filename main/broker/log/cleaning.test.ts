@@ -104,7 +104,7 @@ function cleanAll(log: PartitionLog, nowMs: number, cleanedTo: number | null = n
   }
 }
 
-describe.each(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', (seed) => {
+describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with seed %i', (seed) => {
   test('keeps the latest value of each key at its offset and removes aborted and superseded records', () => {
     const disk = newDisk();
     const log = open(disk);
@@ -202,7 +202,7 @@ test("a producer's last batch is kept as an empty batch, which preserves its seq
   ]);
 });
 
-test('neither the active segment nor what is above the last stable offset is cleaned', () => {
+test('does not compact the active segment or records above the last stable offset', () => {
   const log = open(newDisk());
   append(log, [record('1', startMs, 'a')]);
   append(log, [record('2', startMs, 'a')]);

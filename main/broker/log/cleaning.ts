@@ -24,7 +24,8 @@ import { OffsetMap } from './offset-map.ts';
 import type { Segment } from './segment.ts';
 
 /**
- * Yields the bytes read and written since the last yield, or a promise that the caller must wait for before resuming.
+ * A running compaction pass. It yields either the bytes read and written since the last yield, or a promise that the
+ * caller must await before resuming it.
  */
 export type CleaningPass = Generator<number | Promise<void>, number | null, undefined>;
 
@@ -181,7 +182,7 @@ class CleanerFilter implements RecordFilter {
     if (this.#discardsRecords) return false;
     if (batch.isControl || record.offset > this.#cleaning.map.latestOffset) return true;
     const key = record.key();
-    // Drop superseded records, and records without a key, which validation no longer admits to a compacted topic.
+    // Drop superseded records. Also drop records without a key, which a compacted topic rejects on append.
     if (key === null || record.offset < this.#cleaning.map.get(key)) return false;
     if (record.valueLength >= 0) return true;
     const horizonMs = batch.deleteHorizonMs;
@@ -245,8 +246,9 @@ export function groupBySize(segments: readonly Segment[], config: LogConfig, end
 type Piece = { readonly start: number; end: number };
 
 /**
- * Yields consecutive chunks of a segment. The caller must visit each chunk, which sets its end to a batch boundary,
- * before requesting the next. Throws RecordsError if the file ends in the middle of a batch.
+ * Yields consecutive chunks of a segment. The caller must visit a chunk's batches before requesting the next chunk,
+ * because the visit determines the batch boundary where the next one starts. Throws RecordsError if the file ends in
+ * the middle of a batch.
  */
 function* piecesOf(segment: Segment, start: number): Generator<Piece, void, undefined> {
   let position = start;

@@ -1,5 +1,5 @@
-// Deferred file writes: the index files of a new log, and `leader-epoch-checkpoint`, which must still be written before
-// the recovery point passes a new epoch.
+// Tests deferred file writes, which cover a new log's index files and `leader-epoch-checkpoint`. The checkpoint must
+// still be written before the recovery point passes a new epoch.
 
 import { expect, test } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
@@ -56,7 +56,7 @@ test('a clean shutdown writes the deferred files immediately', () => {
   expect(disk.list('/data/t-0').sort()).toEqual(expect.arrayContaining([...whole, 'leader-epoch-checkpoint']));
 });
 
-test('a flush and a clean shutdown both write the epochs that have records', () => {
+test('a flush and a clean shutdown both write leader-epoch-checkpoint for epochs that have records', () => {
   const { disk, clock, read } = newWorld();
   const log = openTestLog({ disk, clock });
   append(log, ['a'], {}, 1);
@@ -71,7 +71,7 @@ test('a flush and a clean shutdown both write the epochs that have records', () 
   ]);
 });
 
-test('recovery restores unwritten epochs from the batches', () => {
+test('recovery rebuilds leader epochs from the batches if the checkpoint was not written', () => {
   const { world, disk, clock } = newWorld();
   const log = openTestLog({ disk, clock });
   append(log, ['a'], {}, 1);

@@ -1,6 +1,6 @@
-// Defers the writes of small files and spreads them over several event-loop iterations. After a failover, thousands of
-// logs start a new leader epoch at once, and writing every checkpoint immediately would delay the new leaders. Recovery
-// rebuilds from the batches whatever a crash prevents from being written.
+// Defers writing leader-epoch-checkpoint and new index files, and spreads the writes over several event-loop
+// iterations. After a failover, thousands of logs start a new leader epoch at once, and writing every checkpoint
+// immediately would delay the new leaders. If a crash prevents a write, recovery rebuilds the file from the batches.
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
@@ -9,8 +9,8 @@ const delayMs = 1000;
 const writesPerIteration = 16;
 const pauseMs = 20;
 /**
- * This many new writers within one delay indicate a burst of new logs or leaders. The writes are then delayed again, to
- * leave the disk to that work.
+ * If this many writes are queued during one delay, many logs or leaders are being created at once. The writes are then
+ * delayed again, so that they do not compete with that work for the disk.
  */
 const burstSizeMin = 500;
 

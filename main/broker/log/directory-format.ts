@@ -10,7 +10,7 @@ export const bootstrapName = 'bootstrap.checkpoint';
 
 export type FormatOptions = MetaProperties & {
   readonly disk: Disk;
-  /** Supplies the date comment in meta.properties. */
+  /** The clock for the date comment in meta.properties. */
   readonly clock?: Clock;
   readonly path: string;
   /** The initial records of a new cluster, encoded as a metadata snapshot. */

@@ -8,8 +8,8 @@ const lockName = '.lock';
 const holderName = '.highwater-lock';
 
 /**
- * Takes a lock that records its holder, and keeps Kafka's empty `.lock` file open for Kafka's tools. Throws
- * LogDirectoryError if the directory is missing, in use or not writable.
+ * Acquires the directory's lock file, which records the holder's process, and keeps Kafka's empty `.lock` file open for
+ * Kafka's tools. Throws LogDirectoryError if the directory is missing, in use or not writable.
  */
 export function lockDirectory(options: {
   readonly disk: Disk;

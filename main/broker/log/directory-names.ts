@@ -28,7 +28,10 @@ export function parsePartitionDirectory(name: string): {
 }
 
 const fileNameCharactersMax = 255;
-/** The most digits that `parsePartitionDirectory` and Kafka's Integer.parseInt accept. */
+/**
+ * The maximum number of digits in a partition number that `parsePartitionDirectory` and Kafka's Integer.parseInt
+ * accept.
+ */
 const partitionDigitsMax = 10;
 
 /** Returns `topic-3.<32 hex digits>-future`, or null if that exceeds the file name limit, as in Kafka (KAFKA-4893). */

@@ -1,5 +1,5 @@
-// Tracks a log's recovery point: the offset below which all records, and the small files that they depend on, are
-// synced.
+// Tracks a log's recovery point: the offset below which all records are synced, together with partition.metadata and
+// leader-epoch-checkpoint.
 //
 // After an unclean shutdown, recovery trusts everything below the recovery point and validates the rest. A recovery
 // point that is too low only costs time. One that is too high would let torn batches be served as valid. It therefore
@@ -153,7 +153,8 @@ export class Durability {
   }
 
   /**
-   * False, and `onSynced` is not called, when batches went meanwhile: what was synced is not what is in the log now.
+   * Syncs the segments and the directory, then calls `onSynced` and returns true. Returns false without calling it if
+   * batches were removed or the log was closed during the sync, because the synced data may no longer match the log.
    */
   async #syncSegments(segments: readonly Segment[], onSynced: () => void): Promise<boolean> {
     const removals = this.#removalCount;

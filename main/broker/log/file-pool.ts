@@ -74,8 +74,8 @@ export class PooledFile {
   /** True if the file appeared in a directory listing, which saves an existence check before the first open. */
   #isSeen: boolean;
   /**
-   * The file needs a sync while these two counters differ. They start out different, because an earlier process may
-   * have left unsynced writes.
+   * The number of changes to the file. The file needs a sync while this differs from the count at the last sync. It
+   * starts at 1, because an earlier process may have left unsynced writes.
    */
   #changeCount = 1;
   #syncedChangeCount = 0;

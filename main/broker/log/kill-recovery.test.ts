@@ -51,7 +51,10 @@ const settingsOf = (seed: number) => ({
   'index.interval.bytes': '2000',
 });
 
-/** Runs a seeded workload until the kill. Returns the records that were acknowledged and not truncated later. */
+/**
+ * Runs a seeded workload until the simulated process kill. Returns the records that were acknowledged and not truncated
+ * later.
+ */
 function work(disk: Disk, seed: number): string[] {
   const random = seededRandom(seed, 'work');
   const acknowledged: string[] = [];
@@ -62,7 +65,7 @@ function work(disk: Disk, seed: number): string[] {
   try {
     for (let step = 0; step < 60; step++) {
       const dice = random.below(14);
-      // Writes the leader epoch checkpoint, which a timer does in a broker.
+      // Flush to write the leader epoch checkpoint. In a broker, a timer writes it.
       if (step % 7 === seed % 7) log.flush();
       if (dice === 0) log.assignEpoch(toLeaderEpoch(++epoch), log.logEndOffset);
       else if (dice === 1 && log.logEndOffset > 0) {
@@ -126,7 +129,7 @@ function stateOf(log: PartitionLog): unknown {
 }
 
 test.each(Array.from({ length: 150 }, (_, seed) => seed))(
-  'seed %i: a kill during any file operation loses no acknowledged record, and fast recovery matches full recovery',
+  'seed %i: fast recovery after a kill keeps every acknowledged record and matches full recovery',
   (seed) => {
     const settings = settingsOf(seed);
     const changesMax = 10 + seededRandom(seed, 'kill').below(190);
@@ -185,7 +188,7 @@ function countedDirectory(settings: Record<string, string> = {}) {
   return { world, open, readBytes: () => readBytes };
 }
 
-test('recovery reads little after a kill and everything after a power loss, and a flush makes the recovered records durable', () => {
+test('recovery reads only a fraction of the log after a kill, but all of it after a power loss', () => {
   const { world, open, readBytes } = countedDirectory();
   const value = 'v'.repeat(100_000);
   const first = open().createLog('t', toPartitionId(0), topicId);
@@ -202,7 +205,7 @@ test('recovery reads little after a kill and everything after a power loss, and 
   expect(readBytes()).toBeGreaterThan(3_000_000);
 });
 
-test('recovery after a kill skips rolled segments, and a flush makes them durable', () => {
+test('rolled segments that recovery skipped after a kill become durable with the next flush', () => {
   const { world, open, readBytes } = countedDirectory({ 'internal.segment.bytes': '1000000' });
   const first = open().createLog('t', toPartitionId(0), topicId);
   append(first, ['first']);

@@ -31,8 +31,8 @@ export class LeaderEpochs {
     const last = this.#entries.at(-1);
     if (last !== undefined && last.epoch === epoch && startOffset >= last.startOffset) return false;
     while (this.#isContradicted(epoch, startOffset)) this.#entries.pop();
-    // `concat` allocates the exact size. `push` and spread reserve 16 extra slots, which adds up with one array per
-    // partition.
+    // Use `concat`, which allocates exactly the needed size. `push` and spread reserve 16 extra slots, which wastes
+    // memory across thousands of partitions.
     this.#entries = this.#entries.concat({ epoch: toLeaderEpoch(epoch), startOffset: toOffset(startOffset) });
     return true;
   }

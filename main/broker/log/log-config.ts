@@ -5,7 +5,7 @@ import { AssertionFailure } from '../../core/assert.ts';
 import type { CompressionType } from '../../wire/records/compression-type.ts';
 
 export type TimestampType = 'CreateTime' | 'LogAppendTime';
-/** `compression.type`; Kafka's `uncompressed` is `none` here, as in main/wire/records. */
+/** The value of `compression.type`. Kafka's `uncompressed` is called `none` here, as in main/wire/records. */
 export type CompressionTarget = CompressionType | 'producer';
 
 export type LogConfig = {
@@ -14,9 +14,9 @@ export type LogConfig = {
   readonly segmentJitterMs: number;
   readonly segmentIndexBytes: number;
   readonly indexIntervalBytes: number;
-  /** -1 for no limit. */
+  /** The size limit for retention, or -1 for no limit. */
   readonly retentionBytes: number;
-  /** -1 for no limit. */
+  /** The time limit for retention, or -1 for no limit. */
   readonly retentionMs: number;
   readonly fileDeleteDelayMs: number;
   readonly flushMessages: number;
@@ -38,7 +38,7 @@ export type LogConfig = {
   readonly messageTimestampAfterMaxMs: number;
   readonly minInsyncReplicas: number;
   readonly uncleanLeaderElectionEnable: boolean;
-  // This setting and the next are broker settings, not topic settings.
+  // `producer.id.expiration.ms`. This and the following field come from broker settings, not topic settings.
   readonly producerIdExpirationMs: number;
   readonly transactionPartitionVerificationEnable: boolean;
 };

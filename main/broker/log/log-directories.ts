@@ -103,8 +103,8 @@ export class LogDirectories {
   }
 
   /**
-   * Whether a missing log that is assigned to `directoryId` may be created. False if the log may be in a failed
-   * directory, because an empty replacement would pose as the replica that holds the data.
+   * Whether a log that is assigned to `directoryId` but was not found may be created. False if it may be in a failed
+   * directory, because an empty new log would be mistaken for the replica that holds the data.
    */
   mayCreate(directoryId: string | null): boolean {
     if (this.#offline.length === 0 || directoryId === null || directoryId.startsWith(reservedIdPrefix)) return true;
@@ -262,9 +262,9 @@ export class LogDirectories {
   }
 
   /**
-   * Throws if two directories hold the same partition with the same topic id, because only the user can decide which to
-   * keep. Different topic ids are allowed: one topic was deleted while its directory was offline, and the metadata will
-   * identify it as a stray.
+   * Throws if two directories hold the same partition with the same topic id, because only the user can decide which
+   * copy to keep. Different topic ids are allowed. They mean that a topic was deleted while its directory was offline,
+   * and its log will be identified as a stray.
    */
   #rejectDuplicateLogs(): void {
     const known = new Map<string, { readonly path: string; readonly topicId: TopicId | null }>();

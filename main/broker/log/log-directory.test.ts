@@ -70,7 +70,7 @@ test('open rejects a locked directory until its holder closes it', () => {
   open(disk).close(1);
 });
 
-test('a clean shutdown records the broker epoch in a marker that the next start consumes', () => {
+test('a clean shutdown stores the broker epoch in .kafka_cleanshutdown, which the next start reads and deletes', () => {
   const disk = newDisk();
   format(disk);
   expect(open(disk)).toMatchObject({ hadCleanShutdown: false, previousBrokerEpoch: null });
@@ -148,7 +148,7 @@ test('a deleted partition is renamed immediately and removed after the delay, ev
   expect(marked()).toEqual([]);
 });
 
-test('a recreated topic inherits no checkpoint entries from its predecessor', () => {
+test('a recreated topic inherits no checkpoint entries from the deleted topic of the same name', () => {
   const world = new SimulatedWorld({ seed: 6 });
   let { disk } = world.runtimeFor(3);
   format(disk);
@@ -369,7 +369,7 @@ test('an empty log with a torn partition.metadata still opens after a clean shut
   expect(directory.createLog('t', toPartitionId(0), topicId).topicId).toBe(topicId);
 });
 
-test('settle advances the recovery point of every log to its end', async () => {
+test('settle() syncs every log and advances its recovery point to the log end offset', async () => {
   const world = new SimulatedWorld({ seed: 9 });
   const { disk } = world.runtimeFor(3);
   format(disk);
@@ -414,7 +414,7 @@ test('topics that differ only in case get separate directories on a case-insensi
   expect(open(world.runtimeFor(3).disk).logs.size).toBe(3);
 });
 
-test('a promoted future log gets a padded name if a topic that differs only in case exists', () => {
+test('a promoted future log gets a zero-padded directory name if its name collides by case with another topic', () => {
   const world = new SimulatedWorld({ seed: 22 });
   const partition = toPartitionId(0);
   world.disk(3).ignoresCase = true;

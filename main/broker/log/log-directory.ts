@@ -63,7 +63,7 @@ export type LogDirectoryOptions = {
   readonly random: Random;
   readonly path: string;
   readonly nodeId: number;
-  /** Null accepts the cluster id in meta.properties. */
+  /** The expected cluster id, or null to accept the one in meta.properties. */
   readonly clusterId: string | null;
   readonly configFor: (topic: string) => LogConfig;
   readonly tailCacheBytesMax?: number;
@@ -294,7 +294,7 @@ export class LogDirectory {
     return this.#environment;
   }
 
-  /** Renames the directory to `…-delete`; maintain() removes it after file.delete.delay.ms. */
+  /** Deletes a log by renaming its directory to `…-delete`. `maintain` removes the files after file.delete.delay.ms. */
   deleteLog(topic: string, partition: PartitionId): void {
     const log = this.getLog(topic, partition);
     if (log === null) return;
@@ -324,7 +324,7 @@ export class LogDirectory {
   }
 
   #everyLog(): PartitionLog[] {
-    // V8 has a fast path for spreading a single iterator, but not for several in one literal.
+    // Use `concat`, because V8 is fast at spreading one iterator into an array literal but slow with several.
     return [...this.#logs.values()].concat([...this.#futures.values()]);
   }
 
@@ -334,8 +334,8 @@ export class LogDirectory {
   }
 
   /**
-   * Called every `replica.high.watermark.checkpoint.interval.ms`. Rejects with DiskError, as do the other checkpoint
-   * methods.
+   * Writes the high watermark checkpoint. Called every `replica.high.watermark.checkpoint.interval.ms`. Rejects with
+   * DiskError, as do the other checkpoint methods.
    */
   checkpointHighWatermarks(): Promise<void> {
     return this.#highWatermarkFile.write();
@@ -518,7 +518,9 @@ export class LogDirectory {
     return [this.#highWatermarkFile, this.#recoveryPointFile, this.#logStartFile, this.#cleanedToFile];
   }
 
-  /** `offsetOf` returns null for a log that needs no entry. */
+  /**
+   * Creates an offset checkpoint file for this directory's logs. `offsetOf` returns null for a log that needs no entry.
+   */
   #checkpoint(name: string, offsetOf: (log: PartitionLog) => number | null): OffsetCheckpoint<PartitionLog> {
     const logs = (): PartitionLog[] => this.#everyLog();
     return new OffsetCheckpoint({ disk: this.#options.disk, directory: this.path, name, logs, offsetOf });

@@ -25,7 +25,7 @@ export type PartitionLogOptions = {
   readonly isThere?: boolean;
   readonly topic: string;
   readonly partition: PartitionId;
-  /** Null accepts the id in partition.metadata. */
+  /** The expected topic id, or null to accept the one in partition.metadata. */
   readonly topicId: TopicId | null;
   readonly config: LogConfig;
   readonly recoveryPoint: Offset;
@@ -34,8 +34,8 @@ export type PartitionLogOptions = {
   /** True if the machine has not lost power since an unclean shutdown, so every completed write is intact. */
   readonly hasKeptPower?: boolean;
   /**
-   * Caches follower appends too. Set for the metadata log, which followers read immediately. Other logs are normally
-   * read only on the leader.
+   * Whether the tail cache also stores follower appends. Set for the metadata log, which followers read immediately.
+   * Other logs are normally read only on the leader.
    */
   readonly isReadWhileFollowing?: boolean;
   /**

@@ -15,7 +15,10 @@ export type AppendAsLeaderOptions = {
   readonly leaderEpoch: LeaderEpoch;
   readonly origin: AppendOrigin;
   readonly verificationGuard?: VerificationGuard | null;
-  /** From WriteTxnMarkers. Version 2 requires a producer epoch above the last one seen (KIP-890). */
+  /**
+   * The transaction version from WriteTxnMarkers. Version 2 requires a producer epoch above the last one seen
+   * (KIP-890).
+   */
   readonly transactionVersion?: number;
 };
 
@@ -23,7 +26,7 @@ export type AppendResult = {
   readonly firstOffset: Offset;
   readonly lastOffset: Offset;
   readonly maxTimestamp: number;
-  /** -1 if the topic uses CreateTime. */
+  /** The append time written into the batches, or -1 if the topic uses CreateTime. */
   readonly logAppendTimeMs: number;
   readonly logStartOffset: Offset;
   readonly recordCount: number;
@@ -64,7 +67,7 @@ export type EpochEndOffset = { readonly epoch: LeaderEpoch; readonly endOffset: 
 export type TimestampQuery = number | 'earliest' | 'latest' | 'max-timestamp' | 'earliest-local';
 
 export type TimestampAndOffset = {
-  /** -1 for the earliest and latest offset queries. */
+  /** The record's timestamp, or -1 for the earliest and latest offset queries. */
   readonly timestamp: number;
   readonly offset: Offset;
   readonly leaderEpoch: LeaderEpoch | null;
@@ -74,11 +77,11 @@ export type TimestampAndOffset = {
 export type ActiveProducer = {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** -1 if there is none. */
+  /** The producer's last sequence number, or -1 if it has none. */
   readonly lastSequence: number;
   readonly lastTimestamp: number;
   readonly coordinatorEpoch: number;
-  /** -1 if no transaction is open. */
+  /** The first offset of the producer's open transaction, or -1 if none is open. */
   readonly currentTxnStartOffset: number;
 };
 

@@ -14,7 +14,7 @@ export type MetaProperties = {
   readonly directoryId: string;
 };
 
-/** Returns null if the directory is not formatted. */
+/** Reads meta.properties, or returns null if the directory is not formatted. */
 export function readMetaProperties(disk: Disk, directory: string): MetaProperties | null {
   const path = joinPath(directory, metaPropertiesName);
   if (!disk.exists(path)) return null;
@@ -33,7 +33,7 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
   return { clusterId, nodeId, directoryId: properties.get('directory.id') ?? '' };
 }
 
-/** `wallMs` is the date in the header comment. Null omits the date. */
+/** Writes meta.properties. `wallMs` is the date for the header comment, or null to omit the date. */
 export function writeMetaProperties(disk: Disk, directory: string, meta: MetaProperties, wallMs: number | null): void {
   const lines = [
     '#',

@@ -44,7 +44,8 @@ test('writeNow supersedes a background write in progress', async () => {
   world.disk(node).syncDelayMs = 1500;
   const renewal = checkpoint.write();
   expect(checkpoint.mayContain('t-0')).toBe(true);
-  // Simulate a truncation. If the background write won, recovery would trust torn records after a crash.
+  // Simulate a truncation, which lowers the offset. If the older background write replaced this file later, recovery
+  // would trust torn records after a crash.
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 3 };
   checkpoint.writeNow();
   await world.runFor(5000);

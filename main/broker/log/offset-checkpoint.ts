@@ -9,7 +9,7 @@ import type { Disk } from '../../runtime/runtime.ts';
 import { DamagedCheckpoint, offsetCheckpointText, readOffsetCheckpoint } from './checkpoints.ts';
 import { joinPath } from './segment-names.ts';
 
-/** `name` has the form `topic-3`. */
+/** Identifies a log in a checkpoint file. `name` has the form `topic-3`. */
 export type NamedLog = { readonly name: string; readonly topic: string; readonly partition: number };
 
 type OffsetCheckpointOptions<Log> = {
@@ -32,8 +32,8 @@ export class OffsetCheckpoint<Log extends NamedLog> {
   /** The names of the logs that may have an entry in the file. */
   #named: ReadonlySet<string> = new Set();
   /**
-   * Identifies the background write in progress. A write that no longer finds its own token here was superseded and
-   * must not replace the file.
+   * A token for the background write in progress. If the token has been replaced when the write finishes, the write was
+   * superseded and must not replace the file.
    */
   #activeWrite: object | null = null;
 

@@ -2,8 +2,8 @@
 // at the last fully mapped batch, and a later pass continues from there.
 
 /**
- * Smaller than Kafka's log.cleaner.dedupe.buffer.size, which holds about five million keys, because logs on a laptop
- * have fewer.
+ * The default memory limit of the offset map. It is below Kafka's log.cleaner.dedupe.buffer.size, which holds about
+ * five million keys, because logs on a laptop have fewer keys.
  */
 export const offsetMapBytesMaxDefault = 32 * 1024 * 1024;
 /** The approximate memory per entry, excluding its key. */
@@ -33,7 +33,7 @@ export class OffsetMap {
     return true;
   }
 
-  /** Returns -1 if the key is not in the map. */
+  /** Returns the key's latest offset, or -1 if the key is not in the map. */
   get(key: Buffer): number {
     return this.#offsets.get(key.toString('latin1')) ?? -1;
   }

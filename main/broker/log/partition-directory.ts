@@ -1,10 +1,10 @@
-// Manages a partition directory apart from its segments: partition.metadata, leader-epoch-checkpoint and delayed file
-// removals.
+// Manages the files of a partition directory other than its segments: partition.metadata, leader-epoch-checkpoint and
+// files awaiting delayed removal.
 //
-// Unlike Kafka, it writes these files without a sync, so that creating or electing thousands of partitions does not
-// block on the disk. It tracks which files and directory entries are unsynced, and Durability syncs them before it
-// advances the recovery point. Otherwise a power loss could keep records whose epochs or segment file names are lost.
-// The topic id is needed even earlier (see `syncTopicId`).
+// Unlike Kafka, it writes partition.metadata and leader-epoch-checkpoint without a sync, so that creating or electing
+// thousands of partitions does not block on the disk. It tracks which files and directory entries are unsynced, and
+// Durability syncs them before it advances the recovery point. Otherwise a power loss could keep records whose epochs
+// or segment file names are lost. The topic id must be durable even earlier (see `syncTopicId`).
 
 import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -35,7 +35,7 @@ const smallFiles = [partitionMetadataName, epochCheckpointName] as const;
 
 type SmallFile = (typeof smallFiles)[number];
 
-/** A shared empty array. These lists are empty for most logs. */
+/** A shared empty array, which saves memory because most logs have nothing in the lists that use it. */
 const none: readonly never[] = [];
 
 /** Receives the errors of background work. */
@@ -51,9 +51,12 @@ export class PartitionDirectory implements DeferredWriter {
   readonly #deferredWrites: DeferredWrites;
   readonly #topicIds: TopicIdFile | null;
   readonly #owner: FailureListener;
-  /** Numbers the changes, because a sync covers only those made before it started. */
+  /** A counter that numbers the changes to this directory. A sync covers only the changes made before it started. */
   #changeCount = 0;
-  /** For each small file, the number of its latest unsynced change, or 0 if it is synced. */
+  /**
+   * For partition.metadata and leader-epoch-checkpoint, the number of the file's latest unsynced change, or 0 if it is
+   * synced.
+   */
   readonly #unsyncedFiles: Record<SmallFile, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
   #isTopicIdUnsynced = false;
   /** The number of the latest unsynced change to the directory's entries, or null if they are synced. */
@@ -66,7 +69,7 @@ export class PartitionDirectory implements DeferredWriter {
   #lacksEpochFile = false;
   #incomplete: DeferredFiles | null = null;
   #removals: readonly Removal[] = none;
-  /** The small files that existed when the log was opened. */
+  /** Which of partition.metadata and leader-epoch-checkpoint existed when the log was opened. */
   #found: readonly SmallFile[] = none;
 
   constructor({ environment, directory: path, isThere }: PartitionLogOptions, owner: FailureListener) {
@@ -82,8 +85,9 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Marks the existing small files as unsynced, so that the next flush includes them. Needed after a crash, and for an
-   * empty log, whose small files a clean shutdown does not sync.
+   * Marks partition.metadata and leader-epoch-checkpoint as unsynced if they exist, so that the next flush includes
+   * them. This is needed after a crash, and for an empty log, because a clean shutdown does not sync an empty log's
+   * files.
    */
   noteUnsyncedFiles(): void {
     for (const name of this.#found) this.#unsyncedFiles[name] = ++this.#changeCount;
@@ -152,8 +156,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   writeEpochs(entries: readonly EpochEntry[]): void {
-    // Write the first entries in place. An empty file has nothing to lose, and a rename over it would make the file
-    // system flush immediately.
+    // Write the first entries in place instead of by rename. An empty file has nothing to lose, and a rename over it
+    // would make the file system flush immediately.
     const isFirst = this.#storedEpochs?.length === 0;
     this.#deferredEpochs = null;
     this.#lacksEpochFile = false;

@@ -110,7 +110,7 @@ describe('reading', () => {
 });
 
 describe('truncating', () => {
-  test('removes the batches from the offset on, in any segment, and appends continue there', () => {
+  test('removes all batches from the truncation offset on, and later appends continue at that offset', () => {
     for (const offset of [0, 1, 17, 40, 77]) {
       const disk = newDisk();
       const log = openTestLog({ disk, settings: smallSegments });
@@ -130,7 +130,7 @@ describe('truncating', () => {
     }
   });
 
-  test('to the log end removes only epochs without records', () => {
+  test('at the log end offset removes only leader epochs that have no records', () => {
     const log = openTestLog({ disk: newDisk() });
     append(log, ['a'], {}, 3);
     log.assignEpoch(toLeaderEpoch(5), toOffset(1));
@@ -138,7 +138,7 @@ describe('truncating', () => {
     expect(log.latestEpoch).toBe(3);
   });
 
-  test('fully restarts the log at the given offset, also after reopening', () => {
+  test('the whole log restarts it at the given offset, which survives reopening', () => {
     const disk = newDisk();
     const log = openTestLog({ disk, settings: smallSegments });
     fill(log, 30);
@@ -195,7 +195,7 @@ describe('appendAsFollower', () => {
 });
 
 describe('retention', () => {
-  test('by time deletes whole segments and removes their files after file.delete.delay.ms', () => {
+  test('deletes whole segments older than retention.ms, and removes their files after file.delete.delay.ms', () => {
     const clock = movableClock(startMs);
     const disk = newDisk();
     const settings = { ...smallSegments, 'retention.ms': '1000', 'file.delete.delay.ms': '500' };
@@ -226,7 +226,7 @@ describe('retention', () => {
     expect(append(log, ['c']).firstOffset).toBe(2);
   });
 
-  test('by size keeps at least retention.bytes and never deletes above the high watermark', () => {
+  test('keeps at least retention.bytes and never deletes records above the high watermark', () => {
     const settings = { ...smallSegments, 'retention.ms': '-1', 'retention.bytes': '1500' };
     const log = openTestLog({ disk: newDisk(), settings });
     fill(log, 40);
@@ -332,7 +332,7 @@ describe('reopening a log', () => {
     expect(synced).toEqual(['.log', '.log', '.index', '.timeindex']);
   });
 
-  test('takes the epochs from the batches, not from a newer checkpoint, after an unclean shutdown', () => {
+  test('after an unclean shutdown rebuilds the leader epochs from the batches instead of trusting the checkpoint', () => {
     const disk = newDisk();
     const log = openTestLog({ disk });
     append(log, ['a'], {}, 1);
@@ -362,7 +362,7 @@ describe('reopening a log', () => {
   });
 
   test.each(Array.from({ length: 25 }, (_, seed) => seed))(
-    'seed %i: keeps all flushed records after a power loss, followed only by records once written at those offsets',
+    'seed %i: a power loss keeps all flushed records and never leaves a record that was not written at its offset',
     (seed) => {
       const world = new SimulatedWorld({ seed });
       const random = seededRandom(seed, 'script');
@@ -539,7 +539,7 @@ describe('damaged files', () => {
     }
   });
 
-  test('a read returns the batches before the damage, then fails with CORRUPT_MESSAGE naming the file and the fix', () => {
+  test('a read returns the batches before a corrupted one, then fails with CORRUPT_MESSAGE', () => {
     const disk = newDisk();
     const first = openTestLog({ disk, settings: smallSegments });
     const expected = fill(first, 30);

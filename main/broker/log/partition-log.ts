@@ -106,7 +106,8 @@ export class PartitionLog implements FailureListener {
     this.#onRecoveryPointLowered = options.onRecoveryPointLowered ?? (() => undefined);
     this.#tail = environment.tailCache.newTail(options.isReadWhileFollowing);
     this.#directory = new PartitionDirectory(options, this);
-    // The small files may be torn if the log was never flushed. Even a clean close does not sync them for an empty log.
+    // partition.metadata and leader-epoch-checkpoint may be torn if the log was never flushed. Even a clean close does
+    // not sync them for an empty log.
     const mayBeTorn = options.recoveryPoint === 0;
     this.#topicId = this.#directory.openTopicId(this.name, options.topicId, mayBeTorn);
     const { epochs, isMissing, isDamaged } = this.#directory.loadEpochs();
@@ -152,8 +153,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Sets the topic id of a log that lost partition.metadata in a power loss, and rewrites the file. Otherwise a start
-   * after the next flush would reject the torn file.
+   * Sets the topic id of a log whose partition.metadata was lost or torn in a power loss, and rewrites the file.
+   * Without the rewrite, the broker would reject the torn file at its first start after the next flush.
    */
   adoptTopicId(topicId: TopicId): void {
     this.#topicId ??= this.#directory.openTopicId(this.name, topicId, true);
@@ -366,8 +367,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Syncs the small files before the recovery point first rises above 0. From then on, a start assumes that
-   * partition.metadata is intact.
+   * Syncs partition.metadata and leader-epoch-checkpoint before the recovery point first rises above 0. From then on,
+   * startup assumes that partition.metadata is intact.
    */
   #syncFirstFiles(): void {
     if (this.recoveryPoint === 0 && this.#directory.isUnsynced) this.#directory.syncNow();
@@ -469,8 +470,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * The entry for log-start-offset-checkpoint. Null if the first segment's base offset already implies the log start
-   * offset.
+   * The value to store in log-start-offset-checkpoint, or null if no entry is needed because the first segment's base
+   * offset implies the log start offset.
    */
   get logStartOffsetToCheckpoint(): Offset | null {
     return this.#logStartOffset > this.#segments.first.baseOffset ? this.#logStartOffset : null;
@@ -495,8 +496,8 @@ export class PartitionLog implements FailureListener {
       lastRecordOf: (producerId) => this.#producers.state.lastRecordOf(producerId),
       createCleaned: (baseOffset) => this.#lifecycle.createCleaned(baseOffset),
       replace: (cleaned, sources) => {
-        // Evict the compacted range from the tail cache. Its aborted transactions may no longer be indexed, so
-        // consumers would treat their cached records as committed.
+        // Evict the compacted range from the tail cache. Compaction may have removed aborted transactions from the
+        // index, and consumers would then treat their cached records as committed.
         this.#tail.dropBefore(this.#segments.active.baseOffset);
         return this.#lifecycle.replace(cleaned, sources);
       },
@@ -537,8 +538,9 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Takes over the in-memory producer state of `former`, which is this log before its directory was renamed. A snapshot
-   * holds only each producer's last batch, but the leader must still recognize retries of the earlier ones.
+   * Takes over the in-memory producer state of `former`, the PartitionLog that had these files before the directory was
+   * renamed. A producer snapshot holds only each producer's last batch, but the leader must also recognize retries of
+   * earlier batches.
    */
   adoptProducers(former: PartitionLog): void {
     assert(
@@ -623,7 +625,7 @@ export class PartitionLog implements FailureListener {
 
   /**
    * Writes validated batches to the active segment, and only then updates the tail cache, the log end offset and the
-   * producer state. If the segment write fails, none of them describes the missing batches.
+   * producer state. If the write fails, the in-memory state therefore never refers to the missing batches.
    */
   #write(validated: ValidatedAppend, changes: ProducerChanges, isFollowing: boolean): void {
     const { records, lastOffset } = validated;

@@ -1,5 +1,5 @@
-// After a power loss, a log must hold a gapless prefix of one history, whichever pages and directory entries reached
-// the disk.
+// Tests that a log has no gaps and no stale batches after a power loss, no matter which pages and directory entries
+// reached the disk.
 
 import { describe, expect, test } from 'vitest';
 import { present } from '../../core/assert.ts';
@@ -51,7 +51,7 @@ const seeds = Array.from({ length: 100 }, (_, seed) => seed);
 describe.each([
   { stop: 'without a stop', isKilled: false },
   { stop: 'with a kill in between', isKilled: true },
-])('$stop', ({ isKilled }) => {
+])('a power loss $stop', ({ isKilled }) => {
   test('a truncated batch never reappears before the batches that replaced it', () => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed);
@@ -66,7 +66,7 @@ describe.each([
     }
   });
 
-  test('recovery drops all segments after one that lost its end', () => {
+  test('recovery drops all segments after one that lost its last batches', () => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
       let log = open();
@@ -79,7 +79,7 @@ describe.each([
     }
   });
 
-  test.each([1, 2, 3])('the segments after a truncation at offset %i never reappear behind a gap', (cut) => {
+  test.each([1, 2, 3])('segments removed by a truncation at offset %i never reappear after a gap', (cut) => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
       let log = open();
@@ -135,7 +135,7 @@ test('recovery does not mistake compaction gaps in an unflushed segment for lost
   expect(contents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);
 });
 
-test('a flush removes the unsynced marker files', () => {
+test('a flush removes the marker files for unsynced rolls and truncations', () => {
   const { world, open, write } = machine(0, twoPagesPerSegment);
   const log = open();
   write(log, 'a', 6);

@@ -17,7 +17,7 @@ import type { RecordBatch } from '../../wire/records/record-batch.ts';
 export const retainedBatchesMax = 5;
 const sequenceMax = 0x7fff_ffff;
 const producerEpochMax = 0x7fff;
-/** The transaction version used for data batches. Only markers have a real one. */
+/** The placeholder transaction version for data batches. Only transaction markers carry a transaction version. */
 const noTransactionVersion = -1;
 
 export type BatchMetadata = {
@@ -33,7 +33,7 @@ export type ProducerEntry = {
   producerEpoch: number;
   coordinatorEpoch: number;
   lastTimestamp: number;
-  /** -1 if no transaction is open. */
+  /** The first offset of the producer's open transaction, or -1 if none is open. */
   currentTxnFirstOffset: number;
   /** The most recent batches of the current producer epoch, oldest first. */
   batches: BatchMetadata[];
@@ -81,12 +81,15 @@ export type CompletedTransaction = {
   readonly isAborted: boolean;
 };
 
-/** Replicated and replayed batches skip the sequence and epoch checks, because a leader has already accepted them. */
+/**
+ * Where a batch comes from. Replicated and replayed batches skip the sequence and epoch checks, because a leader has
+ * already accepted them.
+ */
 export type ProducerOrigin = AppendOrigin | 'replication';
 
 export type ProducerCheckOptions = {
   readonly origin: ProducerOrigin;
-  /** Used in error messages. */
+  /** The partition's name, for error messages. */
   readonly partitionName: string;
   readonly transactionVersion: number;
 };

@@ -101,8 +101,8 @@ export class ProducerSnapshots {
   }
 
   /**
-   * Deletes the snapshots that match no segment's base offset, except the newest one if it is beyond the last base
-   * offset.
+   * Deletes the snapshots whose offset is not the base offset of a segment. The newest snapshot is kept if it is beyond
+   * the last segment's base offset.
    */
   removeStray(segmentBaseOffsets: readonly number[]): void {
     const bases = new Set(segmentBaseOffsets);

@@ -44,7 +44,7 @@ export type RecoveryOptions = {
   readonly hasKeptPower?: boolean;
 };
 
-/** The state read from the partition's small files before recovery starts. */
+/** The state that is known before recovery starts, including the epochs loaded from leader-epoch-checkpoint. */
 export type PreloadedLogState = {
   /** The partition's name, for error messages. */
   readonly name: string;
@@ -108,7 +108,8 @@ class Recovery {
     const { hadCleanShutdown, logStartOffset } = this.#options;
     const { epochs } = this.#found;
     const checkpointed = epochs.entries.slice();
-    // Needed before loading, because a segment without an index is recovered while it is loaded.
+    // Discard the uncertain epochs before loading the segments, because loading already recovers any segment that has
+    // no index.
     this.#forgetUncertainEpochs();
     if (hadCleanShutdown) this.#marks.clear();
     this.#loadSegments(this.#names);
@@ -187,8 +188,8 @@ class Recovery {
     }
     return names.filter((name) => {
       if (!name.endsWith(swapSuffix)) return false;
-      // A `.swap` file at or after the first `.cleaned` file belongs to an operation that never finished, such as a
-      // Kafka segment split.
+      // A `.swap` file whose offset is at or after that of the first `.cleaned` file belongs to an unfinished
+      // operation, such as a segment split by Kafka.
       const isFinished = (offsetInName(name) ?? 0) < firstCleaned;
       if (!isFinished) this.#remove(name);
       return isFinished;
@@ -287,8 +288,8 @@ class Recovery {
   }
 
   /**
-   * Whether `segment` lost whole batches at its end. An offset gap alone is no proof, because compaction also leaves
-   * gaps, so this checks the roll markers.
+   * Whether `segment` lost its last batches. An offset gap before `next` does not prove that, because compaction also
+   * leaves gaps, so this checks the marker files of unsynced rolls.
    */
   #hasLostEnd(segment: Segment, next: Segment | undefined): boolean {
     if (next === undefined) return false;
@@ -296,9 +297,9 @@ class Recovery {
   }
 
   /**
-   * Skips rolled segments if the machine has not lost power, and returns the index of the first segment that must be
-   * read. The producer snapshot at a segment's end proves that its indexes are complete: a roll writes the snapshot
-   * after the indexes, and recovery deletes it before changing them.
+   * Returns the index of the first segment that recovery must read. If the machine has not lost power, a rolled segment
+   * can be skipped when a producer snapshot exists at its end offset. That snapshot proves that the segment's indexes
+   * are complete, because a roll writes it after the indexes and recovery deletes it before changing them.
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
@@ -373,8 +374,8 @@ class Recovery {
   }
 
   /**
-   * The log end offset, or null if there are no segments. Segments that all end before the log start offset are
-   * deleted, which also gives null.
+   * Returns the log end offset, or null if there are no segments. If all segments end before the log start offset, they
+   * are deleted and the result is null too.
    */
   #endOfSegments(): Offset | null {
     const { logStartOffset } = this.#options;
@@ -433,7 +434,8 @@ export function rebuildProducers(options: RebuildOptions): void {
   const last = segments.at(-1);
   const snapshotAt = [segments.at(-2)?.baseOffset, last?.baseOffset].filter((offset) => offset !== undefined);
   if (producers.latestOffset === null && options.hadCleanShutdown) {
-    // As in Kafka, a cleanly closed log without snapshots is assumed to have no producers, which avoids a full scan.
+    // As in Kafka, assume that a cleanly closed log without producer snapshots has no producers. This avoids a full
+    // scan.
     for (const offset of [...snapshotAt, logEndOffset]) {
       producers.mapEndOffset = offset;
       producers.take({ syncNow: false });
@@ -469,8 +471,8 @@ function replayProducers(segment: Segment, producers: ProducerSnapshots, logEndO
       return true;
     });
   } catch (error) {
-    // Batches are not validated after a clean shutdown. Malformed ones are unreadable for consumers too, so the replay
-    // of this segment stops there.
+    // Stop replaying this segment at a malformed batch, which consumers cannot read either. Such a batch can be present
+    // because recovery validates nothing after a clean shutdown.
     if (!(error instanceof RecordsError)) throw error;
   }
 }

@@ -96,9 +96,9 @@ export class SegmentLifecycle {
   }
 
   /**
-   * Swaps a compacted segment in for its sources, in Kafka's order: rename `.cleaned` to `.swap`, delete the sources,
-   * then drop the suffix. Recovery undoes the swap after a crash before the first rename, and completes it after a
-   * later one. Resolves once the renames are synced.
+   * Replaces the source segments with the compacted one, in Kafka's order: rename `.cleaned` to `.swap`, delete the
+   * sources, then drop the `.swap` suffix. After a crash, recovery completes the swap if the first rename happened, and
+   * otherwise undoes it. Resolves once the renames are synced.
    */
   replace(cleaned: Segment, sources: readonly Segment[]): Promise<void> {
     const { segments, directory, producers, marks } = this.#options;

@@ -44,7 +44,7 @@ export class SegmentList {
     return this.#segments.map((segment) => ({
       baseOffset: segment.baseOffset,
       sizeBytes: segment.sizeBytes,
-      // A getter, because the lookup may have to open the time index.
+      // Use a getter to compute the timestamp lazily, because it may require opening the time index.
       get largestTimestamp() {
         return segment.largestTimestamp;
       },

@@ -20,8 +20,8 @@ export type SegmentRecoveryOptions = {
 };
 
 /**
- * Whether a rolled segment ends with a complete batch whose epoch matches the checkpoint. Without a power loss the
- * checkpoint is always complete, so it then has all earlier epochs too.
+ * Whether a rolled segment ends with a complete batch whose leader epoch matches the checkpoint. If it does and the
+ * machine has not lost power, the checkpoint also has all earlier epochs.
  */
 export function endMatchesEpochCheckpoint(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
   let isNamed = false;
@@ -46,7 +46,8 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOption
     if (lastOffset < nextOffset || !segment.canHold(lastOffset)) {
       throw corruptRecord(`a batch ends at offset ${lastOffset}, expected ${nextOffset} or higher`);
     }
-    // A power loss can restore truncated batches after the ones that replaced them. Their lower epoch identifies them.
+    // Check that leader epochs never decrease. A power loss can bring back truncated batches behind the newer batches
+    // that replaced them, and only their lower epoch reveals that.
     const epoch = batch.partitionLeaderEpoch;
     if (epoch >= 0 && epoch < leaderEpoch)
       throw corruptRecord(`a batch of epoch ${epoch} follows epoch ${leaderEpoch}`);

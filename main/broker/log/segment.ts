@@ -50,7 +50,7 @@ export type SegmentOptions = {
   readonly directory: string;
   readonly baseOffset: Offset;
   readonly config: LogConfig;
-  /** `.swap` or `.cleaned`, appended to each file name. */
+  /** A suffix for each of the segment's file names: `.swap` or `.cleaned`. */
   readonly suffix?: string;
   /** The directory listing, if known, which saves an existence check per file. */
   readonly names?: ReadonlySet<string> | undefined;
@@ -85,7 +85,9 @@ export class Segment {
   #isUnsealed = false;
   #isPreallocated = false;
   #lacksIndexFiles = false;
-  /** The segment has unsynced changes while these two counters differ. */
+  /**
+   * The number of changes to the segment. The segment needs a sync while this differs from the count at the last sync.
+   */
   #changeCount = 0;
   #syncedChangeCount = 0;
 
@@ -205,7 +207,7 @@ export class Segment {
     let found: { position: number; sizeBytes: number; baseOffset: number } | null = null;
     this.#walk(offset, (header, position) => {
       if (header.lastOffset < offset) return true;
-      // For old message formats this is the last offset, the only one that the header holds.
+      // In old message formats the header holds only the batch's last offset, so `baseOffset` is that offset.
       found = { position, sizeBytes: header.sizeInBytes, baseOffset: header.lastOffset - header.lastOffsetDelta };
       return false;
     });

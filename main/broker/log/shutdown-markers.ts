@@ -1,10 +1,11 @@
-// Determines how the previous process on a log directory ended, and so how much recovery can trust:
+// Uses two marker files to determine how the previous process on a log directory ended, and therefore which data
+// recovery can trust:
 // - After a clean shutdown, all data is synced.
 // - After a kill without a power loss, every completed write is intact, because it is still in the page cache.
 // - Otherwise, only the data below the recovery points can be trusted.
 //
-// Both marker files grant trust, so losing one only causes a more thorough recovery. A stale marker is dangerous: it
-// would make recovery skip torn data.
+// A lost marker only causes a more thorough recovery. A stale marker is dangerous, because it would make recovery skip
+// torn data.
 
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
@@ -33,8 +34,8 @@ export class ShutdownMarkers {
   }
 
   /**
-   * Writes the power marker. Call it only after all logs are open, so that the next start repeats an interrupted full
-   * recovery.
+   * Writes the marker that lets the next start detect whether the machine lost power. Call it only after all logs are
+   * open, so that an interrupted full recovery is repeated.
    */
   markPower(): void {
     this.#disk.markPower(this.#powerMark);

@@ -7,7 +7,7 @@ function batch(baseOffset: number): Buffer {
 }
 
 describe('TailCache', () => {
-  test('truncating inside a cached append clears the tail, so it has no gap', () => {
+  test("truncating inside a cached append clears the log's cache instead of leaving a gap", () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(Buffer.concat([batch(1), batch(2), batch(3)]), 1, 4);
@@ -29,7 +29,7 @@ describe('TailCache', () => {
     expect(Buffer.concat(held)).toEqual(batch(0));
   });
 
-  test('a follower append is not cached and clears the tail, so it has no gap', () => {
+  test("an uncached follower append clears the log's cache instead of leaving a gap", () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(batch(1), 1, 2, true);
@@ -62,7 +62,7 @@ describe('TailCache', () => {
     expect(kept.size * tails.length * partBytes).toBeLessThanOrEqual(budget + tails.length * partBytes);
   });
 
-  test('small batches from large frames retain little more memory than the budget', () => {
+  test('small batches from large request frames do not keep those frames in memory', () => {
     const budget = 1024 * 1024;
     const tail = new TailCache(budget).newTail();
     const count = 20_000;

@@ -9,18 +9,23 @@ import { assert } from '../../core/assert.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 
 /**
- * The budget per node. The same bytes are in the page cache, so this cache only saves copies and system calls. It is
- * small because long-lived buffers are promoted to V8's old generation and trigger full collections: 16 per 800 MB
- * written with a 16 MB cache, and one with this size.
+ * The cache size per node. The same bytes are in the page cache, so this cache only saves copies and system calls. It
+ * is small because long-lived buffers are promoted to V8's old generation and trigger full garbage collections. Writing
+ * 800 MB caused 16 of them with a 16 MB cache, and one with this size.
  */
 export const tailCacheBytesMaxDefault = 4 * 1024 * 1024;
 /** The approximate memory per entry, excluding its records. */
 const entryOverheadBytes = 160;
-/** A slice is always kept without copying if its underlying buffer is at most this many times its size. */
+/** Records are cached without copying if their underlying buffer is at most this many times their size. */
 const retentionRatioMax = 2;
-/** Slices of up to a quarter of this size are copied into shared slabs of this size. */
+/**
+ * The size of the shared slabs that small records are copied into. Records count as small up to a quarter of this size.
+ */
 const slabBytes = 64 * 1024;
-/** A larger slice is kept without copying if its frame is at most this fraction of the budget. */
+/**
+ * Records that are too large for a slab are cached without copying if their request frame takes at most this fraction
+ * of the cache size.
+ */
 const framePartMax = 1 / 4;
 /** Above this length, the queue is compacted to remove entries that were dropped out of order. */
 const queueEntriesMax = 65_536;
@@ -77,13 +82,14 @@ export class TailCache {
   }
 
   /**
-   * Returns the buffer to cache and the memory to charge for it. The records are copied if they would keep a much
-   * larger frame alive. Copies go into private slabs, which are freed whole because entries are evicted in order. With
-   * Node's shared buffer pool, a cache of small batches retained eight times its budget.
+   * Returns the buffer to cache for `records`, and the memory to charge for it. The records are copied if they would
+   * otherwise keep a much larger request frame alive. Small copies go into the cache's own slabs, which are freed whole
+   * because entries are evicted in order. With Node's shared buffer pool instead, the cache retained eight times its
+   * size limit.
    *
-   * A request carries the batches of several partitions in one frame. They are added and evicted consecutively, so the
-   * first is charged for the frame and the rest for nothing. Copying them cost a tenth of the CPU time under produce
-   * load.
+   * One request frame often holds the batches of several partitions. They are added and evicted consecutively, so only
+   * the first is charged for the frame and none of the others is copied. Copying them took a tenth of the CPU time
+   * under produce load.
    */
   own(records: Buffer): Pick<TailEntry, 'records' | 'heldBytes'> {
     const { length } = records;
@@ -132,9 +138,9 @@ export class LogTail {
   }
 
   /**
-   * Caches batches that were just appended. Follower appends are skipped unless this log is read while following. At
-   * replication factor 3 they are two thirds of a broker's writes, are rarely read, and would evict the batches that
-   * its own followers need.
+   * Caches batches that were just appended. Follower appends are skipped unless `isReadWhileFollowing` is set. At
+   * replication factor 3 they make up two thirds of a broker's writes and are rarely read, so they would only evict the
+   * batches that this broker's followers need.
    */
   append(records: Buffer, firstOffset: number, nextOffset: number, isFollowing = false): void {
     const isWanted = !isFollowing || this.#isReadWhileFollowing;

@@ -9,7 +9,10 @@ import type { LeaderEpochs } from './leader-epochs.ts';
 import type { TimestampAndOffset, TimestampQuery } from './log-types.ts';
 import type { Segment } from './segment.ts';
 
-/** Returns null if no record matches. Batches are decompressed as needed, so the zstd codec must already be loaded. */
+/**
+ * Resolves a ListOffsets query, or returns null if no record matches. Batches are decompressed as needed, so the zstd
+ * codec must already be loaded.
+ */
 export function findOffset(
   query: TimestampQuery,
   segments: readonly Segment[],

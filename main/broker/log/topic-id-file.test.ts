@@ -53,7 +53,7 @@ test('trim removes the lines of deleted logs once there are many', () => {
   expect(Buffer.from(disk.readFile(file)).toString()).toBe(`orders-7 ${first}\n`);
 });
 
-test('trim also removes the lines of earlier topics with the same name', () => {
+test('trim removes the lines of a deleted topic even if its name was reused', () => {
   const { disk } = begin().runtimeFor(1);
   disk.writeFileAtomic(file, Buffer.from(`orders-7 ${second}\n`.repeat(10_001) + `orders-7 ${first}\n`));
   new TopicIdFile(disk, '/node').trim(() => true);

@@ -37,7 +37,7 @@ export class TopicIdFile {
     return this.#waiting.get(name) ?? this.#synced.get(name) ?? null;
   }
 
-  /** Queues an id, which the next `secure` writes. */
+  /** Queues a log's topic id, to be written by the next call to `secure`. */
   note(name: string, id: TopicId): void {
     if (this.#synced.get(name) !== id || this.#waiting.has(name)) this.#waiting.set(name, id);
   }

@@ -1,5 +1,6 @@
-// Empty marker files in a partition directory, which exist from a roll or a truncation until it is synced. They give
-// the next process information that the batches cannot. Apache Kafka ignores them.
+// Empty marker files in a partition directory that record an unsynced segment roll or truncation. A marker exists until
+// the change is synced. Recovery needs them because it cannot detect these changes from the batches alone. Apache Kafka
+// ignores them.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
@@ -36,7 +37,7 @@ export class UnsyncedMarkers {
     return this.#hasTruncation;
   }
 
-  /** Whether an unsynced rolled segment has its end offset in (from, to]. */
+  /** Whether a rolled segment that is not yet synced has its end offset in the range (from, to]. */
   hasEndWithin(from: number, to: number): boolean {
     return this.#ends.some((end) => end > from && end <= to);
   }

@@ -93,7 +93,10 @@ export function brokerToRecord(broker: BrokerRegistration): MetadataRecord {
   };
 }
 
-/** Applies a change record. In its flags, 1 sets the state, 0 leaves it unchanged and -1 clears it (fencing only). */
+/**
+ * Applies a BrokerRegistrationChangeRecord. In its flag fields, 1 sets the state and 0 leaves it unchanged. The
+ * `fenced` field also uses -1, which unfences the broker.
+ */
 export function mergeBroker(before: BrokerRegistration, change: BrokerRegistrationChangeRecord): BrokerRegistration {
   return {
     ...before,

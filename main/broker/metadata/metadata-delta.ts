@@ -121,7 +121,7 @@ export class MetadataDelta {
     if (isSnapshot) for (const [key, value] of image.configs) this.#changedConfigs.set(key, value.resource);
   }
 
-  /** Null when no topic changed. */
+  /** The topic changes in this delta, or null if no topic changed. */
   get topics(): TopicsDelta | null {
     return this.#topics.changes.size > 0 || this.#topics.deleted.size > 0 ? this.#topics : null;
   }

@@ -22,7 +22,7 @@ import { emptyTopicsImage, topicsToRecords, type TopicsImage } from './topics-im
 
 /** Identifies the last record that an image includes. */
 export type MetadataProvenance = {
-  /** -1 before the first record. */
+  /** The offset of the last replayed record, or -1 if there is none yet. */
   readonly lastContainedOffset: number;
   readonly lastContainedEpoch: number;
   readonly lastContainedLogTimeMs: number;
@@ -35,7 +35,7 @@ export type MetadataImage = {
   readonly topics: TopicsImage;
   readonly configs: ConfigurationsImage;
   readonly clientQuotas: ClientQuotasImage;
-  /** -1 until the first block of producer ids is allocated. */
+  /** The first unallocated producer id, or -1 until the first block is allocated. */
   readonly nextProducerId: number;
   readonly acls: AclsImage;
   readonly scram: ScramImage;

@@ -1,5 +1,4 @@
-// The smaller parts of the metadata image: features, configs, quotas, ACLs, SCRAM credentials and delegation tokens.
-// All are immutable.
+// The immutable metadata images of features, configs, quotas, ACLs, SCRAM credentials and delegation tokens.
 
 import type {
   AccessControlEntryRecord,
@@ -59,11 +58,11 @@ export function quotaKey(entity: QuotaEntity): string {
     .join();
 }
 
-/** Keyed by `scramKey`. */
+/** SCRAM credentials, keyed by `scramKey`. */
 export type ScramImage = ReadonlyMap<string, UserScramCredentialRecord>;
-/** Keyed by ACL id. */
+/** ACLs, keyed by ACL id. */
 export type AclsImage = ReadonlyMap<string, AccessControlEntryRecord>;
-/** Keyed by token id. */
+/** Delegation tokens, keyed by token id. */
 export type DelegationTokensImage = ReadonlyMap<string, DelegationTokenRecord>;
 
 export function scramKey(mechanism: number, user: string): string {

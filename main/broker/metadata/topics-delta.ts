@@ -49,7 +49,7 @@ type MutableTopicChange = {
   topic: TopicImage;
   readonly before: TopicImage | null;
   readonly partitions: Map<number, PartitionRegistration>;
-  /** The `partitions` map of `topic`, which this delta may modify until it is applied. */
+  /** The same map as `topic.partitions`, but mutable. This delta may modify it until the delta is applied. */
   readonly all: Map<number, PartitionRegistration>;
 };
 

@@ -87,8 +87,8 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
 }
 
 /**
- * Applies a change record. The record holds no epochs: each node derives them here, so replaying a record twice or
- * skipping one would make the nodes disagree.
+ * Applies a PartitionChangeRecord. The record contains no leader or partition epoch, so each node increments them here.
+ * Replaying a record twice or skipping one would therefore make the nodes disagree.
  */
 export function mergePartition(before: PartitionRegistration, change: PartitionChangeRecord): PartitionRegistration {
   const changesLeader = change.leader !== leaderUnchanged;
@@ -115,7 +115,8 @@ function changedList(change: readonly number[] | null, before: readonly number[]
 function mergedDirectories(before: PartitionRegistration, change: PartitionChangeRecord): readonly string[] {
   if (change.directories !== null) return sharedDirectories(change.directories);
   if (change.replicas === null) return before.directories;
-  // The replicas changed but the record has no directories. Keep those of the remaining replicas.
+  // The record changes the replicas without listing their directories, so keep the directory of each replica that
+  // remains.
   return sharedDirectories(change.replicas.map((replica) => directoryOf(before, replica) ?? directoryUnassigned));
 }
 

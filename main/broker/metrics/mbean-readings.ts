@@ -30,8 +30,8 @@ export type BeanType = readonly [domain: string, type: string];
 export class MBeanReadings {
   readonly #families = new Map<string, SampleFamily>();
   /**
-   * The same families, keyed by Kafka's original spelling. This avoids normalizing the name again for each of thousands
-   * of partitions.
+   * A cache of the sample families, keyed by their name before normalization. It avoids normalizing the same name for
+   * each of thousands of partitions.
    */
   readonly #bySpelling = new Map<string, SampleFamily>();
 

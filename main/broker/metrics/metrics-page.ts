@@ -1,6 +1,6 @@
-// A broker's `/metrics` endpoint. All values are read on request, so between scrapes it costs only the counters that
-// the broker keeps anyway. With thousands of partitions, the page is built over several event-loop iterations, so its
-// values may be a few milliseconds apart.
+// A broker's `/metrics` endpoint. Values are collected only during a scrape, so the endpoint has no cost between
+// scrapes. With thousands of partitions, the page is built over several event-loop iterations, so its values may be a
+// few milliseconds apart.
 
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import { NetworkError, type Clock, type Runtime } from '../../runtime/runtime.ts';

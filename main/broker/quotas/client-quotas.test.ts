@@ -32,7 +32,7 @@ function withQuotas(...quotas: Quota[]) {
 }
 
 describe('ClientQuotas', () => {
-  it('allows the quota of the whole window at once, and throttles the excess', () => {
+  it('allows a burst of one full quota window and throttles anything beyond it', () => {
     const { quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
     expect(quotas.use('producer_byte_rate', me, 10_000)).toBe(0);
     // 15,000 bytes in ten seconds is 1,500 per second. That is 50% over the quota, so the delay is half the window.
@@ -74,7 +74,7 @@ describe('throttledRoutes', () => {
     expect(quotas.mutedUntilMs('c-1')).toBe(0);
   });
 
-  it('returns no records to a throttled consumer, does not count them, and exempts followers', async () => {
+  it('returns an empty response to a throttled consumer, and never throttles followers', async () => {
     const { clock, quotas } = withQuotas([[client('app')], 'consumer_byte_rate', 1000]);
     const partitions = [{ partitionIndex: 0, records: Buffer.alloc(20_000) }];
     const answer = { responses: [{ topic: 't', partitions }], sessionId: 7 };

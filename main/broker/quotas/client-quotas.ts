@@ -65,7 +65,7 @@ export class ClientQuotas {
     this.#rate(`${kind}\0${limit.sharedBy}`, nowMs).record(-amount, nowMs);
   }
 
-  /** The most that the quota allows in one whole window. Fetch responses are capped at this size. */
+  /** The maximum usage that the quota allows in one whole window. Fetch responses are capped at this size. */
   maxInWindow(kind: QuotaKind, client: QuotaClient): number {
     const limit = this.#limit(kind, client);
     return limit === null ? Number.POSITIVE_INFINITY : (limit.bound * (this.#sampleCount - 1) * this.#sampleMs) / 1000;

@@ -16,8 +16,8 @@ const strangers = 50;
 const loopback = '127.0.0.1';
 
 /**
- * Milliseconds from connecting until the response (null if the broker closed the connection instead), and until either
- * outcome.
+ * The result of one connection attempt. `answeredMs` is the time until the response, or null if the broker closed the
+ * connection instead. `endedMs` is the time until the response or the close.
  */
 type Visit = { readonly answeredMs: number | null; readonly endedMs: number };
 
@@ -69,7 +69,7 @@ async function setQuota(cluster: SimulatedCluster, address: string | null, rate:
 const quick = (each: Visit): boolean => each.answeredMs !== null && each.answeredMs < 100;
 
 describe('connection creation rate limits', () => {
-  it('max.connection.creation.rate delays each excess connection by at most a second, and serves them all', async () => {
+  it('max.connection.creation.rate delays each excess connection by at most a second instead of rejecting it', async () => {
     const cluster = await start({ 'max.connection.creation.rate': '2' });
     await cluster.world.runFor(20_000);
     // With eleven one-second samples, up to 22 connections fit within the rate at once.
@@ -83,7 +83,7 @@ describe('connection creation rate limits', () => {
     expect(Math.max(...waits)).toBeLessThan(waits.length * 1100);
   });
 
-  it('an IP quota accepts excess connections and closes them unread after the throttle time', async () => {
+  it("connections over an IP's creation rate quota are closed unread after the throttle time", async () => {
     const cluster = await start();
     expect(await setQuota(cluster, loopback, 1)).toBe(ErrorCode.NONE);
     const answers = await visits(cluster, 14);

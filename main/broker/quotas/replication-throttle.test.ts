@@ -10,7 +10,7 @@ import { SharedReplicationThrottle } from './replication-throttle.ts';
 
 const topicId = 'AAAAAAAAAAAAAAAAAAAAZA';
 
-it('throttles only listed replicas that are out of sync, at a shared rate', async () => {
+it('throttles only out-of-sync replicas that are listed in the topic config', async () => {
   const delta = new MetadataDelta(emptyMetadataImage);
   delta.replay({ name: 'TopicRecord', version: 0, value: { name: 't', topicId } });
   for (const partitionId of [0, 1]) {

@@ -48,8 +48,8 @@ function throttled(
   const request = isFetch ? withinQuota(quotas, context, original as FetchRequest) : original;
   const startedMs = clock.monotonicMs();
   const result = route.handler(context, request);
-  // Only the synchronous part of the handler is measured, because later work is not attributable to this request alone.
-  // Kafka likewise counts the time of the serving thread.
+  // Measure only the synchronous part of the handler, because later work cannot be attributed to this request alone.
+  // Kafka also counts only the request handler thread's time.
   const threadMs = clock.monotonicMs() - startedMs;
   const finish = (response: HandlerResult): HandlerResult => {
     // The controller may already have set a throttle time for its mutation quota.

@@ -6,11 +6,11 @@ export type ConfigType = 'BOOLEAN' | 'STRING' | 'INT' | 'SHORT' | 'LONG' | 'DOUB
 export type ConfigDefinition = {
   readonly name: string;
   readonly type: ConfigType;
-  /** Absent if the setting is required. Null if it is optional and has no default. */
+  /** The default value. Absent if the setting is required, and null if it is optional and has no default. */
   readonly default?: string | null;
   /** The valid values in Kafka's notation, such as `[0,...]`. */
   readonly validValues?: string;
-  /** Absent if changing the setting requires a restart. */
+  /** The scope in which the setting can be changed dynamically. Absent if a change requires a restart. */
   readonly dynamic?: 'per-broker' | 'cluster-wide';
   /** The broker setting that provides the default of this topic or group setting. */
   readonly brokerDefaultFrom?: string;

@@ -76,8 +76,8 @@ export type BrokerConfigLayers = {
 const minuteMs = 60_000;
 const hourMs = 3_600_000;
 /**
- * Groups of synonymous broker settings in order of precedence, each with the factor that converts it to the first one's
- * unit.
+ * Groups of broker settings that are synonyms in different units, each group in order of precedence. The factor
+ * converts a value to the unit of the group's first setting.
  */
 const unitSynonyms: readonly (readonly (readonly [name: string, factor: number])[])[] = [
   [

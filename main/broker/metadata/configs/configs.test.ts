@@ -79,7 +79,7 @@ describe('validation', () => {
     ],
     ['flush.ms', '', 'Invalid value  for configuration flush.ms: Not a number of type LONG'],
     ['internal.segment.bytes', '1', null],
-  ])('%s=%s', (name, value, message) => {
+  ])('validates topic config %s=%s as Kafka does', (name, value, message) => {
     expect(topicError(name, value)).toBe(message);
   });
 
@@ -119,7 +119,7 @@ describe('a topic without overrides', () => {
 });
 
 describe('a topic with overrides', () => {
-  it("uses them instead of the broker's values, with internal.segment.bytes before segment.bytes", () => {
+  it("prefers its own configs to the broker's, and internal.segment.bytes to segment.bytes", () => {
     const settings = new BrokerSettings({ 'node.id': '1' });
     const image = imageWith([2, 'small', 'segment.bytes', '2000000'], [2, 'small', 'internal.segment.bytes', '8192']);
     expect(topicLogConfig(image, settings, 'small').segmentBytes).toBe(8192);

@@ -45,8 +45,8 @@ const typeNumbers: Readonly<Record<ConfigType, number>> = {
 const configTypes = Object.keys(typeNumbers) as ConfigType[];
 
 /**
- * Normalizes the value as Kafka's DescribeConfigs does. Among the synonyms, only the topic's or group's own override is
- * normalized. The others keep their configured spelling.
+ * Normalizes a config's value as Kafka's DescribeConfigs does. In the synonym list, only the topic's or group's own
+ * override is normalized, and the other synonyms keep their value as it was configured.
  */
 export function normalizeDescribedConfig(described: DescribedConfig): DescribedConfig {
   const { name, value, type: number, synonyms, source } = described;
@@ -98,14 +98,17 @@ function describeInherited(
   return described;
 }
 
-/** The default as a synonym, for a setting with no broker fallback. Kafka lists it only for groups. */
+/**
+ * Returns the synonym entry for the default of a setting that has no broker fallback. Kafka lists this entry only for
+ * group configs.
+ */
 function ownDefault(definition: ConfigDefinition, source: number): ConfigSynonym[] {
   const value = definition.default ?? null;
   if (value === null || source !== ConfigSource.GROUP_CONFIG) return [];
   return [{ name: definition.name, value, source: ConfigSource.DEFAULT_CONFIG }];
 }
 
-/** A filter that drops the synonyms before the first one called `name`, as Kafka does. */
+/** Returns a filter that drops all synonyms before the first one named `name`, as Kafka does. */
 function startingAt(name: string): (synonym: ConfigSynonym) => boolean {
   let isStarted = false;
   return (synonym) => {
@@ -127,7 +130,7 @@ export function describeClientMetricsConfigs(set: ReadonlyMap<string, string>): 
   return describeInherited(clientMetricsConfigs, set, layers, ConfigSource.CLIENT_METRICS_CONFIG);
 }
 
-/** Every setting of one broker. */
+/** Describes every setting of one broker. */
 export function describeBrokerConfigs(layers: BrokerConfigLayers): DescribedConfig[] {
   // Settings that Kafka does not define are listed too, because plugins may use them.
   const given = new Set([...layers.perBroker.keys(), ...layers.clusterWide.keys(), ...layers.fixed.keys()]);
@@ -152,8 +155,8 @@ export function describeClusterWideConfigs(layers: BrokerConfigLayers): Describe
 }
 
 /**
- * Throttle rates, which are missing from the definition tables because they exist only once set, usually by
- * kafka-reassign-partitions.sh.
+ * The replication throttle rates. They are not in the definition tables, because a broker has them only after they are
+ * set, usually by kafka-reassign-partitions.sh.
  */
 const throttles: ReadonlySet<string> = new Set([
   'leader.replication.throttled.rate',

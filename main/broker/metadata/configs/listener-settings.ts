@@ -40,11 +40,11 @@ export type ListenerSetting = {
   readonly listener: string;
   /** The setting's name without the prefix, which provides the default for all listeners. */
   readonly base: string;
-  /** Null if changing the setting requires a restart. */
+  /** The scope in which the setting can be changed dynamically, or null if a change requires a restart. */
   readonly dynamic: ConfigDefinition['dynamic'] | null;
 };
 
-/** Returns null if the name has no listener prefix. */
+/** Parses a listener-specific setting name. Returns null if the name has no listener prefix. */
 export function parseListenerSetting(name: string): ListenerSetting | null {
   const match = pattern.exec(name);
   if (match === null) return null;
