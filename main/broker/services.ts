@@ -70,9 +70,9 @@ export type ServicesOptions = {
   readonly raft: RaftNode<MetadataRecord>;
   readonly controllerChannel: ControllerChannel;
   readonly journal: Journal;
-  /** Returns -1 before the first registration. */
+  /** Returns this broker's epoch, or -1 before the first registration. */
   readonly brokerEpoch: () => number;
-  /** Returns false when another broker may have been elected leader without this one knowing. */
+  /** Returns false when this broker may have lost its partition leaderships without knowing it. */
   readonly isLeadershipCertain: () => boolean;
   readonly onDirectoryFailed: (directory: LogDirectory, error: DiskError) => void;
   readonly onCordonedChanged: () => void;

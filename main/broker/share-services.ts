@@ -52,7 +52,7 @@ export class ShareServices {
       host: replicas,
       deleteRecords: (topic, partition, beforeOffset) => {
         const hosted = replicas.findByName(topic, toPartitionId(partition));
-        // Failures are ignored, because the next round deletes these records too.
+        // Ignore failures, because the next pruning run deletes these records too.
         if (typeof hosted !== 'number')
           replicas.deleteRecords(hosted, toOffset(beforeOffset), deleteTimeoutMs, () => {});
       },

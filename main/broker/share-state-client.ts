@@ -57,7 +57,7 @@ type Row = { readonly partition: number; readonly errorCode: number; readonly er
 
 const retryBackoffMs = 50;
 const retryBackoffMsMax = 1000;
-/** Longer than a coordinator failover takes with Kafka's default timeouts. */
+/** How long to keep retrying. This is longer than a coordinator failover takes with Kafka's default timeouts. */
 const retryForMs = 15_000;
 
 export class ShareStateClient implements ShareStateStore {
@@ -107,8 +107,8 @@ export class ShareStateClient implements ShareStateStore {
   }
 
   /**
-   * Sends one request per partition, because each may have a different coordinator. `absent` supplies the other fields
-   * of a failed result.
+   * Sends one request per partition, because each may have a different coordinator. `absent` provides default values
+   * for the result of a partition that fails.
    */
   async #send<Partition extends { readonly partition: number }, R extends Row>(
     api: Api<RequestShape<Partition>, ResponseShape<R>>,

@@ -76,9 +76,9 @@ export class TransactionVerification {
   }
 
   /**
-   * Returns one result per target, in order. The result is synchronous if no target needs the coordinator, typically
-   * because the transaction is already open in every log. With `waits`, it retries briefly while the previous
-   * transaction is completing.
+   * Verifies a producer's transaction for each target partition, and returns the results in order. The result is
+   * synchronous if no target needs the coordinator, typically because the transaction is already open in every log.
+   * With `waits`, it retries briefly while the previous transaction is completing.
    */
   verify(
     producer: TransactionalProducer,
@@ -189,7 +189,8 @@ export function produceErrorOf(
     case ErrorCode.INVALID_TXN_STATE:
       return { errorCode, errorMessage: 'Partition was not added to the transaction' };
     case ErrorCode.CONCURRENT_TRANSACTIONS:
-      // Clients that use transaction version 2 handle this error, which follows the end of a transaction.
+      // Clients that use transaction version 2 retry CONCURRENT_TRANSACTIONS, which is expected just after the previous
+      // transaction ends.
       if (operation === 'add') return { errorCode, errorMessage: null };
       break;
     case ErrorCode.NETWORK_EXCEPTION:

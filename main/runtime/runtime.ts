@@ -110,7 +110,7 @@ export type Disk = {
   writeFileAtomic(path: string, bytes: Uint8Array): void;
   modifiedMs(path: string): number;
   setModifiedMs(path: string, ms: number): void;
-  /** Writes a small file for `hasKeptPower`. */
+  /** Writes a marker file that `hasKeptPower` later uses to detect a reboot or power loss. */
   markPower(path: string): void;
   /**
    * Whether the machine has certainly kept running since `markPower(path)`. If so, every completed write to that disk
@@ -140,7 +140,8 @@ export type Connection = {
   handle(receivers: {
     onData(chunk: Buffer): void;
     /**
-     * Called after `onData`. Returns a buffer to read the next chunk into, which saves the receiver a copy, or null.
+     * Called after `onData`. The receiver may return its own buffer for the next read, which saves a copy, or null to
+     * use the default buffer.
      */
     roomForNext?(): Buffer | null;
     onClose(reason: Error | null): void;
@@ -162,8 +163,9 @@ export type ListenOptions = {
   readonly host: string;
   readonly port: number;
   /**
-   * Omit for plaintext. With TLS, a connection is handed out as soon as it is accepted, and its handshake starts once
-   * it has receivers and is not paused. A failed handshake closes it with a 'handshake' NetworkError.
+   * The TLS context, or undefined for plaintext. A TLS connection is passed to `onConnection` as soon as it is
+   * accepted. Its handshake starts once it has receivers and is not paused, and a failed handshake closes it with a
+   * 'handshake' NetworkError.
    */
   readonly tls?: TlsContext | undefined;
 };

@@ -4,7 +4,7 @@
 import type { Clock } from './runtime.ts';
 
 const turnMs = 8;
-/** The first time slice of work that starts while other work is queued. Most work is short enough to finish in it. */
+/** The length of a task's first time slice if other tasks are already queued. Most tasks finish within it. */
 const crowdedTurnMs = 2;
 
 type Work = {

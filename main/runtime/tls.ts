@@ -24,7 +24,7 @@ export type TlsSettings = {
 
 export type ServerTls = TlsSettings & {
   readonly identity: TlsIdentity;
-  /** Whether a client certificate is not requested, optional or required. */
+  /** Whether clients present a certificate: never (`none`), optionally (`requested`) or always (`required`). */
   readonly clientAuth: 'none' | 'requested' | 'required';
 };
 

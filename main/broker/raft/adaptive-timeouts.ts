@@ -7,22 +7,28 @@
 
 import type { QuorumTimeouts } from './quorum-types.ts';
 
-/** The number of syncs that each timeout must cover: one on each node, plus a margin for requests and fetches. */
+/**
+ * The number of disk syncs that an election timeout must allow for: one on each node. The request and fetch timeouts
+ * allow for additional syncs as a margin.
+ */
 const syncsPerElection = 2;
 const syncsPerRequest = 2.5;
 const syncsPerFetch = 2.5;
 /**
- * The timeouts follow the slowest of this many recent syncs. One slow sync is enough: an idle cluster syncs only every
- * five seconds and would lose leaders while waiting for a second sample.
+ * The timeouts are based on the slowest of this many recent syncs. They react to a single slow sync, because an idle
+ * cluster syncs only every five seconds and would lose its leader while waiting for a second sample.
  */
 const syncsRemembered = 8;
 /** Sync times are capped at this value. A slower disk is considered broken. */
 const syncMsMax = 4000;
-/** The number of scheduling delays that a timeout must cover: the leader's, the follower's and one spare. */
+/**
+ * The number of scheduling delays that a timeout must allow for: one on the leader, one on the follower and one as a
+ * margin.
+ */
 const waitsPerLimit = 3;
 /**
- * The timeouts follow the third-longest delay in this window. A process that was frozen or paused in a debugger sees
- * only one or two delays, which are ignored.
+ * The timeouts are based on the third-longest scheduling delay in this window. Ignoring the two longest filters out a
+ * process that was frozen or paused in a debugger.
  */
 const waitsRememberedMs = 30_000;
 const waitsThatCount = 3;
@@ -58,7 +64,7 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   get fetchTimeoutMs(): number {
-    // An idle leader holds a fetch for up to half the fetch timeout, so delays are added on top of that.
+    // An idle leader holds a fetch for up to half the fetch timeout, so add the scheduling delays to that half.
     return this.#adapt(this.#configured.fetchTimeoutMs, syncsPerFetch, this.#configured.fetchTimeoutMs / 2);
   }
 

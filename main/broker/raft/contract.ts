@@ -1,5 +1,6 @@
-// The public interface of raft: what a RaftNode needs, what it offers, and the types that both sides use. The transport
-// and the listeners are declared here and implemented in main/broker, main/broker/metadata and main/broker/controller.
+// The public interface of the raft module: RaftNode's options, its dependencies and the types that it shares with
+// callers. The transport and listener interfaces are implemented in main/broker, main/broker/metadata and
+// main/broker/controller.
 
 import type { BrokerId, LeaderEpoch, Offset } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
@@ -41,7 +42,7 @@ export type Voter = {
   /** The address at which this node connects to the voter. */
   readonly host: string;
   readonly port: number;
-  /** Known only from kraft.version 1 on. Absent or the zero UUID otherwise. */
+  /** The voter's directory id. It is known only from kraft.version 1 on, and is otherwise absent or the zero UUID. */
   readonly directoryId?: string;
   /** The endpoints of all listeners in the voters record. Absent at kraft.version 0. */
   readonly endpoints?: readonly Endpoint[];
@@ -180,8 +181,8 @@ export type RaftNodeOptions<R> = {
   /** Name of the controller listener, as advertised to other nodes. */
   readonly listenerName: string;
   /**
-   * The advertised address of this node's controller listener. Defaults to this node's entry in `voters`. A node with
-   * neither cannot add itself as a voter.
+   * The advertised address of this node's controller listener. Defaults to this node's entry in `voters`. Without
+   * either address, the node cannot add itself as a voter.
    */
   readonly endpoint?: { readonly host: string; readonly port: number };
   /** `controller.quorum.bootstrap.servers`: queried for the current leader, in addition to the voters. */

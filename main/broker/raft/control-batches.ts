@@ -96,7 +96,7 @@ export function snapshotFooterBatch(place: BatchPosition): Buffer {
 type Found<T> = { readonly offset: number; readonly value: T };
 
 export type ControlContents = {
-  /** Taken from a snapshot header. Null for other batches. */
+  /** The timestamp from a snapshot header, or null if the batch is not one. */
   readonly lastContainedLogTimestampMs: number | null;
   readonly kraftVersion: Found<number> | null;
   readonly voters: Found<VotersRecord> | null;

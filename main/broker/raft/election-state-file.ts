@@ -14,7 +14,10 @@ export function electionFilePath(directory: string): string {
   return `${directory}/quorum-state`;
 }
 
-/** Returns null if the file does not exist. Throws an Error that names the file if it cannot be parsed. */
+/**
+ * Reads the `quorum-state` file, or returns null if it does not exist. Throws an Error that names the file if it cannot
+ * be parsed.
+ */
 export function readElectionFile(disk: Disk, directory: string): ElectionState | null {
   const path = electionFilePath(directory);
   if (!disk.exists(path)) return null;

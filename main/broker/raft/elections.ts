@@ -64,7 +64,8 @@ export class Elections {
   }
 
   /**
-   * The same id with a different directory id is a different candidate. Granting both would be two votes in one epoch.
+   * Rejects a candidate that has the same node id as the one this node voted for, but another directory id. It is a
+   * different replica, so granting it would be a second vote in the epoch.
    */
   #otherDiskRefusal({ candidate, candidateDirectory, preVote }: QuorumVoteRequest): string | null {
     const { role, votedDirectory } = this.#core;
@@ -99,7 +100,10 @@ export class Elections {
     this.#core.emit({ type: 'reply', token, response: { api: 'vote', error, epoch, leader, granted } });
   }
 
-  /** A rejected node repeats its pre-vote request frequently. Suppress the repeats to keep the journal readable. */
+  /**
+   * Whether to journal a vote response. A rejected node repeats its pre-vote request frequently, so repeated responses
+   * are skipped to keep the journal readable.
+   */
   #shouldJournal(candidate: number, text: string): boolean {
     const previous = this.#journaledResponses.get(candidate);
     const atMs = this.#core.nowMs;

@@ -118,8 +118,8 @@ export class FollowerReplication {
   }
 
   /**
-   * Sends a request about this node's own voter entry in place of a fetch, at most once per fetch timeout (KIP-853).
-   * Returns true if a request was sent.
+   * Sends an AddRaftVoter, RemoveRaftVoter or UpdateRaftVoter request for this node instead of a fetch, at most once
+   * per fetch timeout (KIP-853). Returns true if a request was sent.
    */
   #sendOwnVoterChange(role: Follower): boolean {
     if (this.#core.isShuttingDown) return false;
@@ -164,8 +164,9 @@ export class FollowerReplication {
 }
 
 /**
- * The offset to which a follower truncates, given the diverging epoch and its end offset from the leader. If the local
- * log does not contain that epoch, this is the end of the preceding local epoch, and the next fetch checks again.
+ * Returns the offset to which a follower truncates, given the diverging epoch and its end offset from the leader. If
+ * the local log lacks that epoch, the result is the end of the preceding local epoch, and the next fetch checks for
+ * divergence again.
  */
 export function divergenceOffset(log: QuorumCore['log'], diverging: OffsetAndEpoch): number {
   const own = log.endOffsetForEpoch(diverging.epoch);

@@ -104,8 +104,8 @@ export class LeaderReplication {
   }
 
   /**
-   * Serves a snapshot chunk. The request counts for check quorum, because a voter sends no Fetch while it downloads a
-   * snapshot.
+   * Serves a snapshot chunk. The request also counts as contact for the check-quorum timeout, because a voter sends no
+   * Fetch while it downloads a snapshot.
    */
   onFetchSnapshot(token: ReplyToken, request: QuorumSnapshotRequest): void {
     const error = this.#leaderRequestError(request.epoch, request.replica);

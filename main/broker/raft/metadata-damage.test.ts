@@ -58,7 +58,7 @@ test('a truncated snapshot is rejected with its file name', async () => {
   }
 });
 
-test('a flipped bit in a snapshot is either rejected with the file name or harmless', async () => {
+test('a flipped bit in a snapshot either fails startup with the file name or leaves the records intact', async () => {
   const files = await written();
   const [name, bytes] = snapshotOf(files);
   for (let at = 17; at < bytes.length; at += 7) {
@@ -77,7 +77,7 @@ test('a flipped bit in a snapshot is either rejected with the file name or harml
   }
 });
 
-test('a trimmed log without a snapshot is rejected', async () => {
+test('startup fails if old log segments were deleted and no snapshot covers them', async () => {
   const files = await written({ retentionBytes: 100 });
   const [name] = snapshotOf(files);
   const left = new Map(files);

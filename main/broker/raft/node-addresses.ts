@@ -7,8 +7,8 @@ import type { VoterHistory } from './voter-history.ts';
 import type { NodeAddress } from './wire-messages.ts';
 
 /**
- * Bounds the learned addresses. Only leaders are learned, so the limit is rarely reached. When it is, the map is
- * cleared.
+ * The maximum number of addresses learned from other nodes. The map is cleared when it is full, which is rare because
+ * only leader addresses are learned.
  */
 const learnedMax = 1000;
 

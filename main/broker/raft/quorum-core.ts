@@ -69,8 +69,8 @@ export class QuorumCore {
   /** Records before this offset are synced and survive a power loss. */
   syncedEndOffset: number;
   /**
-   * Sequence number of the latest flush. An earlier flush is ignored when it completes, because its end offset may
-   * predate a truncation.
+   * The sequence number of the latest flush. The completion of any earlier flush is ignored, because the log may have
+   * been truncated since it started.
    */
   flush = 0;
   isFlushing = false;
@@ -124,9 +124,10 @@ export class QuorumCore {
   }
 
   /**
-   * Whether this node may start an election. Voters may, and so may a node whose removal is not yet known to be
-   * committed. That node may be the only one with the removal record. Its longer log makes it reject every other
-   * candidate, so the quorum could stay leaderless unless it runs itself (Raft dissertation, §4.2.2).
+   * Whether this node may start an election. Every voter may, and so may a removed voter whose removal is not yet known
+   * to be committed. That node may be the only one with the removal record. It would then reject every other candidate
+   * for having a shorter log, and no leader could be elected unless it became a candidate itself (Raft dissertation,
+   * §4.2.2).
    */
   get mayStartElection(): boolean {
     if (this.isVoter) return true;
@@ -216,7 +217,7 @@ export class QuorumCore {
     this.enter(new Leader({ epoch, selfKey, voterSet, epochStartOffset, grantingVoters, nowMs, timeouts, ownVoter }));
     this.lostElections = 0;
     this.record({ kind: 'quorum.leaderElected', epoch, leader: self });
-    // The driver follows this effect with an `appended` input, which starts the flush.
+    // After performing this effect, RaftNode sends an `appended` input, which starts the flush.
     this.emit({ type: 'appendLeaderChange', epoch, leader: self, voters, grantingVoters });
   }
 
@@ -280,7 +281,8 @@ export class QuorumCore {
       const { epoch, leader, votedFor } = role;
       this.role = new Unattached(epoch, leader, votedFor, this.newElectionDeadline());
     }
-    // Restart the fetch timeout, which an observer disables when its leader is silent.
+    // Restart the fetch timeout, because this node may have disabled it while it was an observer with an unresponsive
+    // leader.
     if (role.name === 'follower') role.restartFetchTimeout(this.nowMs);
   }
 
@@ -381,9 +383,9 @@ export class QuorumCore {
   }
 
   /**
-   * The election deadline of a node that has never known a leader. It can be short, because a new cluster has no leader
-   * to wait for. A new node in an existing quorum causes no disruption: its log is behind, so its pre-votes are
-   * rejected.
+   * Returns the election deadline for a node that has never known a leader. It can be short, because a new cluster has
+   * no leader to wait for. A new node cannot disrupt an existing quorum with an early election, because its log is
+   * behind and its pre-votes are rejected.
    */
   firstElectionDeadline(): number {
     if (!this.isVoter) return Infinity;
@@ -398,7 +400,10 @@ export class QuorumCore {
     return this.nowMs + electionTimeoutMs + this.randomBelow(electionTimeoutMs);
   }
 
-  /** How long a resigned leader waits for a successor. The deadline is finite even if the node is no longer a voter. */
+  /**
+   * Returns the time until which a resigned leader waits for a successor. The deadline is finite even if the node is no
+   * longer a voter.
+   */
   newResignedDeadline(): number {
     const { electionTimeoutMs } = this.timeouts;
     return this.nowMs + electionTimeoutMs + this.randomBelow(electionTimeoutMs);

@@ -28,7 +28,7 @@ export type QuorumVoteRequest = {
   readonly api: 'vote';
   readonly epoch: number;
   readonly candidate: number;
-  /** Null if unknown, which is the case at kraft.version 0 and in old request versions. */
+  /** The candidate's directory id, or null if unknown (at kraft.version 0 and in old request versions). */
   readonly candidateDirectory: string | null;
   /** The intended recipient, or -1 in old request versions. */
   readonly voter: number;
@@ -50,21 +50,21 @@ export type EndEpochRequest = {
   readonly api: 'endQuorumEpoch';
   readonly epoch: number;
   readonly leader: number;
-  /** Ordered by log end offset, highest first. */
+  /** The suggested successors, ordered by log end offset, highest first. */
   readonly preferredCandidates: readonly number[];
 };
 
 export type QuorumFetchRequest = {
   readonly api: 'fetch';
   readonly epoch: number;
-  /** -1 if the fetcher is not a replica. */
+  /** The fetching replica's node id, or -1 if the fetcher is not a replica. */
   readonly replica: number;
   readonly replicaDirectory: string | null;
   readonly fetchOffset: number;
   readonly lastFetchedEpoch: number;
   /**
-   * The high watermark known to the replica: -1 if none, and effectively infinite before Fetch version 18, which lacks
-   * the field.
+   * The high watermark known to the replica, or -1 if it knows none. Fetch versions before 18 lack this field, and it
+   * is then effectively infinite.
    */
   readonly highWatermark: number;
   readonly maxWaitMs: number;
@@ -82,7 +82,10 @@ export type QuorumSnapshotRequest = {
 /** A request to add a voter (KIP-853), from an admin client or from the joining replica itself. */
 export type AddVoterRequest = {
   readonly api: 'addVoter';
-  /** Includes the directory id and endpoints. The leader queries the supported kraft.version range separately. */
+  /**
+   * The voter to add, with its directory id and endpoints. The leader queries its supported kraft.version range
+   * separately.
+   */
   readonly voter: Voter;
   /** Whether to delay the response until the new voter set is committed. */
   readonly ackWhenCommitted: boolean;

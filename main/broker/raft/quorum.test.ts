@@ -25,11 +25,14 @@ function replay(text: string): string {
 }
 
 describe('quorum scenarios', () => {
-  it.each(readdirSync(directory).filter((name) => name.endsWith('.txt')))('%s', (name) => {
-    const path = new URL(name, directory);
-    const expected = readFileSync(path, 'utf8');
-    const actual = replay(expected);
-    if (process.env['UPDATE_SCENARIOS'] === '1') writeFileSync(path, actual);
-    else expect(actual).toBe(expected);
-  });
+  it.each(readdirSync(directory).filter((name) => name.endsWith('.txt')))(
+    'scenario %s produces its expected effects',
+    (name) => {
+      const path = new URL(name, directory);
+      const expected = readFileSync(path, 'utf8');
+      const actual = replay(expected);
+      if (process.env['UPDATE_SCENARIOS'] === '1') writeFileSync(path, actual);
+      else expect(actual).toBe(expected);
+    },
+  );
 });

@@ -70,8 +70,8 @@ export class Quorum {
   /** The time of the next tick, or Infinity if none is needed before the next input. */
   get deadlineMs(): number {
     const { role, peers, wakeMs, isShuttingDown, isFlushing } = this.#core;
-    // Ignore the role's deadline during shutdown, when no election starts, and while a follower is syncing, when it has
-    // no fetch in flight that could time out.
+    // Ignore the role's deadline in two cases. During shutdown, no election may start. While a follower is syncing, it
+    // has no fetch in flight that could time out.
     const isIdle = isShuttingDown || (role.name === 'follower' && isFlushing);
     return Math.min(isIdle ? Infinity : role.deadlineMs, peers.deadlineMs, wakeMs);
   }
@@ -269,14 +269,14 @@ export class Quorum {
       case 'fetchSnapshot':
         return this.#following.onFetchSnapshotResponse(from, response);
       case 'updateVoter':
-        // As in Kafka, this response resets the fetch timeout.
+        // As in Kafka, an UpdateRaftVoter response from the leader resets the fetch timeout.
         if (core.role.name !== 'follower' || from !== core.role.leader) return;
         core.role.hasUpdatedLeader = true;
         return core.role.heardFromLeader(core.nowMs);
       case 'addVoter':
       case 'removeVoter':
-        // Only the voters record in the log confirms the change. Without it, the request is repeated after a fetch
-        // timeout.
+        // Ignore the response, because only a voters record in the log confirms the change. If none arrives, the
+        // request is repeated after a fetch timeout.
         return;
       default:
         unreachable(response);

@@ -95,26 +95,29 @@ function snapshot(member: Member): void {
 
 const seeds = Array.from({ length: seedCount }, (_, index) => firstSeed + index);
 
-describe('committed records survive random faults', () => {
-  it.each(seeds)('three nodes, seed %i', async (seed) => {
+describe('raft under random faults', () => {
+  it.each(seeds)('no committed record is lost with three nodes, seed %i', async (seed) => {
     const group = await runWithFaults({ seed: `three-${seed}`, voterCount: 3 }, 30);
     expect(group.committed.size).toBeGreaterThan(0);
   });
 
-  it.each(seeds)('five nodes, an observer and small retention, seed %i', async (seed) => {
-    const config = { retentionBytes: 2000, fetchSnapshotBytesMax: 300, fetchBytesMax: 500 };
-    const group = await runWithFaults({ seed: `five-${seed}`, voterCount: 5, observerCount: 1, config }, 20);
-    expect(group.committed.size).toBeGreaterThan(0);
-  });
+  it.each(seeds)(
+    'no committed record is lost with five nodes, an observer and short log retention, seed %i',
+    async (seed) => {
+      const config = { retentionBytes: 2000, fetchSnapshotBytesMax: 300, fetchBytesMax: 500 };
+      const group = await runWithFaults({ seed: `five-${seed}`, voterCount: 5, observerCount: 1, config }, 20);
+      expect(group.committed.size).toBeGreaterThan(0);
+    },
+  );
 
   // Timeouts close to the message delay cause constant elections, with several candidates in the same epoch.
-  it.each(seeds)('very short timeouts, seed %i', async (seed) => {
+  it.each(seeds)('no committed record is lost with very short timeouts, seed %i', async (seed) => {
     const config = { electionTimeoutMs: 30, fetchTimeoutMs: 90, electionBackoffMaxMs: 20, requestTimeoutMs: 200 };
     const group = await runWithFaults({ seed: `hasty-${seed}`, voterCount: seed % 2 === 0 ? 3 : 5, config }, 30);
     expect(group.committed.size).toBeGreaterThan(0);
   });
 
-  it.each(seeds)('two nodes, seed %i', async (seed) => {
+  it.each(seeds)('no committed record is lost with two nodes, seed %i', async (seed) => {
     const group = await runWithFaults({ seed: `two-${seed}`, voterCount: 2 }, 20);
     expect(group.committed.size).toBeGreaterThan(0);
   });

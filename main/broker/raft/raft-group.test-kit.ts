@@ -73,7 +73,7 @@ export type GroupOptions = {
   readonly isContinued?: boolean;
 };
 
-/** Outside Latin-1, so it cannot occur in a decoded record. */
+/** The record separator. It is outside Latin-1, so it cannot occur in a decoded record. */
 const separator = '\u2502';
 
 /** Maps each byte to one character, so that any bytes round-trip as a string. */

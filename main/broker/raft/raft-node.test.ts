@@ -251,7 +251,7 @@ describe('a crash after persisting a vote and before sending it', () => {
 });
 
 describe('appends', () => {
-  it('in one event-loop iteration are replicated together', async () => {
+  it('made in one event-loop iteration are replicated together', async () => {
     const group = new RaftGroup({ seed: 17, voterCount: 3, delayMaxMs: 1 });
     group.startAll();
     await group.appendAndCommit('warm');
@@ -263,7 +263,7 @@ describe('appends', () => {
     expect(group.sentCount - before).toBeLessThan(10);
   });
 
-  it('that exceed one batch are rejected without writing anything', async () => {
+  it('fail without writing anything if the records exceed one batch', async () => {
     const group = new RaftGroup({ seed: 18, voterCount: 1, config: { batchBytesMax: 1000 } });
     group.startAll();
     const leader = await group.waitForLeader();
@@ -273,8 +273,8 @@ describe('appends', () => {
   });
 });
 
-describe('a directory at kraft.version 1', () => {
-  it('overrides the configured voters, updates its own endpoint, and keeps the version in quorum-state and snapshots', async () => {
+describe('a metadata log at kraft.version 1', () => {
+  it('takes its voters from the log instead of the configuration, and preserves kraft.version on disk', async () => {
     const place = { baseOffset: 0, epoch: 0, timestampMs: 1 };
     const directory = '/data/__cluster_metadata-0';
     const group: RaftGroup = new RaftGroup({

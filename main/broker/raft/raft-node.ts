@@ -148,14 +148,15 @@ export class RaftNode<R> {
     return toOffset(this.#log.endOffset);
   }
 
-  /** 0 while the voters come from the configuration. */
+  /** The current kraft.version, which is 0 while the voters come from the configuration. */
   get kraftVersion(): number {
     return this.#voterHistory.kraftVersion;
   }
 
   report(): QuorumReport {
     const { role, highWatermark, isVoter } = this.#quorum;
-    // A leader's `deadlineMs` includes parked fetches. Report only the time at which it would resign.
+    // For a leader, report the time at which it would resign. Its `deadlineMs` also covers the deadlines of parked
+    // fetches.
     const deadlineMs = role.name === 'leader' ? role.checkQuorumDeadlineMs : role.deadlineMs;
     return {
       role: isVoter ? role.name : 'observer',
@@ -326,15 +327,18 @@ export class RaftNode<R> {
     return this.#options.runtime.fatal(error);
   }
 
-  /** Ends a promise chain. After a fatal error, which has already been reported, rejections are ignored. */
+  /**
+   * The final rejection handler of a promise chain. It ignores rejections after a fatal error, which has already been
+   * reported.
+   */
   readonly #ignoreAfterFailure = (error: unknown): void => {
     if (!this.#hasFailed) throw error;
   };
 
   #armTimer(): void {
     const { deadlineMs } = this.#quorum;
-    // Keep an earlier timer: it finds nothing due and is set again. That is cheaper, because most deadlines only move
-    // later.
+    // Keep an existing timer that fires earlier. It will find nothing due and be set again, which is cheaper than
+    // resetting it each time a deadline moves later.
     if (deadlineMs === Infinity || (this.#timer !== null && this.#timer.atMs <= deadlineMs)) return;
     this.#timer?.timer.cancel();
     const { clock } = this.#options.runtime;
@@ -437,9 +441,9 @@ export class RaftNode<R> {
   }
 
   /**
-   * The voters that a new leader must write with its leader-change record, or null if none. The first leader copies the
-   * bootstrap checkpoint's voters into the log. Any leader rewrites the set if its own endpoints or versions are
-   * outdated.
+   * Returns the voters that a new leader must write with its leader-change record, or null if it need not write any.
+   * The first leader copies the bootstrap checkpoint's voters into the log. A later leader rewrites them if its own
+   * endpoints or supported versions have changed.
    */
   #votersToWrite(): DynamicVoters | null {
     const { kraftVersion, last, lastEntry } = this.#voterHistory;

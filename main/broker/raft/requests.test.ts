@@ -43,8 +43,8 @@ const fetchBody = (topicId: string, epoch: number, fetchOffset: number) => ({
   ],
 });
 
-describe('requests are rejected', () => {
-  it('with a wrong cluster id, no partition or another topic', async () => {
+describe('raft request validation', () => {
+  it('rejects a wrong cluster id, a missing partition and another topic', async () => {
     const { leader, epoch } = await settled();
     const vote = (body: Writable<Parameters<typeof leader.node.requests.vote>[0]>) =>
       leader.node.requests.vote(request(voteApi, body));
@@ -58,7 +58,7 @@ describe('requests are rejected', () => {
     });
   });
 
-  it('with an older epoch, and the response names the leader and its endpoint', async () => {
+  it('rejects an older epoch, and returns the current leader and its endpoint', async () => {
     const { leader, follower } = await settled();
     const response = await follower.node.requests.vote(request(voteApi, voteBody(null, metadataTopicName, 0)));
     expect(response).toMatchObject({
@@ -67,7 +67,7 @@ describe('requests are rejected', () => {
     });
   });
 
-  it('when they fetch from a follower or use an unknown topic id', async () => {
+  it('rejects a fetch sent to a follower or with an unknown topic id', async () => {
     const { leader, follower, epoch } = await settled();
     const atFollower = await follower.node.requests.fetch(request(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
     expect(atFollower).toMatchObject({
@@ -87,14 +87,14 @@ describe('requests are rejected', () => {
     expect(unknown).toMatchObject({ responses: [{ partitions: [{ errorCode: ErrorCode.UNKNOWN_TOPIC_ID }] }] });
   });
 
-  it('after the node has shut down', async () => {
+  it('rejects requests after the node has shut down', async () => {
     const { group, leader, epoch } = await settled();
     await group.world.settle(leader.node.shutdown(1000));
     const response = await leader.node.requests.vote(request(voteApi, voteBody(null, metadataTopicName, epoch + 5)));
     expect(response).toMatchObject({ topics: [{ partitions: [{ errorCode: ErrorCode.BROKER_NOT_AVAILABLE }] }] });
   });
 
-  it('when they fetch a snapshot that does not exist', async () => {
+  it('rejects a FetchSnapshot for a snapshot that does not exist', async () => {
     const { leader, follower, epoch } = await settled();
     const partition = { currentLeaderEpoch: epoch, snapshotId: { endOffset: 7, epoch: 1 } };
     const body = { replicaId: follower.node.nodeId, topics: [{ name: metadataTopicName, partitions: [partition] }] };

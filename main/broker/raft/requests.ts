@@ -102,7 +102,7 @@ export class RaftRequests {
     return 'topLevelError' in parsed ? { errorCode: parsed.topLevelError } : this.#handleEpochRequest(parsed);
   }
 
-  /** May wait up to the request's maxWaitMs. */
+  /** Handles a Fetch of the metadata log. The response may be delayed by up to the request's maxWaitMs. */
   fetch(request: FetchRequest): HandlerResult<FetchResponse> {
     const wire = this.#wire;
     const parsed = parseFetch(wire, request);

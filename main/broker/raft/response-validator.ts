@@ -1,9 +1,9 @@
 // Filters out responses that contradict raft's invariants. No I/O.
 //
 // A single corrupted field must not crash this node or push the epoch so high that no further election is possible. An
-// implausible response is therefore treated as a failed request and retried. If a peer makes the same claim ten times
-// in a row, it is not random corruption: the response is accepted, and the quorum's assertions stop the node if an
-// invariant really is violated. An out-of-range epoch is never accepted.
+// implausible response is therefore treated as a failed request and retried. If a peer sends the same implausible value
+// ten times in a row, it is not random corruption. The response is then accepted, and the quorum's assertions stop the
+// node if an invariant really is violated. An out-of-range epoch is never accepted.
 
 import { divergenceOffset } from './follower-replication.ts';
 import type { QuorumCore } from './quorum-core.ts';
@@ -39,15 +39,16 @@ export class ResponseValidator {
   }
 
   /**
-   * An epoch has at most one leader. Returns the claim if the response names a different leader for the current epoch.
+   * Checks whether a response names a second leader for the current epoch, which cannot exist. Returns a description of
+   * the conflict, or null if there is none.
    */
   #otherLeader(from: number, epoch: number, leader: number | null): string | null {
     const { role } = this.#core;
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
     }
-    // A leader that this node has never fetched from may have come from a corrupted response. Accept a correction from
-    // either of the two nodes in question.
+    // If this node has never fetched from its leader, the leader id may have come from a corrupted response. Accept a
+    // correction from either the presumed leader or the newly named one.
     const isLeaderUnconfirmed = role.name === 'follower' && !role.hasFetchedFromLeader;
     if (isLeaderUnconfirmed && (from === leader || from === role.leader)) {
       this.#core.becomeFollower(epoch, leader);
@@ -57,8 +58,8 @@ export class ResponseValidator {
   }
 
   /**
-   * Returns the claim if a fetch response would discard committed records, or if its records do not start at the local
-   * log end offset.
+   * Checks whether a fetch response would discard committed records, or has records that do not start at the local log
+   * end offset. Returns a description of the problem, or null if there is none.
    */
   #misplacedRecords(response: QuorumResponse): string | null {
     if (response.api !== 'fetch' || response.epoch !== this.#core.epoch) return null;

@@ -44,7 +44,7 @@ describe('voters', () => {
     ]);
   });
 
-  it('that do not match id@host:port are rejected, and the error quotes the entry', () => {
+  it('are rejected unless they match id@host:port, with an error that quotes the entry', () => {
     expect(() => parseQuorumVoters('1@a:1,b:2', toVoter)).toThrow('"b:2"');
   });
 

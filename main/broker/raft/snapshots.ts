@@ -71,7 +71,7 @@ function sizeWith(builder: BatchBuilder, row: NewRecord): number {
 export class Snapshots {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** Sorted by offset, ascending. */
+  /** The ids of the stored snapshots, in ascending order of offset. */
   #ids: OffsetAndEpoch[];
 
   constructor(disk: Disk, directory: string) {

@@ -128,7 +128,8 @@ describe('a quorum at kraft.version 1', () => {
     group.kill(away);
     const removal = remove(group, leader, nodeId);
     const offset = group.append(leader, 'b');
-    // The leader and one of the two remaining voters have both records, but a majority of two voters needs both.
+    // The leader and one of the two remaining voters have both records. The leader no longer counts, so a commit needs
+    // the other remaining voter too.
     await group.world.runFor(1000);
     for (const { listener } of group.members.values()) expect(listener.nextOffset).toBeLessThan(offset);
     group.start(away);
@@ -230,8 +231,8 @@ describe('nodes with auto-join enabled', () => {
   });
 });
 
-describe('a voter change is rejected', () => {
-  it('on a follower, for another cluster, and without a directory id or the controller listener', async () => {
+describe('voter change validation', () => {
+  it('rejects a request sent to a follower, for another cluster, or without a directory id or controller listener', async () => {
     const { group, leader } = await settled({ seed: 10 });
     const follower = group.member(leader.node.nodeId === 1 ? 2 : 1);
     expect(add(group, follower, 4)).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });
@@ -254,7 +255,7 @@ describe('a voter change is rejected', () => {
     });
   });
 
-  it('when the added id is already a voter, or the removed id is not', async () => {
+  it('rejects adding an existing voter and removing a non-voter', async () => {
     const { group, leader } = await settled({ seed: 11 });
     const key = (id: number) => `ReplicaKey(id=${id}, directoryId=${group.directoryIdOf(id)})`;
     const keys = `[${[1, 2, 3].map(key).join(', ')}]`;
@@ -268,7 +269,7 @@ describe('a voter change is rejected', () => {
     });
   });
 
-  it('while another change is in progress', async () => {
+  it('rejects a change while another is in progress', async () => {
     const { group, leader } = await settled({ seed: 12 });
     const first = add(group, leader, 4);
     for (const second of [add(group, leader, 4), remove(group, leader, 1)]) {
@@ -280,7 +281,7 @@ describe('a voter change is rejected', () => {
     expect(await awaitResponse(group, first)).toMatchObject(done);
   });
 
-  it('when the new voter has never fetched or is unreachable', async () => {
+  it('rejects a new voter that has never fetched or is unreachable', async () => {
     const { group, leader } = await settled({ seed: 13 });
     const stranger = { voterDirectoryId: 'mBqxs8cdQJCZ9Yk5Gq6f2w' };
     const behind = await awaitResponse(group, add(group, leader, 4, stranger));
@@ -293,7 +294,7 @@ describe('a voter change is rejected', () => {
     expect(votersOf(leader)).toEqual([1, 2, 3]);
   });
 
-  it('when it cannot be committed in time, and the quorum recovers afterwards', async () => {
+  it('fails a change that cannot be committed in time, and the quorum recovers afterwards', async () => {
     const { group, leader } = await settled({ seed: 14 });
     const others = [1, 2, 3].filter((id) => id !== leader.node.nodeId);
     for (const id of others) group.kill(id);
@@ -458,10 +459,10 @@ function snapshot({ node, listener }: Member): void {
   node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }
 
-describe('committed records survive voter changes under random faults', () => {
+describe('voter changes under random faults', () => {
   const seeds = Array.from({ length: seedCount }, (_, index) => firstSeed + index);
 
-  it.each(seeds)('with voters added and removed, seed %i', async (seed) => {
+  it.each(seeds)('no committed record is lost while voters are added and removed, seed %i', async (seed) => {
     const group = await runWithFaults(seed, false);
     // Another change must still be possible once any pending change has finished or timed out.
     await group.world.runFor(group.config.requestTimeoutMs);
@@ -477,7 +478,7 @@ describe('committed records survive voter changes under random faults', () => {
     for (const other of others) expect(other).toEqual(first);
   });
 
-  it.each(seeds)('with kraft.version upgraded during the run, seed %i', async (seed) => {
+  it.each(seeds)('no committed record is lost while kraft.version is upgraded, seed %i', async (seed) => {
     const group = await runWithFaults(seed, false, true);
     await group.world.runUntil(() => {
       const leader = group.leader;
@@ -489,7 +490,7 @@ describe('committed records survive voter changes under random faults', () => {
     for (const { node } of group.members.values()) expect(node.kraftVersion).toBe(1);
   });
 
-  it.each(seeds)('with auto-join enabled, seed %i', async (seed) => {
+  it.each(seeds)('no committed record is lost with auto-join enabled, seed %i', async (seed) => {
     const group = await runWithFaults(seed, true);
     await group.world.runUntil(() => [...group.members.values()].every((each) => votersOf(each).length === 5), 60_000);
     await group.converge();

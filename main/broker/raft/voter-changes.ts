@@ -173,8 +173,8 @@ export class VoterChanges {
     if (pending !== null && pending.lastOffset !== null && isCommitted(pending.lastOffset)) {
       this.#core.finishChange(role, 'NONE', null);
     }
-    // A leader resigns once its own removal is committed, even if the request has already timed out. (Kafka's leader
-    // stays in that case.)
+    // A leader resigns once its own removal is committed, even if the RemoveRaftVoter request has already timed out. In
+    // Kafka, it would remain the leader in that case.
     const { lastEntry } = this.#core.options.voters;
     if (!role.isVoter && lastEntry !== null && isCommitted(lastEntry.offset)) {
       this.#core.becomeResigned('it was removed from the voters');

@@ -51,7 +51,7 @@ describe('VoterHistory', () => {
     expect(() => history.addVoters(5, setOf(2))).toThrow();
   });
 
-  it('matches a plain list of records under random appends, truncations and prefix deletions', () => {
+  it('behaves like a simple reference model under random appends, truncations and prefix deletions', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const random = seededRandom(`voters-${seed}`);
       const history = new VoterHistory(setOf(99));

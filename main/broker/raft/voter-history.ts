@@ -15,7 +15,7 @@ export type VotersEntry = Entry<VoterSet>;
 
 export class VoterHistory {
   readonly #staticVoters: VoterSet;
-  /** Sorted by offset, ascending. The bootstrap checkpoint's entry has offset -1. */
+  /** The voter sets in ascending order of offset. The bootstrap checkpoint's entry has offset -1. */
   #voters: readonly Entry<VoterSet>[] = [];
   #versions: readonly Entry<number>[] = [];
 
@@ -60,8 +60,8 @@ export class VoterHistory {
   }
 
   /**
-   * Drops the entries before `startOffset` except the last one. That entry is still needed, because a record at
-   * `startOffset` or later may be truncated.
+   * Drops the entries before `startOffset`, except the last of them. That one becomes current again if the log is
+   * truncated back to `startOffset`.
    */
   forgetBefore(startOffset: number): void {
     this.#voters = from(this.#voters, startOffset);

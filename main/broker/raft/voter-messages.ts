@@ -28,7 +28,10 @@ import { directoryOrNull, fromErrorCode, leaderIdOrNull, type WireContext } from
 export type ParsedChange<A> =
   { readonly request: A } | { readonly errorCode: number; readonly errorMessage: string | null };
 
-/** The inputs for the first two checks of a voter change, in Kafka's order: the cluster id, then leadership. */
+/**
+ * The inputs for the first two checks of a voter change. As in Kafka, the cluster id is checked first and leadership
+ * second.
+ */
 export type ChangeContext = { readonly wire: WireContext; readonly isLeader: boolean };
 
 function refusal(
@@ -128,7 +131,7 @@ export function versionsRequest(): Writable<ApiVersionsRequest> {
   return { clientSoftwareName: 'highwater', clientSoftwareVersion: '1' };
 }
 
-/** AddRaftVoter and RemoveRaftVoter responses carry no epoch or leader. */
+/** Parses an AddRaftVoter or RemoveRaftVoter response. These carry no epoch or leader. */
 export function parseChangeResponse(
   api: 'addVoter' | 'removeVoter',
   response: AddRaftVoterResponse | RemoveRaftVoterResponse,

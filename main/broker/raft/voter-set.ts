@@ -138,7 +138,10 @@ export function fromVotersRecord(record: VotersRecord, listenerName: string): Vo
   );
 }
 
-/** Reads `controller.quorum.voters`: `1@localhost:9093,2@localhost:9094`. Throws an Error that names the bad part. */
+/**
+ * Parses `controller.quorum.voters`, such as `1@localhost:9093,2@localhost:9094`. Throws an Error that quotes the
+ * invalid entry.
+ */
 export function parseQuorumVoters(text: string, toVoter: (id: number, host: string, port: number) => Voter): Voter[] {
   const parts = text.split(',').map((part) => part.trim());
   return parts

@@ -24,7 +24,7 @@ export type ControllerForwardOptions = {
   /** The API name of the client's request, for error messages. */
   readonly apiName: string;
   /**
-   * The time within which the request must be sent. Once it is sent, the channel waits for the response even past this
+   * The time limit for sending the request. Once the request is sent, the channel waits for the response even past this
    * limit.
    */
   readonly timeoutMs: number;
@@ -53,8 +53,8 @@ export type ControllerChannelOptions = AttemptOptions & {
   /** How long to wait for a response (`controller.socket.timeout.ms`). */
   readonly responseTimeoutMs: number;
   /**
-   * How long to wait for a response from a controller that has lost leadership. It learns the outcome of a pending
-   * request as soon as it follows the new leader.
+   * How long to wait for a response from a controller that has lost leadership. That controller can still respond,
+   * because it learns a pending request's outcome once it follows the new leader.
    */
   readonly formerLeaderTimeoutMs: number;
   readonly retryBackoffMs?: number;
@@ -65,8 +65,8 @@ const principalVersion = 0;
 /** The maximum number of concurrent forwarded requests. Each client connection has at most one in flight. */
 const clientLanesMax = 16;
 /**
- * Enough for one request of each kind at a time: heartbeats, ISR changes, directory assignments, producer ids,
- * registrations and topic creation.
+ * The maximum number of concurrent requests from the broker itself. It allows one of each kind: heartbeats, ISR
+ * changes, directory assignments, producer ids, registrations and topic creation.
  */
 const brokerLanesMax = 16;
 

@@ -4,7 +4,10 @@
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 
-/** Once `controllerLanesMax` lanes are in use, further requests wait for one to be released. */
+/**
+ * Options for the controller connection pool. Once all connections are in use, further requests wait for one to be
+ * released.
+ */
 export type ControllerLanesOptions = {
   readonly clock: Clock;
   readonly open: () => NodeConnections;
@@ -23,8 +26,8 @@ export class ControllerLanes {
   }
 
   /**
-   * Acquires a lane, which the caller must release. Resolves to null if none is free before the deadline. Throws
-   * NetworkError once the pool is closed.
+   * Acquires a connection from the pool, which the caller must release. Resolves to null if none is free before the
+   * deadline. Throws NetworkError once the pool is closed.
    */
   async take(deadlineMs: number): Promise<NodeConnections | null> {
     if (this.#isClosed) throw new NetworkError('closed', 'the connections to the controllers are closed');

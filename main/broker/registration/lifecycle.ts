@@ -33,7 +33,7 @@ export type BrokerLifecycleOptions = {
   /** The broker epoch at the last clean shutdown, or -1 if the last shutdown was not clean. */
   readonly previousBrokerEpoch: number;
   /**
-   * These three come from `broker.heartbeat.interval.ms`, `broker.session.timeout.ms` and
+   * `broker.heartbeat.interval.ms`. The next two fields are `broker.session.timeout.ms` and
    * `initial.broker.registration.timeout.ms`.
    */
   readonly heartbeatIntervalMs: number;
@@ -77,7 +77,7 @@ export class BrokerLifecycle {
     return this.#phase;
   }
 
-  /** Null before the first registration. */
+  /** The broker epoch, or null before the first registration. */
   get brokerEpoch(): number | null {
     return this.#brokerEpoch;
   }

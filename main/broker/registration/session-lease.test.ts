@@ -9,7 +9,7 @@ async function create(): Promise<{ world: SimulatedWorld; lease: SessionLease }>
   return { world, lease: new SessionLease(clock, 1000) };
 }
 
-it('is held for one session timeout, measured from when the acknowledged heartbeat was sent', async () => {
+it('the lease lasts one session timeout from when the acknowledged heartbeat was sent', async () => {
   const { world, lease } = await create();
   expect(lease.isHeld).toBe(false);
   lease.renew(world.nowMs - 5);
@@ -20,7 +20,7 @@ it('is held for one session timeout, measured from when the acknowledged heartbe
   expect(lease.isHeld).toBe(false);
 });
 
-it('stays held while heartbeats are acknowledged', async () => {
+it('the lease stays valid while heartbeats are acknowledged', async () => {
   const { world, lease } = await create();
   for (let round = 0; round < 10; round++) {
     lease.renew(world.nowMs);
@@ -29,7 +29,7 @@ it('stays held while heartbeats are acknowledged', async () => {
   }
 });
 
-it('after it expires, is held again only after a full session of acknowledged heartbeats', async () => {
+it('an expired lease becomes valid again only after a full session timeout of acknowledged heartbeats', async () => {
   const { world, lease } = await create();
   lease.renew(world.nowMs);
   await world.runFor(1500);

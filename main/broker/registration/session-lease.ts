@@ -1,7 +1,7 @@
-// A lease that bounds how long a broker may assume that it still leads its partitions. The controller fences an
-// unresponsive broker only after its session expires, and a session lasts at least the session timeout from when an
-// acknowledged heartbeat was sent. A broker that was frozen or partitioned therefore finds its lease expired, even
-// before it learns of any new leaders.
+// A lease that limits how long a broker may assume that it still leads its partitions. The controller fences an
+// unresponsive broker only after its session expires, which is at least one session timeout after it sent its last
+// acknowledged heartbeat. The lease ends at that time, so a broker that was frozen or partitioned stops trusting its
+// leadership even before it learns of new leaders.
 
 import type { Clock } from '../../runtime/runtime.ts';
 

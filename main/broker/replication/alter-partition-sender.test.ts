@@ -4,7 +4,7 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { AlterPartitionSender, type ProposingPartition } from './alter-partition-sender.ts';
 
-test('sends thousands of ISR changes in sequential requests of at most 1000, each change once', async () => {
+test('splits thousands of ISR changes into sequential requests of at most 1000 each', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const topicId = toTopicId('AAAAAAAAAAAAAAAAAAAAAQ');
   const asked: number[][] = [];

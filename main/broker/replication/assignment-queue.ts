@@ -10,7 +10,7 @@ import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { AssignmentChanges } from './contract.ts';
 
-/** The changes applied between two checks of the clock. Each creates up to six files. */
+/** The number of partition changes applied between two checks of the clock. Each change creates up to six files. */
 export const changesPerChunk = 4;
 /** The maximum number of changes applied in one event-loop iteration. */
 export const changesPerIteration = 48;

@@ -1,7 +1,7 @@
 // The queue of appends waiting for a partition's high watermark. Appends arrive in offset order, so a new high
 // watermark releases a prefix of the queue without a search.
 
-/** One partition's share of an acks=all request. */
+/** One partition of an acks=all request, waiting for the high watermark. */
 export type CommitWait = {
   /** The high watermark that releases this wait: the last appended offset plus one. */
   readonly requiredOffset: number;
@@ -10,7 +10,7 @@ export type CommitWait = {
   settle(errorCode: number): void;
 };
 
-/** The array is compacted once it starts with at least this many consumed slots. */
+/** The queue's array is compacted when at least this many slots, and at least half of all slots, have been consumed. */
 const compactFrom = 1024;
 
 export class CommitWaits {

@@ -21,7 +21,7 @@ describe('DeadlineQueue', () => {
     expect(15 - 12).toBeLessThan(deadlineTickMs);
   });
 
-  test('a cancelled action never runs, whether or not it shares its bucket', async () => {
+  test('a cancelled action never runs, even if other actions share its tick', async () => {
     const { world, queue, fired, note } = setUp();
     const alone = queue.schedule(100, note('alone'));
     const first = queue.schedule(200, note('first'));
@@ -56,7 +56,7 @@ describe('DeadlineQueue', () => {
     expect(fired).toEqual(['near@200', 'far@30000']);
   });
 
-  test('thousands of cancelled waits cost no wake-ups', async () => {
+  test('thousands of cancelled deadlines cause no timer wake-ups', async () => {
     const { world, queue, fired, note } = setUp();
     for (let i = 0; i < 5000; i++) queue.cancel(queue.schedule(1000 + i * 7, note('never')));
     queue.schedule(90_000, note('end'));

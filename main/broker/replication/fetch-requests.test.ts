@@ -63,14 +63,14 @@ describe('a consumer fetch', () => {
     expect(valuesOf(row)).toEqual(['a', 'b']);
   });
 
-  test('with read_committed returns an empty list of aborted transactions instead of null', async () => {
+  test('returns an empty list of aborted transactions, not null, with read_committed', async () => {
     const cluster = await oneNode();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const [row] = rows(await fetch(cluster, request([at(0, 0)], { isolationLevel: 1 })));
     expect(row?.abortedTransactions).toEqual([]);
   });
 
-  test('by topic name works in versions 4 to 12', async () => {
+  test('can identify topics by name in versions 4 to 12', async () => {
     const cluster = await oneNode();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const body = { maxWaitMs: 0, minBytes: 1, topics: [{ topic: testTopic, partitions: [at(0, 0)] }] };
@@ -81,7 +81,7 @@ describe('a consumer fetch', () => {
     }
   });
 
-  test('at the log end waits until the next append', async () => {
+  test('waits at the log end until the next append', async () => {
     const cluster = await oneNode();
     await cluster.world.runFor(100);
     const waiting = cluster.send(1, fetchApi, request([at(0, 0)], { maxWaitMs: 5000 }));
@@ -174,7 +174,7 @@ describe('a consumer fetch', () => {
     expect(row).toMatchObject({ errorCode: 0, divergingEpoch: { epoch: 0, endOffset: 2 } });
   });
 
-  test('from a former leader returns the new leader and its endpoint', async () => {
+  test('returns the new leader and its endpoint when sent to a former leader', async () => {
     const cluster = new ReplicaCluster({ seed: 4 });
     await cluster.createTopic();
     cluster.controller.elect(cluster.key, toBrokerId(2));
@@ -197,7 +197,7 @@ describe('a consumer fetch', () => {
     expect(rows(await fetch(cluster, byName, 10, 3))[0]?.errorCode).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   });
 
-  test('with a rack id is redirected to the in-sync replica in that rack', async () => {
+  test("is redirected to the in-sync replica in the consumer's rack", async () => {
     const cluster = new ReplicaCluster({ seed: 6, config: { isRackAwareReads: true } });
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a']));
@@ -375,7 +375,7 @@ describe('an unauthorized topic', () => {
     expect(cluster.world.nowMs - startMs).toBeLessThan(100);
   });
 
-  test('does not end the wait for the other topics, even when it gets records', async () => {
+  test('does not make the fetch return early, even when records are appended to it', async () => {
     const cluster = await twoTopics();
     const waiting = guardedFetch(cluster, { ...request([], { maxWaitMs: 5000 }), topics: both });
     let isAnswered = false;

@@ -33,8 +33,8 @@ import {
 import type { Partition, PartitionChange } from './partition.ts';
 
 /**
- * How long a follower's fetch stays parked when only a watermark has changed. Under load, the update travels with the
- * next records at no extra cost. On an idle partition, followers still learn it without a visible delay.
+ * How long a follower's waiting fetch is still held after only a watermark has changed. Under load, new records arrive
+ * within this time and the update is sent with them. On an idle partition, the delay is too short to notice.
  */
 export const watermarkUpdateDelayMs = 10;
 
@@ -165,7 +165,7 @@ export class FetchRequests {
     if (session === null) return ErrorCode.FETCH_SESSION_ID_NOT_FOUND;
     if (session.epoch !== sessionEpoch) return ErrorCode.INVALID_FETCH_SESSION_EPOCH;
     if (session.usesTopicIds !== usesTopicIds) return ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
-    // The fetcher pipelined this request to interrupt its long poll, so complete the earlier fetch now.
+    // The fetcher sent this request to interrupt its own long poll, so complete the earlier fetch now.
     if (session.wait instanceof FetchWait) this.finish(session.wait);
     this.updateEntries(session, request);
     for (const topic of request.forgottenTopicsData) {
@@ -271,7 +271,8 @@ export class FetchRequests {
       );
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
-      // A read error fails the log directory, as a write error does. Exhausted resources are temporary and do not.
+      // A read error takes the log directory offline, as a write error does. Running out of file descriptors does not,
+      // because it is temporary.
       if (error.code !== 'exhausted') this.onStorageError(partition, error);
       return failedFetch(entry.index, ErrorCode.KAFKA_STORAGE_ERROR);
     }
@@ -327,7 +328,8 @@ export class FetchRequests {
     for (const { entry, fetched } of reading.rows) entry.waitingBytes = fetched.sizeBytes;
     wait.bytes = reading.bytes;
     session.wait = wait;
-    // Align followers' deadlines to a shared beat, at or before `maxWaitMs`, so that idle brokers wake up together.
+    // Align a follower's deadline to the next multiple of `maxWaitMs`, so that idle brokers wake up at the same time.
+    // The wait never exceeds `maxWaitMs`.
     wait.expiresMs = fetch.isFollower ? nextBeat(nowMs, fetch.maxWaitMs) : nowMs + fetch.maxWaitMs;
     const hasNews = fetch.isFollower && wait.mode === 'incremental' && reading.rows.length > 0;
     const deadlineMs = hasNews ? Math.min(wait.expiresMs, nowMs + watermarkUpdateDelayMs) : wait.expiresMs;
@@ -443,8 +445,8 @@ function isFailed({ errorCode }: FetchedPartition): boolean {
 }
 
 /**
- * An error for a partition that was never read. Kafka returns an empty list of aborted transactions for these, not
- * null.
+ * Builds the error entry for a partition that failed before it was read. Like Kafka, it has an empty list of aborted
+ * transactions instead of null.
  */
 function unreadFetch(index: number, errorCode: number): FetchedPartition {
   return { ...failedFetch(index, errorCode), abortedTransactions: [] };

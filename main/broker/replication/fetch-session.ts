@@ -37,7 +37,7 @@ export type SessionWait = { entryChanged(entry: FetchEntry, change: PartitionCha
 export class FetchEntry implements PartitionWatcher {
   readonly session: FetchSession;
   readonly topicId: TopicId;
-  /** Empty if the fetcher uses topic ids. */
+  /** The topic name, or an empty string if the fetcher uses topic ids. */
   readonly topic: string;
   readonly index: number;
   partition: Partition | null = null;
@@ -204,9 +204,8 @@ export class FetchSession {
 
   private leave(entry: FetchEntry): void {
     entry.unwatch();
-    // Detach the follower's progress from this session, whose polls no longer cover the partition. Also mark the last
-    // poll as evaluated: it may have been sent before the replica went offline, and must not bring it back into the
-    // ISR.
+    // This session no longer fetches the partition, so its polls must stop counting as the follower's progress. Also
+    // mark the last poll as evaluated, so that it cannot bring a replica that has since gone offline back into the ISR.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };

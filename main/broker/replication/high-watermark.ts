@@ -26,9 +26,11 @@ export type HighWatermarkInput = {
 };
 
 /**
- * Returns the offset to which the high watermark may advance, or -1 if it may not. The caller never lowers it. A
- * caught-up follower that is eligible to join the ISR counts too. Otherwise the high watermark could stay one fetch
- * ahead of that follower forever, and it would never join.
+ * Returns the offset to which the high watermark may advance, or -1 if it may not advance. The caller ignores a result
+ * below the current high watermark.
+ *
+ * The result also waits for a caught-up follower that is eligible to join the ISR. Otherwise the high watermark could
+ * stay one fetch ahead of that follower forever, and it would never join.
  */
 export function nextHighWatermark(input: HighWatermarkInput): number {
   if (input.inSync.inSync.length < input.inSyncMin) return -1;

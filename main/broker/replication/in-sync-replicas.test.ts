@@ -48,7 +48,7 @@ describe('follower progress', () => {
     expect(progress).toMatchObject({ logEndOffset: 10, lastCaughtUpMs: 500, brokerEpoch: 7 });
   });
 
-  test("reaching the previous fetch's log end offset counts as caught up as of that fetch", () => {
+  test('a follower that reaches the log end offset of its previous fetch was caught up at the time of that fetch', () => {
     const progress = follower(2, -1, -Infinity);
     recordFetch(progress, 5, 0, 10, 500, 7);
     expect(progress.lastCaughtUpMs).toBe(-Infinity);
@@ -65,7 +65,7 @@ describe('follower progress', () => {
     expect(isCaughtUp(progress, 11, 61_001, 1000)).toBe(false);
   });
 
-  test("a lagging follower gets no credit for its session's polls of other partitions", () => {
+  test('a lagging follower does not count as caught up when its session polls other partitions', () => {
     const progress = follower(2, -1);
     recordFetch(progress, 5, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
@@ -73,7 +73,7 @@ describe('follower progress', () => {
     expect(progress.lastFetchMs).toBe(500);
   });
 
-  test('a new leader gives only ISR members the full lag time', () => {
+  test('a new leader resets the lag timer only for ISR members', () => {
     const progress = follower(2, 50, 3);
     resetForNewLeader(progress, true, 1000);
     expect(progress).toMatchObject({ logEndOffset: -1, lastCaughtUpMs: 1000 });
@@ -117,7 +117,7 @@ describe('the high watermark', () => {
     expect(highWatermark(committed(1, 2), [follower(2, 95), caughtUp], { eligible: false })).toBe(95);
   });
 
-  test('does not advance below min.insync.replicas', () => {
+  test('does not advance while the ISR is below min.insync.replicas', () => {
     expect(highWatermark(committed(1), [follower(2, 10), follower(3, 10)], { inSyncMin: 2 })).toBe(-1);
   });
 

@@ -19,18 +19,18 @@ export type FollowerProgress = {
   logStartOffset: number;
   logEndOffset: number;
   /**
-   * The leader's log end offset at the follower's last fetch. A follower that later reaches it counts as caught up as
-   * of that fetch.
+   * The leader's log end offset at the follower's last fetch. Once the follower reaches this offset, it is considered
+   * to have been caught up at the time of that fetch.
    */
   lastFetchLeaderLogEndOffset: number;
   lastFetchMs: number;
   lastCaughtUpMs: number;
-  /** -1 if unknown. Fetch includes the broker epoch only from version 15 on. */
+  /** The follower's broker epoch, or -1 if unknown. Fetch requests include it only from version 15 on. */
   brokerEpoch: number;
   contact: FollowerContact | null;
   /**
-   * The time of the latest poll that was already evaluated for ISR expansion, or made as a member. Only a later poll
-   * can add the follower to the ISR.
+   * The time of the follower's latest fetch that cannot add it to the ISR, because that fetch was already evaluated or
+   * was sent while the follower was in the ISR. Only a later fetch can add the follower.
    */
   evaluatedPollMs: number;
 };
@@ -89,8 +89,9 @@ export function recordFetch(
 }
 
 /**
- * Credits a follower at the log end with its session's last poll. Must run before an append. Idle polls are not
- * recorded per partition, so the follower would otherwise appear to have lagged since the partition was last written.
+ * If the follower is at the log end, marks it as caught up at the time of its session's last fetch. Call this before an
+ * append. Idle fetches are not recorded per partition, so the follower would otherwise appear to have lagged since the
+ * last write.
  */
 export function creditIdlePoll(follower: FollowerProgress, leaderLogEndOffset: number): void {
   const contact = follower.contact;
@@ -110,7 +111,7 @@ export function isCaughtUp(
   return follower.logEndOffset === leaderLogEndOffset || nowMs - follower.lastCaughtUpMs <= replicaLagTimeMaxMs;
 }
 
-/** Whether the follower has a poll that is not yet evaluated and is recent enough to show that it is still polling. */
+/** Whether the follower has sent a recent fetch that has not yet been evaluated for ISR expansion. */
 export function hasUnevaluatedPoll(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
   return polledMs > follower.evaluatedPollMs && nowMs - polledMs <= pollAgeMaxMs;
@@ -120,7 +121,10 @@ export function markPollEvaluated(follower: FollowerProgress): void {
   follower.evaluatedPollMs = follower.contact?.lastFetchMs ?? follower.evaluatedPollMs;
 }
 
-/** Marks the polls of ISR members as evaluated, so that those polls cannot bring a member back after it is removed. */
+/**
+ * Marks the latest fetch of each ISR member as evaluated, so that it cannot bring the member back into the ISR after a
+ * removal.
+ */
 export function markMemberPollsEvaluated(followers: readonly FollowerProgress[], state: InSyncState): void {
   for (const follower of followers) if (state.inSync.includes(follower.brokerId)) markPollEvaluated(follower);
 }

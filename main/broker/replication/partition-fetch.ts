@@ -24,7 +24,10 @@ export type FetchParameters = {
   readonly maxWaitMs: number;
   readonly minBytes: number;
   readonly maxBytes: number;
-  /** False for consumers from version 11 on, which may read from followers (KIP-392). */
+  /**
+   * Whether only the leader may serve the fetch. False for consumers from Fetch version 11 on, which may read from
+   * followers (KIP-392).
+   */
   readonly requiresLeader: boolean;
   /** The consumer's rack, or '' if it sent none. */
   readonly rackId: string;
@@ -67,8 +70,8 @@ export function failedFetch(partitionIndex: number, errorCode: number): FetchedP
 }
 
 /**
- * Reads one partition. A follower's offset is recorded only when `isFirstRead` is set, as the request arrives. A read
- * after parking is no new evidence that the follower is alive. Throws DiskError.
+ * Reads one partition for a Fetch. A follower's progress is recorded only when `isFirstRead` is set, which is when the
+ * request arrives. A later read of a waiting fetch does not show that the follower is still alive. Throws DiskError.
  */
 export function fetchPartition(
   entry: FetchEntry,

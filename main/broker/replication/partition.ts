@@ -56,8 +56,10 @@ import {
 import type { IsrCounters, TopicCounters } from './replication-counters.ts';
 
 /**
- * `data`: the watcher has new records to read. `news`: only a watermark moved. `state`: the leader changed or the
- * partition was closed.
+ * What changed in a partition:
+ * - `data`: the watcher has new records to read.
+ * - `news`: only a watermark moved.
+ * - `state`: the leader changed or the partition was closed.
  */
 export type PartitionChange = 'data' | 'news' | 'state';
 
@@ -160,8 +162,8 @@ export class Partition {
     const { clock, nodeId, journal } = this.context;
     const nowMs = clock.monotonicMs();
     const before = this.role;
-    // An AlterPartition response already delivered this state. Keep any proposal made since, because the controller may
-    // accept it.
+    // An AlterPartition response has already delivered this partition epoch. Keep any ISR change proposed since then,
+    // because the controller may still accept it.
     if (before.kind === 'leader' && assignment.partitionEpoch === this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || before.kind !== 'leader';
     const known = before.kind === 'leader' ? before.followers : [];
@@ -182,8 +184,8 @@ export class Partition {
         }
       }
     }
-    // Count an accepted proposal whose metadata arrives before the AlterPartition response. (Kafka does not count it in
-    // that case.)
+    // Update the ISR expand and shrink metrics if the metadata confirms a proposal before its AlterPartition response
+    // arrives. Kafka does not count the change in that case.
     if (before.kind === 'leader' && matchesProposal(before.inSync, assignment.inSyncReplicas)) {
       this.countAccepted(before.inSync);
     }
@@ -330,9 +332,9 @@ export class Partition {
   }
 
   /**
-   * The periodic ISR check. It proposes removing members that lag, and adding idle followers that could not join at
-   * their last recorded fetch, for example because they were fenced. As in Kafka, each poll is evaluated once, so a
-   * poll made before a follower was removed or died cannot bring it back.
+   * The periodic ISR check. It proposes removing members that lag. It also proposes adding idle followers that could
+   * not join at their last recorded fetch, for example because they were fenced. As in Kafka, each fetch is evaluated
+   * only once, so a fetch sent before a follower was removed or died cannot bring it back.
    *
    * Returns the milliseconds until the next check, or Infinity if every follower is in the ISR and at the log end.
    */
@@ -354,8 +356,8 @@ export class Partition {
     for (const follower of role.followers) {
       const isMember = role.inSync.inSync.includes(follower.brokerId);
       if (isMember && follower.logEndOffset === end) continue;
-      // An idle follower's polls list no partitions and so never trigger an expansion. Check again within one poll
-      // interval.
+      // An idle follower's incremental fetches list no partitions, so they never trigger an ISR expansion. Run this
+      // check again within one fetch interval instead.
       const isPolling = follower.contact !== null && nowMs - follower.contact.lastFetchMs <= pollAgeMaxMs;
       againMs = Math.min(againMs, isPolling && !isMember ? replicaFetchWaitMaxMs : lagMaxMs / 2);
     }
@@ -432,8 +434,8 @@ export class Partition {
    */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isInFlight(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
-    // Leave the poll of an ineligible (for example, fenced) follower unevaluated, so that it counts once the follower
-    // is eligible.
+    // If the follower is not eligible (for example, fenced), leave its fetch unevaluated, so that the fetch can add it
+    // to the ISR once it is eligible.
     if (!this.isEligible(follower)) return;
     markPollEvaluated(follower);
     const hasCaughtUp =

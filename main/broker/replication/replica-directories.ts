@@ -110,7 +110,7 @@ export class ReplicaDirectories {
     if (!this.logs.online.includes(directory)) return;
     for (const partition of [...this.#options.partitions()]) {
       const future = this.moves.futureOf(partition);
-      // A log that is in no directory was just deleted by a move that then failed, so its replica is offline too.
+      // Also take a replica offline if its log is in no directory. A move has just deleted that log and then failed.
       const isHere = directory.holds(partition.log) || this.logs.directoryOf(partition.log) === null;
       if (isHere || (future !== null && directory.holds(future))) this.moves.cancel(partition);
       if (!isHere) continue;
@@ -122,8 +122,10 @@ export class ReplicaDirectories {
   }
 
   /**
-   * Handles AlterReplicaLogDirs for one replica and returns the error code. `partition` is an error code if the replica
-   * is not hosted here, and `index` is null if the requested partition number is invalid. Throws DiskError.
+   * Handles AlterReplicaLogDirs for one replica and returns the error code. Throws DiskError.
+   *
+   * `partition` is an error code instead of a Partition if the replica is not hosted here. `index` is null if the
+   * requested partition number is invalid.
    */
   alter(topic: string, index: PartitionId | null, path: string, partition: Partition | number): number {
     if (!this.logs.paths.includes(path)) return ErrorCode.LOG_DIR_NOT_FOUND;

@@ -67,7 +67,7 @@ export type ReplicaFetcherOptions = {
   readonly onBytes: (count: number) => void;
   /** Called when a disk error prevents writing to a replica. */
   readonly onStorageError: (partition: Partition, error: DiskError) => void;
-  /** Called after replicas may have changed, to complete the parked fetches of consumers. */
+  /** Called after replicas may have changed, so that waiting consumer fetches can complete. */
   readonly afterEvent: () => void;
 };
 
@@ -126,8 +126,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Sends a fetch if none is in flight, or interrupts the long poll if partitions changed. Removals are sent promptly
-   * too, because the leader treats each poll as progress on every partition in the session.
+   * Sends a fetch if none is in flight, or interrupts the long poll if the set of partitions changed. Removals also
+   * interrupt it, because the leader treats each fetch as progress on every partition in the session.
    */
   kick(): void {
     if (this.isClosed || this.pause !== null || this.readyCount === 0) return;
@@ -231,7 +231,8 @@ export class ReplicaFetcher {
     this.changed.clear();
     return {
       replicaState: { replicaId: nodeId, replicaEpoch: brokerEpoch() },
-      // Do not wait in the fetch that opens a session. Only a long poll within a session can be interrupted.
+      // Use no wait time for the fetch that opens a session. It could not be interrupted, because that requires an
+      // existing session.
       maxWaitMs: sent.isFull && !this.wasRefusedSession ? 0 : config.replicaFetchWaitMaxMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,

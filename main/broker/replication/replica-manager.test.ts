@@ -80,7 +80,7 @@ describe('replication', () => {
     expect(cluster.values(3)).toEqual(['a']);
   });
 
-  test('a removed follower does not rejoin the ISR because of a poll made before its removal', async () => {
+  test('a removed follower does not rejoin the ISR on the basis of a fetch sent before its removal', async () => {
     const cluster = await threeNodes(6);
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
@@ -104,7 +104,7 @@ describe('replication', () => {
     expect(cluster.controller.partitions.get(cluster.key)?.partitionEpoch).toBe(before + 1);
   });
 
-  test('a partition forgotten by the fetch session does not rejoin the ISR because of an earlier poll', async () => {
+  test('a partition removed from the fetch session does not rejoin the ISR on the basis of an earlier fetch', async () => {
     const cluster = new ReplicaCluster({ seed: 8, nodeCount: 2 });
     await cluster.createTopic(2);
     const inSync = (index: number) => cluster.controller.partitions.get(`${testTopicId}:${index}`)?.inSyncReplicas;
@@ -246,7 +246,7 @@ describe('replication', () => {
     cluster.world.healAll();
     cluster.controller.unfence(toBrokerId(1));
     await cluster.world.runUntil(() => !cluster.values(1).includes('stale'), 30_000);
-    // A blocking sync takes no simulated time, so with one the new record would already be here.
+    // A blocking sync takes no simulated time. If the follower had used one, it would already have the new record.
     await cluster.world.runFor(2000);
     expect(cluster.values(1)).toEqual(['first']);
     await cluster.world.runUntil(() => cluster.values(1).length === 2, 30_000);
@@ -266,7 +266,7 @@ describe('replication', () => {
     expect(cluster.world.nowMs - startMs).toBeLessThan(60);
   });
 
-  test('a replica that is removed and added again during one poll is fetched again', async () => {
+  test('a replica that is removed and added again during one long poll resumes fetching', async () => {
     const cluster = new ReplicaCluster({ seed: 17, nodeCount: 2 });
     // Node 1 leads partitions 0 and 2, so node 2's fetch session outlives the removed replica.
     await cluster.createTopic(3);
@@ -433,7 +433,7 @@ describe('telemetry', () => {
     expect(replicas.takeReports(100)).toEqual({ changed: [], removed: [`${testTopic}-0`] });
   });
 
-  test('defers replicas beyond the limit to the next report', async () => {
+  test('defers replicas beyond the per-report limit to the next report', async () => {
     const cluster = new ReplicaCluster({ seed: 25 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);

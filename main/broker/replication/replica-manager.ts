@@ -184,7 +184,8 @@ export class ReplicaManager implements PartitionHost {
   applyChanges(changes: AssignmentChanges, hasMore = false): void {
     if (this.isClosed) return;
     for (const each of changes.removed) {
-      // If the directory fails during the removal, the log is found as a stray when the directory returns.
+      // If the log directory fails during the removal, the log stays on disk. It is deleted as a stray once the
+      // directory is back online.
       this.guarded(each, () => this.removePartition(each.topic, each.topicId, each.partition));
     }
     const following: PartitionAssignment[] = [];
@@ -200,7 +201,7 @@ export class ReplicaManager implements PartitionHost {
       if (partition !== undefined && directoryId !== undefined)
         this.directories.checkAssignment(partition, directoryId);
     }
-    // The check covers all lagging partitions, so run it only after the last chunk.
+    // The ISR check inspects every lagging partition, so run it only once, after the last chunk of changes.
     if (!hasMore) this.checkInSync();
     this.endEvent();
   }
@@ -335,7 +336,10 @@ export class ReplicaManager implements PartitionHost {
     this.directories.removed(topic, topicId, index, partition);
   }
 
-  /** Runs one partition's change. A disk error fails its log directory without aborting the rest of the delta. */
+  /**
+   * Applies a change to one partition. A disk error takes its log directory offline, but does not stop the changes to
+   * other partitions.
+   */
   private guarded(where: { readonly topic: string; readonly partition: PartitionId }, action: () => void): void {
     try {
       action();

@@ -147,8 +147,8 @@ export class ReplicaMoves {
     this.#moves.delete(partition);
     const { epochEntries } = partition.log;
     const log = this.#options.logs.replaceByFuture(partition.log, future);
-    // Epochs without records were not copied. A leader whose log lacks its own epoch would reject its followers'
-    // fetches.
+    // Copy the leader epochs that have no records, which the batch copy missed. A leader whose log lacks its own epoch
+    // would reject its followers' fetches.
     for (const { epoch, startOffset } of epochEntries) {
       if (epoch > (log.latestEpoch ?? -1)) log.assignEpoch(toLeaderEpoch(epoch), toOffset(startOffset));
     }

@@ -6,7 +6,7 @@ import type { Partition } from './partition.ts';
 export type ReplicaChanges = { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] };
 
 export class ReplicaReports {
-  /** Holds each hosted partition at most once. */
+  /** The partitions that changed since the last report. */
   readonly changed = new Set<Partition>();
   private readonly removedNames = new Set<string>();
 

@@ -1,7 +1,9 @@
 // Cumulative counters per broker and per topic, named after Kafka's BrokerTopicMetrics. Their readers compute the
 // rates.
 
-/** As in Kafka, a produce or fetch request counts once for each of its partitions. */
+/**
+ * The traffic counters of one topic. As in Kafka, a produce or fetch request counts once for each of its partitions.
+ */
 export type TopicCounters = {
   bytesIn: number;
   messagesIn: number;
@@ -9,7 +11,10 @@ export type TopicCounters = {
   /** Bytes rejected with MESSAGE_TOO_LARGE. */
   bytesRejected: number;
   produceRequests: number;
-  /** Excludes the errors that Kafka does not count, such as a wrong leader or an oversized batch. */
+  /**
+   * The number of failed produce requests, excluding errors that Kafka does not count, such as a wrong leader or an
+   * oversized batch.
+   */
   failedProduceRequests: number;
   fetchRequests: number;
   failedFetchRequests: number;

@@ -1,4 +1,4 @@
-// The broker's side of the journal. Numbers events and buffers them until telemetry collects them.
+// The event journal inside a broker. It numbers events and buffers them until telemetry collects them.
 
 import type { EventId, Journal, JournalEntry, JournalEvent } from '../../core/journal.ts';
 import type { Clock } from '../../runtime/runtime.ts';

@@ -21,7 +21,9 @@ type TopicPartition = { readonly topic: string; readonly partition: number };
 const latest = -1;
 const consumerId = -1;
 
-/** Returns a lookup function whose results are in the same order as its input. */
+/**
+ * Returns a function that looks up the high watermarks of partitions. Its results are in the same order as its input.
+ */
 export function partitionEnds(
   options: PartitionEndsOptions,
 ): (partitions: readonly TopicPartition[]) => Promise<readonly PartitionEnd[]> {

@@ -1,5 +1,5 @@
 // Sends a broker's state to its supervisor. While state is changing, it reports at most once per `intervalMs`.
-// Otherwise it reports every two seconds, to keep the CPU and memory figures current. Each source returns only what has
+// Otherwise it reports every two seconds, to keep the CPU and memory metrics current. Each source returns only what has
 // changed since the previous report.
 
 import { nextBeat } from '../../core/beat.ts';
@@ -45,8 +45,8 @@ const idleIntervalMs = 2000;
  */
 const perReportMax = 1000;
 /**
- * How many deleted topics a standby controller remembers in case it takes over. The previous controller will have
- * reported all but the most recent ones.
+ * The number of deleted topics that a standby controller remembers, so that it can report them if it becomes active.
+ * The previous active controller will already have reported older deletions.
  */
 const removedTopicsMax = 10_000;
 

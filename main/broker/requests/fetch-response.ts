@@ -1,5 +1,5 @@
-// Captures a Fetch response for inspection. Controllers serve the metadata log, whose records contain password configs
-// and SCRAM keys, so only its batch headers are kept, no matter how short the batches are.
+// Captures a Fetch response for inspection. For a response from a controller, only the batch headers are kept, even for
+// short batches, because metadata log records contain password configs and SCRAM keys.
 
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import { readResponseHeader } from '../../wire/protocol/headers.ts';
@@ -9,7 +9,7 @@ import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import type { CapturedBytes } from '../contract.ts';
 import { captureFrame } from './frame-capture.ts';
 
-/** Returns null if the response cannot be decoded, since it might then contain secrets. */
+/** Captures a Fetch response frame. Returns null if it cannot be decoded, because it might then contain secrets. */
 export function captureFetchResponse(frame: Buffer, apiVersion: number): CapturedBytes | null {
   try {
     const reader = new WireReader(frame);

@@ -29,7 +29,10 @@ export function captureFrame(frame: Buffer, records: readonly Buffer[], longFrom
   return keeper.result();
 }
 
-/** Captures an encoded response. `records` are its record sets, of which the long ones appear as separate chunks. */
+/**
+ * Captures an encoded response. `records` lists the response's record sets. Long record sets are separate chunks of the
+ * encoded response.
+ */
 export function captureResponse({ chunks }: EncodedChunks, records: readonly Buffer[]): CapturedBytes {
   const keeper = new FrameCapture();
   for (const [index, chunk] of chunks.entries()) {

@@ -84,7 +84,7 @@ test('reports existing connections, and later requests with their responses', as
   expect([...connections.values()]).toMatchObject([{ requests: 1, errors: 1, throttledMs: 7 }]);
 });
 
-test('reports a slow request while in progress and again when it ends, or as lost if the connection closes', async () => {
+test('reports a slow request twice: while it is in progress, and when it completes or its connection closes', async () => {
   const answers: (() => void)[] = [];
   const { server, watch, requests } = await watched({
     heartbeat: () => new Promise((resolve) => answers.push(() => resolve({}))),
@@ -176,7 +176,7 @@ test('reports an unsupported request before its connection closes', async () => 
   expect([...connections.values()]).toMatchObject([{ errors: 1, isOpen: false }]);
 });
 
-test('only counts requests over the reporting limit, but still reports failed ones', async () => {
+test('counts requests beyond the reporting limit without describing them, unless they fail', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),
   });

@@ -16,7 +16,10 @@ import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
 import { scanMessage, type MessageScan } from './message-scan.ts';
 
 const intervalMs = 100;
-/** Limits per interval on described requests: in total, per connection, and for additional failed requests. */
+/**
+ * The maximum number of requests described in detail per interval. The next two constants are the limit per connection
+ * and the extra allowance for failed requests.
+ */
 const describedMax = 100;
 const describedPerConnectionMax = 30;
 const errorsDescribedMax = 20;

@@ -16,6 +16,7 @@ export const secretRequestApis: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * APIs whose responses may contain secrets. This adds metadata snapshots, which hold password configs and SCRAM keys.
+ * APIs whose responses may contain secrets: those in `secretRequestApis`, plus FetchSnapshot, because metadata
+ * snapshots hold password configs and SCRAM keys.
  */
 export const secretResponseApis: ReadonlySet<number> = new Set([...secretRequestApis, ApiKey.FetchSnapshot]);

@@ -69,7 +69,7 @@ describe('acquiring records', () => {
     expect(acquire('c', { count: 3, recordsMax: 12 })).toEqual([{ firstOffset: 4, lastOffset: 19, deliveryCount: 2 }]);
   });
 
-  it('repeated failures halve the batch, and the last attempt delivers records one by one', () => {
+  it('repeated delivery failures halve the number of records acquired together, down to one on the last attempt', () => {
     const sizes: number[] = [];
     for (;;) {
       const given = acquire('a', { size: 100, recordsMax: 500 });
@@ -171,7 +171,7 @@ describe('acknowledgements', () => {
     settle('a', 0, 9, 'accept');
   });
 
-  it('blocks other changes until it is persisted, and rolls back if the write fails', () => {
+  it('a pending acknowledgement blocks other changes to its records, and is rolled back if its write fails', () => {
     acquire('a');
     const { change } = acknowledge('a', 0, 9, 'accept');
     expect(acknowledge('a', 0, 9, 'accept').stored).toBe('in-change');

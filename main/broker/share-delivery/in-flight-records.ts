@@ -24,7 +24,10 @@ type RangeState = {
 type Range = RangeState & {
   readonly firstOffset: number;
   readonly lastOffset: number;
-  /** The size of the original range before any split. Throttled redeliveries are a fraction of it. */
+  /**
+   * The number of records in the range before it was split. Records that keep failing are redelivered in groups that
+   * are a fraction of this size.
+   */
   readonly originalCount: number;
   readonly change: PendingChange | null;
   readonly before: RangeState | null;
@@ -208,7 +211,7 @@ export class InFlightRecords {
         to = Math.min(to, from + throttledCount(range, throttledFrom, deliveryCountLimit) - 1);
       }
       const limit = Math.min(to, from + (room - taken) - 1);
-      // As with new records, a member gets the rest of a batch that it has started.
+      // Unless the limit is strict, extend the range to the end of its batch, as for newly delivered records.
       to = isStrict ? limit : Math.min(to, endOfBatch(batches, limit));
       const deliveryCount = range.deliveryCount + 1;
       const acquired = { state: 'acquired', deliveryCount, memberId, lockedUntilMs } as const;

@@ -29,7 +29,7 @@ const agreeable: ShareStateStore = {
   write: () => Promise.resolve({ results: [{ topicId: testTopicId, partitions: [fine] }] }),
 };
 
-/** `settings` are group configs. */
+/** Starts a ShareLeader with the group configs in `settings`. */
 async function start(settings: Readonly<Record<string, string>> = {}) {
   const logConfig = { minInsyncReplicas: 1, transactionPartitionVerificationEnable: false };
   const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig });

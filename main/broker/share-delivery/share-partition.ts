@@ -49,7 +49,7 @@ export class SharePartition {
   readonly topic: string;
   readonly partition: number;
   phase: 'unloaded' | 'loading' | 'active' | 'failed' | 'fenced' = 'unloaded';
-  /** The reason why loading failed. */
+  /** The error that made loading fail, or `noError`. */
   failure: ShareError = noError;
   readonly #options: SharePartitionOptions;
   readonly #records = new InFlightRecords();
@@ -138,8 +138,8 @@ export class SharePartition {
   /** Archives records of aborted transactions, which a read_committed group must not receive. */
   archiveAcquired(first: number, last: number): void {
     this.#records.archiveAcquired(first, last);
-    // These records will never be acknowledged, so advance now. This need not be persisted: a later leader sees in the
-    // log that they were aborted.
+    // Advance the start offset now, because these records will never be acknowledged. The change need not be persisted,
+    // since a later leader can see in the log that they were aborted.
     this.#records.advance();
   }
 
@@ -176,7 +176,8 @@ export class SharePartition {
     const { clock, onProgress, onUnusable } = this.#options;
     const isStored = failure.errorCode === ErrorCode.NONE;
     this.#records.complete(change, isStored, clock.monotonicMs(), this.#limits.deliveryCountLimit);
-    // A successor may already have loaded the state without this write, so it must not be reported as successful.
+    // If this share partition was fenced during the write, do not report success. The new leader may have loaded the
+    // state before the write arrived.
     if (this.#isFenced) return isStored ? clientError(ErrorCode.NOT_LEADER_OR_FOLLOWER, null) : failure;
     this.#armUnlock();
     if (isFatalShareError(failure.errorCode)) onUnusable(this);

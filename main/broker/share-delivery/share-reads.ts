@@ -12,7 +12,7 @@ import type { SharePartition } from './share-partition.ts';
 
 export type ShareRead = {
   readonly memberId: string;
-  /** In the order in which they should be served. */
+  /** The partitions to read, in the order in which they should be served. */
   readonly partitions: readonly SharePartition[];
   readonly maxWaitMs: number;
   readonly minBytes: number;

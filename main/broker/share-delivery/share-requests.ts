@@ -217,7 +217,10 @@ function byTopic<Row>(
   return [...topics].map(([topicId, partitions]) => ({ topicId, partitions }));
 }
 
-/** A renewal request must not also fetch, because its locks could expire while it waits for records. */
+/**
+ * Whether a ShareFetch requests records. A lock renewal request must not, because the locks could expire while it waits
+ * for them.
+ */
 function asksForRecords({ maxBytes, minBytes, maxRecords, maxWaitMs }: ShareFetchRequest): boolean {
   return maxBytes !== 0 || minBytes !== 0 || maxRecords !== 0 || maxWaitMs !== 0;
 }

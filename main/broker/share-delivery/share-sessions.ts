@@ -93,8 +93,8 @@ export class ShareSessions {
   }
 
   /**
-   * Whether to include a partition in the response. Without records or an error, it is included only once: after it was
-   * added, or after it recovered from an error.
+   * Whether to include a partition in the response. A partition with neither records nor an error is included only in
+   * the first response after it was added or after an error.
    */
   includesInResponse(
     groupId: string,

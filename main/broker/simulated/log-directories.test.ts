@@ -93,7 +93,7 @@ async function readAll(cluster: SimulatedCluster, writer: ReturnType<SimulatedCl
 }
 
 describe('new replicas', () => {
-  it('are placed in the directory with the fewest replicas', async () => {
+  it('are placed in the log directory with the fewest replicas', async () => {
     const cluster = await start(1, 3, 6, 3);
     for (const id of cluster.ids) {
       const places = await placesOn(cluster, id);
@@ -177,7 +177,7 @@ describe('moving a replica between log directories', () => {
     },
   );
 
-  it('lets a former leader rejoin the ISR even though the log is empty', async () => {
+  it('lets a former leader with an empty log rejoin the ISR', async () => {
     const cluster = await start(4, 3, 1, 3);
     const { partitions } = await cluster.until(1, topic, (each) => each.length === 1);
     const former = partitions[0]?.leaderId ?? 0;
@@ -285,7 +285,7 @@ describe('dynamic log directory configs', () => {
 
 describe('a log directory failure', () => {
   it.each([1, 2, 3])(
-    'takes only that directory’s replicas offline, until the broker restarts (seed %i)',
+    'takes only the failed directory’s replicas offline until the broker restarts (seed %i)',
     async (seed) => {
       const cluster = await start(seed, 3, 6, 3);
       const [victim = 1] = cluster.ids.filter((id) => id !== cluster.controllerId);
@@ -332,7 +332,7 @@ describe('a log directory failure', () => {
     },
   );
 
-  it('at the end of a move takes the moved replica offline and leaves the broker running', async () => {
+  it('the broker survives a directory failure at the end of a move and takes the moved replica offline', async () => {
     const cluster = new SimulatedCluster(9, 1, { 'log.dirs': `${first},${second}` });
     const simulated = cluster.world.disk(1);
     cluster.wrapRuntime = (runtime) => {
@@ -360,7 +360,7 @@ describe('a log directory failure', () => {
     expect(read.responses[0]?.partitions[0]?.errorCode).toBe(ErrorCode.KAFKA_STORAGE_ERROR);
   });
 
-  it('during a read takes the directory offline', async () => {
+  it('a read error takes the directory offline', async () => {
     const cluster = await start(8, 1, 4, 1, { 'replica.high.watermark.checkpoint.interval.ms': '600000' });
     const writer = cluster.writer(topic, 4);
     writer.start();
@@ -384,7 +384,7 @@ describe('a log directory failure', () => {
     await cluster.until(1, topic, (each) => each.every((one) => isLed(one) !== broken.includes(one.partitionIndex)));
   });
 
-  it('at startup skips the directory without recreating its replicas elsewhere', async () => {
+  it('a directory that fails at startup is skipped, and its replicas are not recreated elsewhere', async () => {
     const cluster = await start(6, 3, 6, 3);
     const victim = 3;
     const before = await placesOn(cluster, victim);
@@ -416,43 +416,40 @@ describe('a log directory failure', () => {
   it.each([
     { when: 'had failed before the topic was deleted', failsBefore: true },
     { when: 'fails as the topic is deleted', failsBefore: false },
-  ])(
-    'in a directory that $when leaves strays that do not affect the broker or its restart',
-    async ({ failsBefore }) => {
-      const cluster = await start(7, 3, 4, 3);
-      const victim = 3;
-      const disk = cluster.world.disk(victim);
-      disk.faultUnder = second;
-      disk.fault = 'io';
-      // The broker detects the fault when it writes a record.
-      const writer = cluster.writer(topic, 4);
-      if (failsBefore) {
-        writer.start();
-        await cluster.until(1, topic, (each) => each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)));
-        await cluster.world.settle(writer.stop(), 30_000);
-      }
-      const deleted = await cluster.ask(1, deleteTopicsApi, {
-        topics: [{ name: topic }],
-        topicNames: [],
-        timeoutMs: 5000,
-      });
-      expect(deleted.responses[0]?.errorCode).toBe(ErrorCode.NONE);
-      await cluster.world.runFor(1000);
-      expect(cluster.world.failures).toEqual([]);
-      expect((await placesOn(cluster, victim))[second]).toBeNull();
-      // Recreate the topic. On the victim, all of its replicas are placed in the remaining directory.
-      await create(cluster, topic, 4, 3);
-      disk.fault = null;
-      disk.faultUnder = null;
-      await cluster.stop(victim);
-      await cluster.start(victim);
-      await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
-      const places = await placesOn(cluster, victim);
-      expect([indexesIn(places[first]), indexesIn(places[second])]).toEqual([[0, 1, 2, 3], []]);
-    },
-  );
+  ])('the broker and its restart tolerate stray logs in a directory that $when', async ({ failsBefore }) => {
+    const cluster = await start(7, 3, 4, 3);
+    const victim = 3;
+    const disk = cluster.world.disk(victim);
+    disk.faultUnder = second;
+    disk.fault = 'io';
+    // The broker detects the fault when it writes a record.
+    const writer = cluster.writer(topic, 4);
+    if (failsBefore) {
+      writer.start();
+      await cluster.until(1, topic, (each) => each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)));
+      await cluster.world.settle(writer.stop(), 30_000);
+    }
+    const deleted = await cluster.ask(1, deleteTopicsApi, {
+      topics: [{ name: topic }],
+      topicNames: [],
+      timeoutMs: 5000,
+    });
+    expect(deleted.responses[0]?.errorCode).toBe(ErrorCode.NONE);
+    await cluster.world.runFor(1000);
+    expect(cluster.world.failures).toEqual([]);
+    expect((await placesOn(cluster, victim))[second]).toBeNull();
+    // Recreate the topic. On the victim, all of its replicas are placed in the remaining directory.
+    await create(cluster, topic, 4, 3);
+    disk.fault = null;
+    disk.faultUnder = null;
+    await cluster.stop(victim);
+    await cluster.start(victim);
+    await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
+    const places = await placesOn(cluster, victim);
+    expect([indexesIn(places[first]), indexesIn(places[second])]).toEqual([[0, 1, 2, 3], []]);
+  });
 
-  it('while a starting broker deletes stray logs leaves the broker running', async () => {
+  it('the broker survives a directory failure during stray-log deletion at startup', async () => {
     const cluster = await start(10, 3, 4, 3);
     const victim = 3;
     await cluster.stop(victim);
@@ -470,7 +467,7 @@ describe('a log directory failure', () => {
     expect([places[first], places[second]]).toEqual([[], null]);
   });
 
-  it('during a leader election takes the directory offline and leaves the broker running', async () => {
+  it('the broker survives a directory failure during a leader election', async () => {
     const cluster = await start(9, 3, 12, 3);
     const victim = 3;
     const disk = cluster.world.disk(victim);

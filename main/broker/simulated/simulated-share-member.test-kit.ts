@@ -31,7 +31,7 @@ export class ShareLedger {
    * The accepted records as `partition:offset`. Values are not unique, because a producer retry may write one twice.
    */
   readonly acceptedPlaces = new Set<string>();
-  /** Values that a member accepted without ever getting a response, because the broker died. */
+  /** Values that a member acknowledged as accepted, but whose response never arrived because the broker died. */
   readonly unknown = new Set<string>();
   /** Records that were redelivered after their acceptance had been confirmed. */
   readonly givenAgain: string[] = [];

@@ -1,5 +1,6 @@
 // Creates missing topics on demand: those that clients name in Metadata requests, and the internal topics with their
-// special configs. At most one request per topic is in flight, and the caller is expected to retry later.
+// special configs. At most one request per topic is in flight. Clients get an error meanwhile and are expected to
+// retry.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -25,8 +26,8 @@ export class AutoTopicCreation {
   readonly #failures = new Map<string, string>();
 
   /**
-   * `warn` writes to the broker's log. That is the only place where the cause appears, because clients only see an
-   * unknown topic or an unavailable coordinator.
+   * `warn` writes creation failures to the broker's log. Clients never see the cause, only an unknown topic or an
+   * unavailable coordinator.
    */
   constructor(channel: Pick<ControllerChannel, 'send'>, settings: BrokerSettings, warn: (text: string) => void) {
     this.#channel = channel;

@@ -7,8 +7,8 @@ import type { LinkCondition, LinkEnd } from '../../core/link-conditions.ts';
 /**
  * Faults on the link to a peer broker or to clients. `out` affects what this broker sends, and `in` what it receives.
  *
- * For a peer, they apply to the connections that this broker opened. The peer does the same for the connections that it
- * opened, so together they cover the link. For clients, they apply to the connections that clients opened.
+ * Faults for a peer apply only to the connections that this broker opened, and the peer applies them to the connections
+ * that it opened. Faults for clients apply to the connections that clients opened to this broker.
  */
 export type LinkFaults = {
   readonly peer: LinkEnd;
@@ -30,12 +30,12 @@ export type ClockFaults = readonly {
   readonly sinceMonotonicMs: number;
 }[];
 
-/** A hold: intercepts the next matching request to this broker, or the response to it. */
+/** A `hold` fault, which intercepts the next matching request to this broker, or the response to that request. */
 export type MessageHold = {
   readonly holdId: string;
   /** The sender of the request. */
   readonly peer: FaultPeer;
-  /** Null matches any client id. */
+  /** The client id to match, or null to match any. */
   readonly clientId: string | null;
   readonly apiKey: number;
   readonly message: MessagePart;

@@ -55,8 +55,8 @@ export class FaultyConnection implements Connection {
     this.#receivers = receivers;
     this.#base.handle({
       onData: (chunk) => this.#onData(chunk, receivers),
-      // Withhold the receiver's buffer while data is delayed. Delayed data may be delivered into it before the next
-      // read, which would then overwrite that data.
+      // Do not read into the receiver's buffer while incoming data is delayed. The receiver may store delayed data in
+      // that buffer first, and the socket read would overwrite it.
       roomForNext: () => (this.#in?.isOpen === false ? null : (receivers.roomForNext?.() ?? null)),
       onClose: (reason) => this.#onBaseClose(reason),
       onDrain: () => {

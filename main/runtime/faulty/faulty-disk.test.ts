@@ -48,7 +48,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('log')).toBe('safe');
   });
 
-  it('removes the power marks that this process wrote or checked, although the real machine keeps running', () => {
+  it('invalidates the power-loss marker files, even though the real machine keeps running', () => {
     nodeDisk().markPower(at('former'));
     expect(disk.hasKeptPower(at('former'))).toBe(true);
     disk.markPower(at('mark'));
@@ -100,7 +100,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('log')).toBe('old');
   });
 
-  it('undoes creations, renames and removals that no sync followed', () => {
+  it('undoes file creations, renames and removals made after the last sync', () => {
     written('kept', 'kept', 'sync');
     written('renamed', 'r', 'sync');
     written('removed', 'm', 'sync', 'unsynced');
@@ -113,7 +113,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('removed')).toBe('m');
   });
 
-  it('keeps name changes that any later sync followed, like a journaling file system', () => {
+  it('keeps file creations, renames and removals made before any sync, like a journaling file system', () => {
     written('made', '');
     disk.rename(at('made'), at('named'));
     written('other', 'x', 'sync');
@@ -140,7 +140,7 @@ describe('FaultyDisk on power loss', () => {
     expect(text('topic-0-delete/log')).toBe('safe');
   });
 
-  it('may keep some unsynced bytes when torn, and never loses synced ones', () => {
+  it('a torn power loss may keep some unsynced bytes, but never loses synced ones', () => {
     const lengths = new Set<number>();
     for (let seed = 0; seed < 20; seed++) {
       const each = new FaultyDisk({ base: nodeDisk(), clock: nodeClock(), block: () => undefined });
@@ -165,7 +165,7 @@ describe('FaultyDisk on power loss', () => {
 });
 
 describe('FaultyDisk when full', () => {
-  it('writes what fits and rejects further growth, but still overwrites, syncs and removes', () => {
+  it('rejects writes beyond the free space, but still allows overwrites, syncs and removals', () => {
     const file = disk.open(at('log'), 'create');
     file.write(bytes('0123'), 0);
     give({ freeBytes: 2 });

@@ -13,7 +13,8 @@ import { UnsyncedFiles } from './unsynced-files.ts';
 import { UnsyncedNames } from './unsynced-names.ts';
 
 /**
- * A power loss can restore a removed or replaced file up to this size. The removal of a larger file counts as durable.
+ * The size of the largest removed or replaced file that a simulated power loss can restore. The removal of a larger
+ * file is treated as durable.
  */
 const contentsBytesMax = 1024 * 1024;
 
@@ -36,7 +37,7 @@ export class FaultyDisk implements Disk {
   #hasFaults = false;
   #usedBytes = 0;
   #isDead = false;
-  /** Power marks that this process has written or checked. */
+  /** The paths of the power-loss marker files (see `Disk.markPower`) that this process has written or checked. */
   readonly #powerMarks = new Set<string>();
 
   constructor(options: FaultyDiskOptions) {
@@ -76,7 +77,7 @@ export class FaultyDisk implements Disk {
       file.close();
     }
     this.#names.rollBack(this.#base, torn);
-    // The real machine did not reboot, so the marks would still be valid unless they are removed.
+    // Remove the power-loss marker files. The real machine did not reboot, so they would otherwise still be valid.
     for (const path of this.#powerMarks) this.#base.remove(path);
     return { lostFiles, lostBytes };
   }
@@ -136,7 +137,8 @@ export class FaultyDisk implements Disk {
     const contents = this.#base.isDirectory(path) ? null : this.#safeContents(path);
     this.#base.remove(path);
     this.#files.delete(path);
-    // A directory or a large file cannot be restored. Name changes are ordered, so all earlier ones become durable too.
+    // A directory or a large file cannot be restored, so treat this change as durable. Directory changes become durable
+    // in order, so all earlier ones do too.
     if (contents === null) this.#names.settle(this.#names.mark);
     else this.#names.add({ kind: 'removed', path, contents });
   }

@@ -13,7 +13,7 @@ export type FileHost = {
   syncDelay(): { block(): void; wait(): Promise<void> | null };
   beginNames(): number;
   finishNames(mark: number): void;
-  /** Accounts for synced bytes that were saved in memory before being overwritten. */
+  /** Reports the memory used to save the original contents of synced bytes before they are overwritten. */
   noteKept(bytes: number): void;
 };
 

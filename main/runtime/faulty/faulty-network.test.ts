@@ -200,7 +200,7 @@ describe('a cut link', () => {
     await until(() => side.drains > 0 && side.text.length === 71_000);
   });
 
-  it('delivers held data in each up phase while flapping, until the fault is removed', async () => {
+  it('a flapping link delivers held data each time it comes up', async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const virtual = world.runtimeFor(1).clock;
     network = faultyNetworkOn(virtual);
@@ -270,7 +270,7 @@ describe('a slow link', () => {
 });
 
 describe('a link fault for clients', () => {
-  it('applies to connections whose first bytes do not identify a broker', async () => {
+  it('applies only to connections that were not opened by a broker', async () => {
     const served: Side[] = [];
     const door = await network.listen({ host, port: 0 }, (connection) => {
       opened.push(connection);

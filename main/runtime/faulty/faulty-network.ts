@@ -21,7 +21,7 @@ export type FaultyNetworkOptions = {
   readonly random: Random;
   readonly neighbours: NeighbourPorts;
   readonly isFromBroker: IsFromBroker;
-  /** Holds individual messages on accepted connections. */
+  /** Intercepts individual messages on accepted connections, for `hold` faults. */
   readonly gate: MessageGate;
 };
 

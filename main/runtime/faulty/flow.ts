@@ -88,8 +88,8 @@ export class Flow {
   }
 
   /**
-   * Recomputes arrival times after the link has changed. Pieces keep their order, and none arrives later than it would
-   * if sent now.
+   * Recomputes arrival times after the link's faults have changed. Queued data keeps its order, and never arrives later
+   * than it would if it were sent now.
    */
   #replan(): void {
     let before = 0;

@@ -31,7 +31,7 @@ test('stops at the requested frame and resumes from there', () => {
   expect(seen).toEqual([0, (starts[3] ?? 0) - third]);
 });
 
-test('requestStartAt parses a request header once enough bytes have arrived', () => {
+test('parses a request header once enough bytes have arrived', () => {
   const request = Buffer.from([0, 0, 0, 12, 0, 1, 0, 17, 0, 0, 0, 9, 0, 2, 0x6d, 0x65]);
   for (let length = 0; length < request.length; length++) {
     expect(parseRequestHeader(request.subarray(0, length), 0)).toBe('more');

@@ -114,7 +114,7 @@ const wanted = (change: Partial<MessageHold> = {}): MessageHold => ({
   ...change,
 });
 
-test('holds a request and those behind it until released, without affecting other connections', async () => {
+test('a held request delays later requests on its connection, but not those on other connections', async () => {
   const [shop, billing] = [await dial('shop'), await dial('billing')];
   gate.apply([wanted()]);
   shop.ask(metadata, 1);
@@ -182,7 +182,7 @@ test('a held request is still delivered after its sender has disconnected', asyn
   expect(heard).toEqual(['shop:1', 'shop left']);
 });
 
-test('matches holds by peer or client id, and holds Highwater’s own clients only when named', async () => {
+test('a hold matches by peer or client id, and skips Highwater’s own clients unless it names their client id', async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
   gate.apply([wanted({ holdId: 'broker', peer: 2 }), wanted({ holdId: 'shop', clientId: 'shop' })]);
   app.ask(fetch, 1);

@@ -26,10 +26,16 @@ export class GatedConnection implements Connection {
   readonly #gate: MessageGate;
   readonly #borders = new FrameBoundaries();
   #receivers: Receivers | null = null;
-  /** The id of the hold that has a request of this connection. `#unread` holds that request and all later data. */
+  /**
+   * The id of the `hold` fault that has intercepted a request on this connection, or null. That request and all later
+   * data wait in `#unread`.
+   */
   #heldRequest: string | null = null;
   #unread: Buffer[] = [];
-  /** The id of the hold that has a response. `#unsent` holds that response and all later writes. */
+  /**
+   * The id of the `hold` fault that has intercepted a response on this connection, or null. That response and all later
+   * writes wait in `#unsent`.
+   */
   #heldResponse: string | null = null;
   #unsent: Buffer[] = [];
   #awaitedRequests: RequestHeaderFields[] = [];
@@ -114,8 +120,8 @@ export class GatedConnection implements Connection {
   }
 
   /**
-   * Delivers buffered data up to the next request to hold. With `passesFirst`, the first request has just been released
-   * and passes unchecked.
+   * Delivers buffered data until it reaches a request that must be held. `passesFirst` skips the check for the first
+   * request, which has just been released.
    */
   #deliver(passesFirst: boolean): void {
     const bytes = Buffer.concat(this.#unread);

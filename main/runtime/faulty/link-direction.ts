@@ -92,8 +92,8 @@ export class LinkDirection {
     const segments = Math.ceil(byteCount / segmentBytes);
     let delayMs = 0;
     let timeoutMs = retransmissionMs;
-    // At first, the probability that any of the segments is lost. After that, the probability that the retransmission
-    // is.
+    // The probability that any of the segments is lost. On later attempts, it is the probability that the retransmitted
+    // segment is lost again.
     let chance = 1 - (1 - loss) ** segments;
     while (this.#random.next() < chance && delayMs < retransmissionMsMax) {
       delayMs += timeoutMs;

@@ -1,5 +1,5 @@
-// Decides which messages to hold, across all connections that a broker has accepted. Each hold catches one message,
-// which is released when the hold is removed.
+// Applies `hold` faults across all connections that a broker has accepted. Each fault intercepts one message, which is
+// released when the fault is removed.
 
 import type { MessagePart } from '../../core/faults.ts';
 import { peerIncludes, type LinkEnd } from '../../core/link-conditions.ts';
@@ -41,7 +41,7 @@ export class MessageGate {
     this.#options = options;
   }
 
-  /** True if some hold has not caught its message yet. */
+  /** True if at least one `hold` fault has not intercepted a message yet. */
   get isWaiting(): boolean {
     return this.#isWaiting;
   }

@@ -6,7 +6,7 @@ import type { Random } from '../runtime.ts';
 
 type Kept = { readonly position: number; readonly bytes: Buffer };
 
-/** Shared by all files without saved ranges, of which a broker can have tens of thousands. */
+/** An empty list shared by all files that have no saved ranges. A broker can have tens of thousands of such files. */
 const nothing: readonly Kept[] = [];
 
 export type SyncMark = { readonly size: number; readonly changeCount: number };
@@ -19,8 +19,8 @@ export type RollbackTarget = {
 };
 
 /**
- * A single overwrite or truncation larger than this is treated as durable. An index preallocates ten megabytes that are
- * never written, and saving them would force recovery to read them.
+ * The most original data that is saved for one overwrite or truncation. A larger change is treated as durable. An index
+ * file preallocates ten megabytes that are never written, and saving them would force recovery to read them.
  */
 const keptBytesMax = 1024 * 1024;
 
@@ -38,7 +38,7 @@ export class UnsyncedFile {
   #keptBytes = 0;
   #changeCount = 0;
 
-  /** The contents of a file when it is first opened count as synced, since the OS has had time to write them. */
+  /** Treats the file's existing `size` bytes as synced, since the OS has had time to write them. */
   constructor(size: number) {
     this.size = size;
     this.#syncedSize = size;
@@ -74,14 +74,14 @@ export class UnsyncedFile {
     return Math.max(0, this.#dataEnd - this.#syncedSize) + this.#keptBytes;
   }
 
-  /** Call before a write. `read` returns the file's current contents. */
+  /** Saves the synced bytes that a write is about to overwrite. `read` returns the file's current contents. */
   beforeWrite(position: number, end: number, read: (position: number, length: number) => Buffer): void {
     if (position < this.#syncedSize) this.#keep(position, Math.min(end, this.#syncedSize), read);
     if (end > this.size) this.size = end;
     if (end > this.#dataEnd) this.#dataEnd = end;
   }
 
-  /** Call before a truncation. */
+  /** Saves the synced bytes that a truncation is about to remove. */
   beforeTruncate(length: number, read: (position: number, length: number) => Buffer): void {
     if (length < this.#syncedSize) {
       this.#keep(length, this.#syncedSize, read);

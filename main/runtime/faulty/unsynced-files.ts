@@ -1,6 +1,6 @@
 // Tracks the files that a power loss would affect, by path. A broker with ten thousand partitions has fifty thousand
-// files that were never synced, and writes to few of them. To save memory, such an idle file is stored as just a
-// number.
+// files that were never synced, and writes to few of them. To save memory, such an idle file is represented only by its
+// number of written bytes.
 
 import { PathTree } from './path-tree.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
@@ -10,13 +10,13 @@ import { UnsyncedFile } from './unsynced-file.ts';
  * back.
  */
 const keptBytesMax = 64 * 1024 * 1024;
-/** Closed files are first compacted when this many files are tracked. */
+/** The number of tracked files at which the entries of closed files are first compacted. */
 const tidyFilesMin = 1024;
-/** They are compacted again whenever the count has grown by this factor. */
+/** The entries are compacted again whenever the number of tracked files has grown by this factor. */
 const tidyGrowth = 1.25;
 
 export class UnsyncedFiles {
-  /** A number represents a file that was never synced, and is its count of written bytes. */
+  /** The tracked files. A file that was never synced may be stored as just its number of written bytes. */
   readonly #files = new PathTree<UnsyncedFile | number>();
   /** An upper bound on the number of files. Removed files are counted until the next compaction. */
   #count = 0;

@@ -18,7 +18,7 @@ export class UnsyncedNames {
   #settledCount = 0;
   #keptBytes = 0;
 
-  /** The position up to which a sync that starts now makes changes durable. */
+  /** The current position in the list of changes. A sync that starts now makes every change before it durable. */
   get mark(): number {
     return this.#settledCount + this.#changes.length;
   }

@@ -5,7 +5,7 @@
 import { performance } from 'node:perf_hooks';
 import type { Clock } from '../runtime.ts';
 
-/** The reported maximum covers the last one to two periods. */
+/** The length of one measurement period. The reported maximum covers the current period and the previous one. */
 const periodMs = 30_000;
 
 export class EventLoopMonitor {
@@ -32,8 +32,8 @@ export class EventLoopMonitor {
           this.begin();
           action();
         }),
-      // Immediates run at the end of an iteration, so measure them directly. Calling `begin` here would include the
-      // next iteration.
+      // Measure `soon` actions directly. They run at the end of an event-loop iteration, so calling `begin` here would
+      // also count the next iteration.
       soon: (action) =>
         clock.soon(() => {
           const beganMs = performance.now();

@@ -7,7 +7,10 @@ import { statfsSync } from 'node:fs';
 /** Linux's magic numbers for file system types. */
 const kinds = { ext4: 0xef53, xfs: 0x58465342, btrfs: 0x9123683e, f2fs: 0xf2f52010, tmpfs: 0x01021994 };
 const zfs = 0x2fc12fc1;
-/** Used by containers. Whether it reports failed writes depends on the underlying file system. */
+/**
+ * The overlay file system, which containers use. Whether it reports failed writes depends on the underlying file
+ * system.
+ */
 const overlay = 0x794c7630;
 
 const onDevice = new Set(Object.values(kinds));

@@ -9,13 +9,16 @@ const checkIntervalMs = 3000;
 const idleCpuShare = 0.05;
 const growthBytesMin = 4 * 1024 * 1024;
 /**
- * The heap must have grown by this factor, because a collection's cost depends on the live data: 0.25 CPU seconds with
- * ten thousand partitions.
+ * Memory use must grow by this factor before the next forced collection. A collection is expensive with a large heap:
+ * 0.25 CPU seconds with ten thousand partitions.
  */
 const growthMin = 1.25;
 /** V8 shrinks the young generation only in a collection that follows five seconds of low allocation. */
 const shrinkAfterChecks = 2;
-/** The supervisor of a cluster with few topics stays below this, and has nothing to release. */
+/**
+ * The memory use below which the supervisor forces no collection. With few topics it stays below this and has nothing
+ * to release.
+ */
 export const supervisorFloorBytes = 48 * 1024 * 1024;
 
 /** Starts the periodic check. No collection is forced while the process holds less than `floorBytes`. */

@@ -1,5 +1,5 @@
-// An exclusive lock held by a process, as a file that names it. A stale lock is taken over: lock-holder.ts decides
-// which locks are stale. Kafka's own `.lock` stays empty, and this file lies beside it.
+// An exclusive lock, implemented as a file that identifies the process holding it. A stale lock is taken over
+// (lock-holder.ts decides which locks are stale). It is separate from Kafka's `.lock` file, which stays empty.
 
 import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { DiskError } from '../runtime.ts';
@@ -12,8 +12,8 @@ import { cachedStartedMs, startedMs } from './process-table.ts';
 
 const takeOverTriesMax = 5;
 /**
- * How long to wait for an empty lock file to be written, where creating it takes two steps. If it stays empty, its
- * creator has crashed.
+ * How long to wait for an empty lock file to get its content. Without hard links, the file is created first and written
+ * second. If it stays empty, its creator has crashed.
  */
 const fillingMs = 300;
 
@@ -46,13 +46,14 @@ export function takeLock(path: string, replaced: Partial<LockOperations> = {}): 
   const guardId = Math.random().toString(16).slice(2);
   let guard: { release(): void } | null = null;
   try {
-    // The guard is held before the lock names it, and until the lock is removed.
+    // Lock the guard file (see lock-guard.ts) before the lock file refers to it. The guard stays locked until the lock
+    // file is removed.
     guard = means.guards.hold(guardPath(path, guardId));
     const content = ownLockContent(guard === null ? null : guardId);
-    // A killed process with the same pid may have left this name as a hard link to its lock. Writing through that link
-    // would make the stale lock name this process.
+    // Remove any leftover temporary file from a killed process with the same pid. It may be a hard link to that
+    // process's stale lock, and writing through it would make the stale lock look like this process's.
     remove(own);
-    // The lock is linked into place with its content, so that it is never empty where there are hard links.
+    // Write the content to a temporary file and hard-link that into place, so that the lock file never appears empty.
     writeFileSync(own, content, { mode: 0o600 });
     for (let tries = 0; tries < takeOverTriesMax; tries++) {
       if (linkIfFree(own, path, means)) return heldLock(path, content, guard);
@@ -82,8 +83,8 @@ function linkIfFree(own: string, path: string, means: LockOperations): boolean {
 }
 
 /**
- * Falls back to an exclusive create. exFAT and many shared folders have no hard links, and each platform reports that
- * with a different error.
+ * Hard-links the lock file into place, or falls back to creating it exclusively. exFAT and many shared folders have no
+ * hard links, and each platform reports that with a different error.
  */
 function linkOrCopy(own: string, path: string, means: LockOperations): void {
   try {
@@ -107,8 +108,8 @@ function removeIfStale(path: string, means: LockOperations): void {
   if (content === null) return;
   const pid = livingHolder(content, path, means);
   if (pid !== null) throw new DiskError('busy', path, `${path}: locked by process ${pid}, which is running`);
-  // Another process may take over the lock at the same time. Move the file aside, and put it back if it is not the one
-  // judged stale.
+  // Another process may take over the stale lock at the same time. Rename the file first, and restore it if it turns
+  // out to be that process's new lock.
   const aside = `${path}.stale.${process.pid}`;
   try {
     retryWhileInUse(() => renameSync(path, aside));

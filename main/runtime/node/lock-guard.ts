@@ -6,7 +6,10 @@ import { closeSync, constants, openSync, rmSync } from 'node:fs';
 import { systemCode } from './disk-errors.ts';
 import { retryWhileInUse } from './files-in-use.ts';
 
-/** `unknown`: the file is missing or can't be opened, or the system has no such locks. */
+/**
+ * Whether a guard file is locked by a live process. `unknown` means that the file is missing or cannot be opened, or
+ * that the system has no such locks.
+ */
 export type GuardState = 'held' | 'abandoned' | 'unknown';
 
 export type LockGuards = {
@@ -15,7 +18,10 @@ export type LockGuards = {
   stateOf(path: string): GuardState;
 };
 
-/** Node passes these flags on, but has no constants for most of them. */
+/**
+ * The `open` flags that lock a file on each platform. Node passes them to the system, but has no constants for most of
+ * them.
+ */
 const locking = {
   // UV_FS_O_EXLOCK opens the file without sharing it, so that any other open fails.
   win32: { holdFlags: 0x1000_0000, probeFlags: 0, heldCode: 'EBUSY' },
@@ -38,7 +44,8 @@ function hold(path: string): { release(): void } | null {
   try {
     descriptor = openSync(path, constants.O_CREAT | constants.O_RDWR | system.holdFlags, 0o600);
   } catch {
-    // The file system has no locks. Any other cause is reported when the lock itself is written beside this file.
+    // The file system does not support locks. If the error has another cause, writing the lock file in the same
+    // directory will report it.
   }
   // A file system that accepts the flag without locking would make a live holder look dead.
   if (descriptor !== null && stateOf(path) === 'held') return { release };

@@ -39,7 +39,7 @@ function windows() {
   return { means: { guards, startedMs: () => null }, killHolder: () => held.clear() };
 }
 
-test('a guarded lock blocks while its guard is held, and is stale afterwards although its pid is running', () => {
+test('a lock becomes stale once its guard file is unlocked, even if its pid is still running', () => {
   const { means, killHolder } = windows();
   const killed = takeLock(path, means);
   expect(() => takeLock(path, means)).toThrow(`locked by process ${process.pid}`);
@@ -53,7 +53,7 @@ test.each([
   ['a start time', `@${Date.now()}`],
   ['no start time', '-'],
   ['a guard file that was deleted', `@${Date.now()} guard=ab`],
-])('a lock with %s blocks while its pid runs, unless it predates the boot', (_, fields) => {
+])('a lock with %s is respected while its pid is running, unless it was written before the last boot', (_, fields) => {
   const { means } = windows();
   writeFileSync(path, `${process.ppid} ${fields}\n`);
   expect(() => takeLock(path, means)).toThrow(`locked by process ${process.ppid}`);
@@ -62,30 +62,33 @@ test.each([
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test('the first two fields of a lock keep the form that earlier versions read', () => {
+test('the pid and start time in a lock file stay readable by earlier Highwater versions', () => {
   const lock = takeLock(path, windows().means);
   expect(readFileSync(path, 'utf8')).toMatch(new RegExp(`^${process.pid} @?\\d+ `));
   lock.release();
 });
 
-test('a stale lock is not revived through a temporary link left by a process with the same pid', () => {
+test('a leftover temporary hard link from a process with the same pid does not revive a stale lock', () => {
   writeFileSync(path, `${process.pid} @1\n`);
   linkSync(path, `${path}.${process.pid}`);
   takeLock(path).release();
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test.runIf(process.platform === 'linux')('a lock from another boot is stale despite equal pid and start ticks', () => {
-  const before = takeLock(path);
-  const [pid, ticks] = readFileSync(path, 'utf8').trim().split(' ');
-  before.release();
-  writeFileSync(path, `${pid} ${ticks}\n`);
-  expect(() => takeLock(path)).toThrow(`locked by process ${pid}`);
-  writeFileSync(path, `${pid} ${ticks} boot=0123-abcd\n`);
-  takeLock(path).release();
-});
+test.runIf(process.platform === 'linux')(
+  'a lock from another boot is stale even if its pid and start time match a running process',
+  () => {
+    const before = takeLock(path);
+    const [pid, ticks] = readFileSync(path, 'utf8').trim().split(' ');
+    before.release();
+    writeFileSync(path, `${pid} ${ticks}\n`);
+    expect(() => takeLock(path)).toThrow(`locked by process ${pid}`);
+    writeFileSync(path, `${pid} ${ticks} boot=0123-abcd\n`);
+    takeLock(path).release();
+  },
+);
 
-test.skipIf(process.platform === 'win32')('a frozen holder of an earlier version keeps its lock', () => {
+test.skipIf(process.platform === 'win32')('a frozen process of an earlier Highwater version keeps its lock', () => {
   child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });
   writeFileSync(path, `${child.pid} @${Date.now()}\n`);
   child.kill('SIGSTOP');

@@ -10,7 +10,10 @@ import { uptime } from 'node:os';
 import type { LockGuards } from './lock-guard.ts';
 import { bootId, isRunning, processEntry, startTicks } from './process-table.ts';
 
-/** A process that started this much later than the holder is another process. `ps` reports whole seconds. */
+/**
+ * A process whose start time is more than this after the one in the lock file is not the holder. The tolerance is
+ * needed because `ps` reports whole seconds.
+ */
 const startToleranceMs = 1000;
 const wallClockPrefix = '@';
 
@@ -30,13 +33,16 @@ export function guardPath(lockPath: string, guardId: string): string {
   return `${lockPath}.guard.${guardId}`;
 }
 
-/** The guard file that the content names, if any. */
+/** Returns the path of the guard file that a lock file's content refers to, or null if it has none. */
 export function guardPathIn(content: string, lockPath: string): string | null {
   const guardId = namedField(content, 'guard');
   return guardId === null ? null : guardPath(lockPath, guardId);
 }
 
-/** The pid of the living holder, or null if the lock is stale. An uncertain holder is treated as alive. */
+/**
+ * Returns the pid of the process that holds the lock, or null if the lock is stale. If it is unclear whether the holder
+ * is alive, it is assumed to be.
+ */
 export function livingHolder(content: string, path: string, checks: HolderChecks): number | null {
   const [pidText, start = '-'] = content.trim().split(' ');
   const pid = Number(pidText);
@@ -46,7 +52,8 @@ export function livingHolder(content: string, path: string, checks: HolderChecks
   const state = guard === null ? 'unknown' : checks.guards.stateOf(guard);
   if (state !== 'unknown') return state === 'held' ? pid : null;
 
-  // Start ticks count from the boot, so a service can get the same pid at the same tick after a reboot.
+  // Compare the boot ids too. Start times are counted from boot, so a service can get the same pid and start time after
+  // a reboot.
   const [boot, bootNow] = [namedField(content, 'boot'), bootId()];
   if (boot !== null && bootNow !== null && boot !== bootNow) return null;
   return hasStartedLater(pid, start, path, checks) ? null : pid;
@@ -69,6 +76,7 @@ function hasStartedLater(pid: number, start: string, path: string, checks: Holde
   const writtenMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (writtenMs < Date.now() - uptime() * 1000) return true;
   if (startNowMs === null || startNowMs <= writtenMs + startToleranceMs) return false;
-  // A clock that was set back makes a holder look younger than its lock, so a Highwater process is always trusted.
+  // A wall clock change can make the real holder appear to have started after its lock was written. Therefore, always
+  // treat a Highwater process with this pid as the holder.
   return !/highwater/i.test(processEntry(pid)?.commandLine ?? '');
 }

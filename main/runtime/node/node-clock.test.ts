@@ -15,7 +15,7 @@ test('the monotonic clock is machine-wide, so that times are comparable across p
   expect(read).toBeLessThan(after + 0.1);
 });
 
-test('the clock does not lag when the process is descheduled while it is calibrated', () => {
+test('the monotonic clock stays accurate if the process is descheduled during calibration', () => {
   const reading = process.hrtime();
   const hrtime = vi.spyOn(process, 'hrtime').mockImplementationOnce(() => {
     block(20);

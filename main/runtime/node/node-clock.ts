@@ -9,7 +9,10 @@ import type { Clock, Timer } from '../runtime.ts';
 const timeoutMsMax = 0x7fffffff;
 const longFromMs = 50;
 
-/** A sample is too low by any time that the process is descheduled between its two readings, so the highest is used. */
+/**
+ * The number of samples taken to calibrate the clock's origin. The highest is used, because a sample is too low if the
+ * process is descheduled between its two clock readings.
+ */
 const originSamples = 5;
 
 /** The machine's monotonic time at which performance.now() was zero. */

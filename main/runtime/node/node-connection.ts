@@ -72,8 +72,8 @@ export class NodeConnection implements Connection {
       for (const chunk of chunks) socket.write(chunk);
       socket.uncork();
     }
-    // Ignore the result of `socket.write`. It counts the bytes before the kernel takes them, which usually happens
-    // immediately.
+    // Check the buffered length instead of the result of `socket.write`. That result counts the bytes before the kernel
+    // accepts them, which usually happens immediately.
     if (socket.writableLength < writeBufferBytesMax) return true;
     this.#isDrainAwaited = true;
     return false;

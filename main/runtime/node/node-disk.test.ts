@@ -132,7 +132,7 @@ describe('directories', () => {
     expect(() => disk.list(join(directory, 'a'))).toThrow(code('not-found'));
   });
 
-  it('writeFileAtomic replaces the file and leaves no temporary file', () => {
+  it('writeFileAtomic replaces a file without leaving a temporary file', () => {
     const path = join(directory, 'f');
     disk.writeFileAtomic(path, Buffer.from('a longer content'));
     disk.writeFileAtomic(path, Buffer.from('short'));
@@ -203,7 +203,7 @@ describe('lock', () => {
     expect(() => disk.lock(path)).toThrow(`locked by process ${process.pid}`);
   });
 
-  it('with unreadable content is stale', () => {
+  it('is stale if its content is unreadable', () => {
     const path = join(directory, 'node.lock');
     for (const content of ['', 'garbage', '-1 2', '99999999999999999999 -']) {
       writeFileSync(path, content);
@@ -212,8 +212,8 @@ describe('lock', () => {
   });
 });
 
-describe.skipIf(process.platform === 'win32')('a power mark', () => {
-  it('is valid until the machine reboots, and is not valid when copied', () => {
+describe.skipIf(process.platform === 'win32')('the power-loss marker file', () => {
+  it('is valid until the machine reboots, but a copy of it is not', () => {
     const path = join(directory, 'mark');
     expect(disk.hasKeptPower(path)).toBe(false);
     disk.markPower(path);

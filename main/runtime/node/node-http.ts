@@ -83,8 +83,8 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
 }
 
 /**
- * Resolves to null if the server had just closed the reused connection, so that the caller retries. A new connection
- * never gives null, which ends the retries.
+ * Sends the request once. Resolves to null if the server had just closed the reused connection, and the caller then
+ * retries. A new connection never resolves to null, so the retries always end.
  */
 function sendOnce({ url, timeoutMs, bytesMax, body, connections, ...rest }: HttpRequest): Promise<HttpResponse | null> {
   const options: RequestOptions = {

@@ -117,8 +117,8 @@ async function listen(
     server.once('error', (error) => reject(listenError(error, options)));
     const where = path === null ? { host: options.host, port: options.port } : { path };
     server.listen({ ...where, backlog: backlogMax, exclusive: true }, () => {
-      // From now on, an error affects only one accept, such as running out of descriptors. That client fails and the
-      // listener stays open.
+      // Once the server is listening, an error (such as running out of file descriptors) affects only one incoming
+      // connection. Keep the listener open.
       server.removeAllListeners('error');
       server.on('error', () => undefined);
       const address = server.address();

@@ -3,7 +3,7 @@ import { tlsErrorMessage } from './node-tls-context.ts';
 
 const line = (rest: string): Error => new Error(`140735:error:${rest}:592:\n`);
 
-test('messageOf gives the same text for errors from OpenSSL and from Electron’s BoringSSL', () => {
+test('an error has the same message with OpenSSL and with Electron’s BoringSSL', () => {
   expect(tlsErrorMessage(line('0A00010B:SSL routines:ssl3_get_record:wrong version number:record.c'))).toBe(
     'wrong version number',
   );

@@ -1,5 +1,5 @@
-// Builds TLS contexts. Keys and certificates are validated one at a time, so that an error can name the faulty part
-// before quoting OpenSSL. `node:tls` is loaded lazily, so a broker without TLS does not pay for its memory.
+// Builds TLS contexts. Keys and certificates are validated one at a time, so that an error can say which one is
+// unusable and then quote OpenSSL. `node:tls` is loaded lazily, which saves memory in a broker without TLS.
 
 import { createPrivateKey, constants, X509Certificate, type KeyObject } from 'node:crypto';
 import type * as Tls from 'node:tls';
@@ -29,7 +29,7 @@ export class NodeTlsContext implements TlsContext {
   readonly options: TlsOptions;
   /** The node's own certificate, followed by its issuers as far as they were provided. */
   readonly #chain: readonly X509Certificate[];
-  /** Null means that the platform's trust store is used. */
+  /** The trusted certificates, or null to use the platform's trust store. */
   readonly #trusted: readonly X509Certificate[] | null;
 
   /** Throws TlsError if a key, certificate or cipher is unusable. */
@@ -111,7 +111,7 @@ function checkParts({ identity, trusted }: Tls): void {
   if (trusted !== null) certificatesOf(trusted, 'trusted');
 }
 
-/** Throws a TlsError that names the unusable part. */
+/** Creates the secure context. Throws a TlsError that identifies the unusable key, certificate or cipher list. */
 function secureContext(options: SecureContextOptions, { identity, ciphers }: Tls): SecureContext {
   const { createSecureContext } = loadTls();
   const made = (tried: SecureContextOptions, part: TlsError['part']): SecureContext => {
@@ -134,8 +134,8 @@ function identityOptions(identity: TlsIdentity | null): SecureContextOptions {
 }
 
 /**
- * Restricts the TLS versions to those that have a listed cipher. Otherwise Node would add its default suites for the
- * other version.
+ * Restricts the TLS versions to those for which a cipher suite is configured. Otherwise Node would enable its default
+ * suites for a version that has none.
  */
 function versionsAndCiphers({ oldestVersion, newestVersion, ciphers }: TlsSettings): SecureContextOptions {
   if (ciphers === null) return { minVersion: oldestVersion, maxVersion: newestVersion };

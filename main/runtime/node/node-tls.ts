@@ -179,7 +179,10 @@ class NodeTlsConnection implements Connection {
     else this.#inner.destroy();
   }
 
-  /** Reports a close before the handshake has completed. After that, the inner connection reports it. */
+  /**
+   * Reports that the connection closed during the handshake. After the handshake, the inner connection reports a close
+   * instead.
+   */
   #ended(): void {
     if (this.#state === 'secured' || this.#state === 'ended') return;
     this.#state = 'ended';

@@ -59,8 +59,8 @@ function readRun(): string | null {
 }
 
 /**
- * Returns Linux's disk sequence number, which changes whenever the device is reattached. A partition uses that of its
- * disk. Returns null if the file system is not on a single block device.
+ * Returns Linux's disk sequence number for a device, which changes whenever the device is reattached. For a disk
+ * partition, it returns the number of the whole disk. Returns null if the file system is not on a single block device.
  */
 function connectionOf(device: number): string | null {
   const major = (device >>> 8) & 0xfff;

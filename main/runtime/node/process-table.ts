@@ -78,7 +78,7 @@ const cachedStartsMax = 100;
 /** Entries must expire, because the pid may pass to another process. */
 const cachedStartMaxAgeMs = 10_000;
 
-/** `startedMs` for callers that poll: on Windows each lookup takes half a second. */
+/** A cached version of `startedMs` for callers that poll, because each lookup takes half a second on Windows. */
 export function cachedStartedMs(pid: number): number | null {
   const cached = cachedStarts.get(pid);
   if (cached !== undefined && performance.now() < cached.expiresMs) return cached.startMs;

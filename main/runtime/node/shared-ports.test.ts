@@ -27,12 +27,15 @@ test.each([
   ['darwin', '0.0.0.0', '127.0.0.1'],
   ['win32', '127.0.0.1', '0.0.0.0'],
   ['win32', '127.0.0.1', '::'],
-] as const)('on %s, a port for %s is refused while another program holds it on %s', async (platform, host, taken) => {
-  // These systems report a conflict only between equal addresses.
-  const isBound = (address: string, port: number) => Promise.resolve(address === taken && port === 19_092);
-  await expect(requireUnsharedPort(host, 19_092, { platform, isBound })).rejects.toThrow(':19092 is in use');
-  await expect(requireUnsharedPort(host, 19_093, { platform, isBound })).resolves.toBeUndefined();
-});
+] as const)(
+  'on %s, listening on %s fails while another program holds the port on %s',
+  async (platform, host, taken) => {
+    // These systems report a conflict only between equal addresses.
+    const isBound = (address: string, port: number) => Promise.resolve(address === taken && port === 19_092);
+    await expect(requireUnsharedPort(host, 19_092, { platform, isBound })).rejects.toThrow(':19092 is in use');
+    await expect(requireUnsharedPort(host, 19_093, { platform, isBound })).resolves.toBeUndefined();
+  },
+);
 
 test.each([{ host: '0.0.0.0' }, ...(hasIpv6 ? [{ host: '::' }, { host: '::', ipv6Only: true }, { host: '::1' }] : [])])(
   'a port that another program holds on %j is refused until it is released',

@@ -8,7 +8,7 @@ import { Socket } from 'node:net';
 import { NetworkError } from '../runtime.ts';
 import { systemCode } from './disk-errors.ts';
 
-/** Tests replace these. */
+/** The system checks that tests can replace. */
 export type PortChecks = {
   readonly platform: NodeJS.Platform;
   readonly isBound: (address: string, port: number) => Promise<boolean>;
@@ -19,10 +19,12 @@ const systemChecks: PortChecks = { platform: process.platform, isBound: isAddres
 /** Call before listening on `host`. Throws 'address-in-use' if the port is held on a wildcard or loopback address. */
 export async function requireUnsharedPort(host: string, port: number, checks = systemChecks): Promise<void> {
   if (port === 0) return;
-  // Linux rejects overlapping addresses itself. There, a wildcard check would also fail for a harmless listener on one
-  // external address, such as a forwarder, whereas ::1 conflicts with exactly :: and ::1.
+  // Linux rejects overlapping addresses itself, so check only ::1 there, which detects an IPv6-only listener on :: or
+  // ::1. Checking a wildcard address would also fail for a harmless listener on one external address, such as a port
+  // forwarder.
   const addresses = checks.platform === 'linux' ? ['::1'] : ['0.0.0.0', '::', '127.0.0.1', '::1'];
-  // One at a time, because the checks would conflict with each other. Listening checks `host` itself.
+  // Check the addresses one at a time, because concurrent checks would conflict with each other. Skip `host`, which the
+  // actual listen call checks.
   for (const address of addresses.filter((each) => each !== host)) {
     if (!(await checks.isBound(address, port))) continue;
     const where = address.includes(':') ? `[${address}]` : address;
@@ -31,8 +33,9 @@ export async function requireUnsharedPort(host: string, port: number, checks = s
 }
 
 /**
- * Binds the address without listening, because listening on a wildcard address makes firewalls prompt the user. Node
- * binds without listening only for the local end of a connection, so this connects to port 0, which reaches nothing.
+ * Checks whether an address is taken, by binding it without listening. Listening on a wildcard address would make
+ * firewalls prompt the user. Node binds without listening only for outgoing connections, so this starts a connection to
+ * port 0, which reaches nothing.
  */
 function isAddressBound(address: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {

@@ -6,7 +6,10 @@ import { SyncBatcher, systemSyncs } from './sync-batcher.ts';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** A file's device is its descriptor divided by 1000. Syncs complete only when the test ends them. */
+/**
+ * Creates a batcher on fake file systems, where a file's device id is its descriptor divided by 1000. Syncs complete
+ * only when the test ends them.
+ */
 function setUp() {
   const alone: number[] = [];
   const ends: (() => void)[] = [];
@@ -48,7 +51,7 @@ test('syncs a small number of files individually', async () => {
   expect(safe).toEqual([...numbers(0, 13), -13, ...numbers(14, 6)]);
 });
 
-test('syncs many files with one call per file system, and makes later files wait for the next call', async () => {
+test('syncs a large batch with one call per file system, while later files wait for the next batch', async () => {
   const { alone, systems, safe, sync, endAll } = setUp();
   for (const file of [...numbers(0, 300), ...numbers(1000, 300)]) sync(file);
   await turn();
@@ -81,7 +84,7 @@ test('falls back to individual syncs, each with its own result, if a file system
   expect(systems).toHaveLength(1);
 });
 
-test('a closed file fails without affecting other or later syncs', async () => {
+test('syncing a closed file fails without affecting the syncs of other files', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-syncs-'));
   const files = numbers(0, 300).map((index) => openSync(join(directory, String(index)), 'w'));
   const [closed = -1, ...open] = files.toReversed();

@@ -21,7 +21,10 @@ export type FileSystems = {
 
 /** The size of Node's thread pool. */
 const atOnceMax = 4;
-/** This many queued syncs justify spawning the `sync` program, which blocks this process for a few milliseconds. */
+/**
+ * From this many queued syncs on, the whole file system is synced instead. That spawns the `sync` program, which blocks
+ * this process for a few milliseconds.
+ */
 const manyMin = 200;
 
 export class SyncBatcher {
@@ -82,7 +85,10 @@ export class SyncBatcher {
     this.#startNext();
   }
 
-  /** Returns the files that are not durable yet. */
+  /**
+   * Syncs the file systems that contain the files. Returns the files that are still not durable and need an individual
+   * sync.
+   */
   async #syncFileSystems(files: readonly Waiting[]): Promise<readonly Waiting[]> {
     const byDevice = new Map<number, Waiting[]>();
     for (const file of files) {

@@ -18,7 +18,10 @@ function isBefore(a: QueuedEvent, b: QueuedEvent): boolean {
   return a.timeMs < b.timeMs || (a.timeMs === b.timeMs && a.sequence < b.sequence);
 }
 
-/** With fewer cancelled events than this, the heap is not compacted and they are skipped when popped. */
+/**
+ * The minimum number of cancelled events for compacting the heap. Until then, they stay in it and are skipped when
+ * popped.
+ */
 const cancelledCountMin = 1024;
 
 export class EventQueue {

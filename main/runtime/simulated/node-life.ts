@@ -10,7 +10,7 @@ export class NodeStopped extends Error {
   override readonly name = 'NodeStopped';
 }
 
-/** Exceeds the floating-point error of converting several hours of milliseconds between clocks. */
+/** A rounding margin that exceeds the floating-point error of converting a time of several hours between clocks. */
 const roundingMs = 1e-6;
 
 export type VirtualTime = { readonly nowMs: number; readonly wallStartMs: number };
@@ -25,7 +25,7 @@ export class NodeLife implements EventOwner {
   #held: QueuedEvent[] = [];
   /** The offset of the node's wall clock. */
   wallSkewMs = 0;
-  /** The speed of this life's clocks relative to the world's. */
+  /** The speed of this incarnation's clocks relative to the simulated world's clock. */
   readonly #rate: number;
   readonly #startMs: number;
   readonly clock: Clock;

@@ -15,7 +15,7 @@ type Receivers = Parameters<Connection['handle']>[0];
 export type Segment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
 
-/** The network's side of a connection, which carries segments between the two ends. */
+/** The interface through which a connection sends segments to its other end. The simulated network implements it. */
 export type Wire = {
   send(from: SimulatedConnection, segment: Segment): void;
   /** Returns a position at which to split an arriving chunk, or 0 to deliver it whole. */

@@ -1,5 +1,5 @@
-// The Disk interface for one life of a node, backed by a SimulatedDisk. It checks for faults, free space, and whether
-// the node is still alive.
+// The Disk interface for one incarnation of a simulated node, backed by a SimulatedDisk. It checks for faults, free
+// space, and whether the node is still alive.
 
 import type { Clock, Disk, File, OpenMode } from '../runtime.ts';
 import { pause } from '../pause.ts';
@@ -8,7 +8,7 @@ import type { SimulatedDisk } from './simulated-disk.ts';
 import { SimulatedDirectory, directorySize } from './simulated-disk.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
-/** The parts of a node's life that its disk needs. */
+/** The node incarnation that uses the disk, reduced to its clock and its liveness check. */
 export type DiskUser = { requireAlive(): void; readonly clock: Clock };
 
 type Operation = 'read' | 'write' | 'sync';

@@ -111,7 +111,7 @@ describe('SimulatedDisk on power loss', () => {
     }
   });
 
-  it('reads the extended part of a file as zeros, both before and afterwards', () => {
+  it('reads the zero-extended part of a file as zeros before and after the power loss', () => {
     for (const torn of [false, true]) {
       const { world, disk } = newDisk();
       put(disk(), '/f', 'one', false);
@@ -128,7 +128,7 @@ describe('SimulatedDisk on power loss', () => {
     }
   });
 
-  it('keeps all synced bytes and an arbitrary part of the others when torn', () => {
+  it('a torn power loss keeps all synced bytes and an arbitrary subset of the unsynced ones', () => {
     const outcomes = new Set<string>();
     for (let seed = 0; seed < 40; seed++) {
       const { world, disk } = newDisk(seed);

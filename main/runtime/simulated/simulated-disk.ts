@@ -1,5 +1,5 @@
-// An in-memory disk that models power loss by tracking written data and names separately from synced ones. It outlives
-// its node's crashes. Each life of the node accesses it through a SimulatedDiskView.
+// An in-memory disk that models power loss by tracking which file contents and directory entries are synced. It
+// survives its node's crashes. Each incarnation of the node accesses it through a SimulatedDiskView.
 
 import type { Random } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
@@ -12,7 +12,10 @@ export class SimulatedDirectory {
   /** The entries that survive a power loss, or null while they are the same as `names`. */
   durableNames: Map<string, Entry> | null = null;
 
-  /** Call before every change of `names`. */
+  /**
+   * Saves the current entries as the durable ones, unless they are saved already. Call it before every change to
+   * `names`.
+   */
   keepDurable(): void {
     this.durableNames ??= new Map(this.names);
   }
@@ -31,7 +34,7 @@ export class SimulatedDisk {
   readonly root = new SimulatedDirectory();
   /** Paths of lock files held by the running process. */
   readonly locks = new Set<string>();
-  /** The paths of the valid power marks. */
+  /** The paths of the power-loss marker files (see `Disk.markPower`) that are still valid. */
   readonly powerMarks = new Set<string>();
   capacityBytes = 1024 ** 4;
   usedBytes = 0;

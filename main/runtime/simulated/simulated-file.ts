@@ -3,7 +3,7 @@
 import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
-/** One in this many of the unsynced pages that survive a power loss has flipped bits. */
+/** A torn power loss flips bits in one of this many surviving unsynced pages. */
 const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
@@ -19,7 +19,7 @@ function flipBits(image: Buffer, start: number, end: number, random: Random, may
   }
 }
 
-/** The length of the common prefix. Bytes that a rewrite left unchanged are as durable as before. */
+/** Returns the length of the common prefix of two buffers. Bytes that a rewrite left unchanged stay durable. */
 function commonLength(a: Buffer, b: Buffer): number {
   const most = Math.min(a.length, b.length);
   let length = 0;
@@ -64,8 +64,8 @@ export class SimulatedFile {
   /** The length of the durable prefix, as long as `#durable` is null. */
   #syncedSize = 0;
   /**
-   * A copy of the durable contents, kept from the first non-append change until the next sync. Bytes beyond `filled`
-   * are zeros.
+   * A copy of the contents that would survive a power loss. It exists from the first overwrite or truncation until the
+   * next sync. Bytes beyond `filled` are zeros.
    */
   #durable: { readonly size: number; readonly filled: Buffer } | null = null;
   /** Counts changes other than appends, so that a sync can detect one that happened while it ran. */

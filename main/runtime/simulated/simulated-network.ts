@@ -95,8 +95,8 @@ export class SimulatedNetwork implements Wire {
   }
 
   /**
-   * Closes the listeners and connections of a life that has ended. With `silently` (a power loss), peers are not
-   * notified until the node restarts.
+   * Closes the listeners and connections of a node incarnation that has ended. With `silently` (a power loss), peers
+   * are not notified until the node restarts.
    */
   endLife(life: NodeLife, silently: boolean): void {
     for (const [port, bound] of [...this.#ports]) {

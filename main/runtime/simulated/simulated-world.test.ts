@@ -140,7 +140,7 @@ describe('determinism', () => {
     expect(await trace(8)).not.toEqual(first);
   });
 
-  it('each life of a node has its own random stream', () => {
+  it('each incarnation of a node has its own random stream', () => {
     const world = new SimulatedWorld({ seed: 1 });
     const first = world.runtimeFor(1).random.bytes(8);
     const other = world.runtimeFor(2).random.bytes(8);

@@ -73,7 +73,8 @@ export class SimulatedWorld {
   }
 
   /**
-   * Returns the runtime of the node's current life. For a new or dead node, this starts a new life with the same disk.
+   * Returns the runtime of the node's current incarnation. For a new or dead node, this starts a new incarnation with
+   * the same disk.
    */
   runtimeFor(nodeId: number): Runtime {
     const known = this.#nodes.get(nodeId);
@@ -150,7 +151,7 @@ export class SimulatedWorld {
     if (state !== undefined) state.life.wallSkewMs = skewMs;
   }
 
-  /** Makes the node's clocks run `rate` times as fast as the world's, starting with its next life. */
+  /** Makes the node's clocks run `rate` times as fast as the world's, from its next start on. */
   setClockRate(nodeId: number, rate: number): void {
     this.#clockRates.set(nodeId, rate);
   }

@@ -17,7 +17,7 @@ const observersMax = 1000;
 
 export type ReplicaProgress = {
   readonly id: number;
-  /** Null if unknown, which is the case at kraft.version 0 and in old Fetch versions. */
+  /** The replica's directory id, or null if unknown (at kraft.version 0 and in old Fetch versions). */
   directoryId: string | null;
   /** The replica's log end offset from its last valid fetch, or -1 if there was none in this epoch. */
   endOffset: number;
@@ -25,8 +25,8 @@ export type ReplicaProgress = {
   lastFetchMs: number;
   lastCaughtUpMs: number;
   /**
-   * The leader's log end offset at the last fetch. A replica that later reaches it counts as caught up as of that
-   * fetch.
+   * The leader's log end offset at the replica's last fetch. Once the replica reaches this offset, it is considered to
+   * have been caught up at the time of that fetch.
    */
   leaderEndAtLastFetch: number;
   /** When to send BeginQuorumEpoch to this voter, unless it fetches first. */
@@ -74,7 +74,7 @@ export type LeaderOptions = {
   readonly epochStartOffset: number;
   readonly grantingVoters: readonly number[];
   readonly nowMs: number;
-  /** Read on every use, because the timeouts adapt at run time. */
+  /** The quorum timeouts. They are read on every use, because they adapt at run time. */
   readonly timeouts: Pick<QuorumTimeouts, 'fetchTimeoutMs'>;
   /** This node's voter entry, or null if it has no advertised address. */
   readonly ownVoter: Voter | null;
@@ -101,7 +101,7 @@ export class Leader {
   pendingChange: PendingChange | null = null;
   /** The leader's own synced end offset. It counts towards the majority only while the leader is a voter. */
   #ownEndOffset = -1;
-  /** Null until a majority has a record of this epoch. Never decreases. */
+  /** The leader's high watermark, which never decreases. Null until a majority has a record of this epoch. */
   highWatermark: number | null = null;
   checkQuorumDeadlineMs: number;
   readonly #fetchedSinceCheck = new Set<number>();

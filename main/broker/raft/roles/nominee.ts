@@ -45,8 +45,8 @@ export class Prospective {
   readonly electionDeadlineMs: number;
   readonly tally: Tally;
   /**
-   * When to retry each voter that rejected the pre-vote. Its own fetch timeout may expire a moment later, and it will
-   * then grant the pre-vote.
+   * When to request a pre-vote again from each voter that rejected it. That voter's fetch timeout may expire shortly
+   * afterwards, and it will then grant the pre-vote.
    */
   readonly retryAtMs = new Map<number, number>();
 

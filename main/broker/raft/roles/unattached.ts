@@ -8,7 +8,7 @@ export class Unattached {
   /** Set only if the epoch's leader is known but cannot be followed, for example because its address is unknown. */
   readonly leader: number | null;
   readonly votedFor: number | null;
-  /** Infinity for observers, which never start an election. */
+  /** When this node starts an election. Infinity for observers, which never start one. */
   readonly electionDeadlineMs: number;
 
   constructor(epoch: number, leader: number | null, votedFor: number | null, electionDeadlineMs: number) {
