@@ -11,21 +11,37 @@ export type DecodedValue = { readonly value: unknown; readonly note: string | nu
 /** Shows the bytes as hex with the reason if `read` cannot decode them. */
 export function attempt(bytes: Uint8Array, isCut: boolean | undefined, read: () => DecodedValue): Decoded {
   try {
-    const { value, note, typed } = read();
-    return {
-      // Printing costs more than decoding, and an expression needs only the value.
-      get text() {
-        return jsonOfValue(value);
-      },
-      kind: 'json',
-      problem: null,
-      note,
-      value,
-      typed: typed && (() => jsonOfValue(typed())),
-    };
+    return new LazyDecoded(read());
   } catch (error) {
     if (!(error instanceof SchemaProblem || error instanceof InvalidSchema)) throw error;
     const problem = isCut ? `only its first ${bytes.length} bytes are loaded` : error.message;
     return { text: hexOf(bytes), kind: 'hex', problem };
   }
 }
+
+/**
+ * Prints the value only when its text is read, because an expression needs only the value. The getter is an own
+ * property so that a spread copies the text. It is shared because one getter per object doubled the time of a search.
+ */
+class LazyDecoded implements Decoded {
+  declare readonly text: string;
+  readonly kind = 'json';
+  readonly problem = null;
+  readonly note: string | null;
+  readonly value: unknown;
+  readonly typed: (() => string) | undefined;
+
+  constructor({ value, note, typed }: DecodedValue) {
+    this.note = note;
+    this.value = value;
+    this.typed = typed && (() => jsonOfValue(typed()));
+    Object.defineProperty(this, 'text', lazyText);
+  }
+}
+
+const lazyText = {
+  enumerable: true,
+  get(this: LazyDecoded): string {
+    return jsonOfValue(this.value);
+  },
+};

@@ -113,6 +113,14 @@ function json(bytes: Uint8Array, isCut: boolean): Decoded {
   }
 }
 
+/** Returns null if the bytes do not start with Confluent's framing. */
+export function schemaIdOf(bytes: Uint8Array): number | null {
+  if (bytes[0] !== 0 || bytes.length < framingBytes) return null;
+  let id = 0;
+  for (let at = 1; at < framingBytes; at++) id = id * 256 + (bytes[at] ?? 0);
+  return id;
+}
+
 /** Decodes JSON that follows a zero byte and a schema id, as Confluent's JSON Schema serializers write it. */
 function framedJson(bytes: Uint8Array, isCut: boolean): Decoded | null {
   if (bytes[0] !== 0 || bytes.length <= framingBytes) return null;
@@ -120,8 +128,7 @@ function framedJson(bytes: Uint8Array, isCut: boolean): Decoded | null {
   if (text === null || !/^\s*[[{"]/.test(text)) return null;
   const isWholeJson = isJson(text);
   if (!isWholeJson && !isCut) return null;
-  const id = new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(1);
-  return { text, kind: isWholeJson ? 'json' : 'text', problem: null, note: `schema id ${id}` };
+  return { text, kind: isWholeJson ? 'json' : 'text', problem: null, note: `schema id ${schemaIdOf(bytes)}` };
 }
 
 /** Indents JSON without changing numbers or key order. Other text is not reformatted. */

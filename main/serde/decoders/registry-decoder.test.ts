@@ -26,6 +26,7 @@ const schemas = new Map([
   [3, schema('JSON', '{"type":"object"}')],
   [4, schema('PROTOBUF', 'syntax = "proto3"; message Person { int64 id = 1; string email = 2; }')],
   [5, schema('AVRO', '{"type":"record","name":"Tick","fields":[]}')],
+  [6, schema('AVRO', '{"type":"fixed","name":"Six","size":6}')],
 ]);
 const guid = '20a52696-4ec5-ece2-8763-134a96fa1a48';
 
@@ -95,6 +96,7 @@ test.each([
   ['an unknown schema', '0000000019046162', {}, 'it is missing'],
   ['a key whose schema could not be loaded', '0000000019046162', { part: 'key', missing: 'failed' }, 'it is missing'],
   ['no registry', '00000000190461', { missing: 'no-registry' }, 'it is missing'],
+  ['a schema that fits only together with the framing', '0000000006ff', {}, 'can’t read it'],
   ['a schema that does not fit', '0000000001020661', {}, 'schema 1 (orders-value) can’t read it: at byte'],
 ] as const)('shows hex and the reason for %s', (_name, hex, options, reason) => {
   expect(read(hex, options)).toEqual({ text: hex, kind: 'hex', problem: expect.stringContaining(reason) });

@@ -2,7 +2,7 @@
 // schema header identifies. Pure: the caller looks the schemas up.
 
 import { hexOf } from '../../core/bytes.ts';
-import { decode, type Decoded, framingBytes } from './decoders.ts';
+import { decode, type Decoded, framingBytes, schemaIdOf } from './decoders.ts';
 import { guessWindowedKey } from './format-decoders.ts';
 import { type Decoder, decoderOf } from './schema-decoders.ts';
 
@@ -44,6 +44,7 @@ export function findSchemaHeader<Value>(
   part: RecordPart,
   headers: readonly { readonly key: string; readonly value: Value | null }[],
 ): Value | null {
+  if (headers.length === 0) return null;
   return headers.findLast(({ key }) => key === schemaHeaders[part])?.value ?? null;
 }
 
@@ -59,14 +60,6 @@ export function guidOf(header: Uint8Array): string | null {
   if (header[0] !== 1 || header.length <= guidBytes) return null;
   const digits = hexOf(header.subarray(1, 1 + guidBytes));
   return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
-}
-
-/** Returns null if the bytes do not start with Confluent's framing. */
-export function schemaIdOf(bytes: Uint8Array): number | null {
-  if (bytes[0] !== 0 || bytes.length < framingBytes) return null;
-  let id = 0;
-  for (let at = 1; at < framingBytes; at++) id = id * 256 + (bytes[at] ?? 0);
-  return id;
 }
 
 /** Prefixes the bytes with the framing that their schema header replaces. Without such a header, they are unchanged. */

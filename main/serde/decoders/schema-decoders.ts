@@ -3,7 +3,7 @@
 // Pure.
 
 import { hexOf } from '../../core/bytes.ts';
-import { decode, type Decoded, decoderLabels, decoderNames, framingBytes } from './decoders.ts';
+import { decode, type Decoded, decoderLabels, decoderNames, framingBytes, schemaIdOf } from './decoders.ts';
 import { avroDocument } from '../schemas/avro/avro-document.ts';
 import { avroReader, avroTypedReader } from '../schemas/avro/avro-reader.ts';
 import { withLength } from '../schemas/avro/raw-bytes.ts';
@@ -24,7 +24,7 @@ export type SavedSchema = {
   readonly text: string;
   /** The message type of a .proto file. Null selects the type given by Confluent's framing, or else the first one. */
   readonly message: string | null;
-  /** Whether the first of several .proto files is the main one, as in schemas from a registry. */
+  /** Set for schemas from a registry: the first of several .proto files is the main one, and framing is required. */
   readonly isMainFirst?: boolean;
 };
 
@@ -118,7 +118,7 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
     return (bytes, isCut) => (hasGlueFraming(bytes) ? decodeGlue(bytes) : decode(bytes, 'json', isCut));
   }
   try {
-    const read = schema.kind === 'avro' ? framedAvroReader(schema.text) : protobufReader(schema);
+    const read = schema.kind === 'avro' ? framedAvroReader(schema) : protobufReader(schema);
     return (bytes, isCut) => attempt(bytes, isCut, () => read(bytes));
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
@@ -127,7 +127,7 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
   }
 }
 
-function framedAvroReader(text: string): (bytes: Uint8Array) => DecodedValue {
+function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Array) => DecodedValue {
   const type = avroDocument(text);
   const [read, readTyped] = withinStack(() => [avroReader(type), avroTypedReader(type)] as const);
   const reading = (bytes: Uint8Array, from: number, note: string | null): DecodedValue => ({
@@ -144,11 +144,12 @@ function framedAvroReader(text: string): (bytes: Uint8Array) => DecodedValue {
         const { payload, note } = parseGlueFraming(bytes);
         return reading(payload, 0, note);
       }
-      const note = `schema id ${schemaId(bytes)}`;
+      const note = `schema id ${schemaIdOf(bytes)}`;
       if (type.kind === 'bytes') return reading(withLength(bytes.subarray(framingBytes)), 0, note);
       return reading(bytes, framingBytes, note);
     } catch (framed) {
-      if (!(framed instanceof SchemaProblem)) throw framed;
+      // A registry schema was chosen by the framing, so those bytes cannot be part of the value.
+      if (!(framed instanceof SchemaProblem) || isMainFirst === true) throw framed;
       try {
         return reading(bytes, 0, null);
       } catch {
@@ -181,7 +182,10 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
       throw new SchemaProblem(`${schema.name} has no message at index ${places.join('.')}`);
     }
     const message = types.find(schema.message ?? named);
-    return { value: reader.read(bytes, from, message), note: places === null ? null : `schema id ${schemaId(bytes)}` };
+    return {
+      value: reader.read(bytes, from, message),
+      note: places === null ? null : `schema id ${schemaIdOf(bytes)}`,
+    };
   };
 }
 
@@ -213,8 +217,4 @@ export function parseProtobufFraming(
     if (error instanceof SchemaProblem && first >= lowestTag) return withoutIndexes;
     throw error;
   }
-}
-
-function schemaId(bytes: Uint8Array): number {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(1);
 }

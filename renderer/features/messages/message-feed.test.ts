@@ -103,3 +103,14 @@ test('a live view adds a partition once its leader responds', async () => {
   await expect.poll(() => read).toEqual([[0], [0, 1]]);
   expect(feed.unanswered).toEqual([]);
 });
+
+test('a stopped search is marked as stopped, not as complete', async () => {
+  const { bridge } = topicOf(['a']);
+  const feed = new MessageFeed(bridge, new ResponseCache(bridge));
+  const searched = feed.ask({ ...newest, text: 'a' });
+  feed.stop();
+  await searched;
+  expect([feed.stopped, feed.loading, feed.atEnd, feed.messages]).toEqual([true, false, false, []]);
+  await feed.ask({ ...newest, text: 'a' });
+  expect([feed.stopped, feed.atEnd]).toEqual([false, true]);
+});

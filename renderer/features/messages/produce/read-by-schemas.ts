@@ -2,12 +2,8 @@
 // their original bytes.
 
 import type { SchemaForReading } from '../../../../main/contract/endpoints/schemas.ts';
-import {
-  guidOf,
-  schemaHeaders,
-  schemaIdOf,
-  type SchemaReference,
-} from '../../../../main/serde/decoders/registry-decoder.ts';
+import { guidOf, schemaHeaders, type SchemaReference } from '../../../../main/serde/decoders/registry-decoder.ts';
+import { schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import type { SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 import { InvalidSchema } from '../../../../main/serde/schemas/invalid-schema.ts';
 import { type HeaderDraft, type PartDraft, type RecordDraft, withSchema } from '../record-draft.ts';

@@ -8,8 +8,8 @@ import type { FormType } from '../../../../main/serde/schemas/forms/form-type.ts
 import type { MessageWriter } from '../../../../main/serde/schemas/message-writer.ts';
 import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
 import { printJson } from '../../../../main/serde/json/json-tree.ts';
-import { framingBytes, pretty } from '../../../../main/serde/decoders/decoders.ts';
-import { decodeWithSchema, schemaIdOf, withHeaderFraming } from '../../../../main/serde/decoders/registry-decoder.ts';
+import { framingBytes, pretty, schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
+import { decodeWithSchema, withHeaderFraming } from '../../../../main/serde/decoders/registry-decoder.ts';
 import {
   decoderNamed,
   parseProtobufFraming,
