@@ -9,7 +9,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import { clientMessageBytesMax } from '../../main/contract/contract.ts';
 import { openSession, type AppApi } from '../../main/contract/host.ts';
-import { localSockets } from '../../main/contract/page-policy.ts';
+import { localWebSocketOrigins } from '../../main/contract/page-policy.ts';
 import { requireUnsharedPort } from '../../main/runtime/node/shared-ports.ts';
 import { pageHeaders, rendererFile } from '../renderer-files.ts';
 import { EntryCodes } from './entry-codes.ts';
@@ -30,7 +30,7 @@ export type UiServer = {
 const bufferedBytesMax = 16 * 1024 * 1024;
 const sessionsMax = 32;
 
-const headers = pageHeaders(localSockets);
+const headers = pageHeaders(localWebSocketOrigins);
 
 /** Serves `rendererDir` and the app on 127.0.0.1:`port` (0 picks a free one). */
 export async function serveUi(app: AppApi, options: { port: number; rendererDir: string }): Promise<UiServer> {

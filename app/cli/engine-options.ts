@@ -1,7 +1,7 @@
 // Converts command-line options into engine options, for `up`, `app` and the desktop app.
 
 import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-marker.ts';
-import type { BrokerEnd } from '../../main/cluster/supervisor/supervisor.ts';
+import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervisor.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
 import { configs, hostNames, integer, ownHostName, profile, securedAccess, text, texts } from './options.ts';
@@ -42,7 +42,7 @@ export function engineOptions(parsed: Parsed, keptDir: string): Omit<EngineOptio
   return { dataDir, ...options };
 }
 
-function reportBrokerEnd({ brokerId, message, advice }: BrokerEnd): void {
+function reportBrokerEnd({ brokerId, message, advice }: UnexpectedBrokerExit): void {
   console.error(`highwater: ${message}\n  ${advice}; start it again with: highwater broker start ${brokerId}`);
 }
 

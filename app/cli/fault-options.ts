@@ -10,7 +10,7 @@ import {
   defaultPeer,
 } from '../../main/core/fault-kinds.ts';
 import type { Fault, FaultDirection, FaultKind, FaultPeer } from '../../main/core/faults.ts';
-import { nearest } from '../../main/core/nearest.ts';
+import { closestName } from '../../main/core/nearest.ts';
 import { text } from './options.ts';
 import { flag, value, type Options, type Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
@@ -75,7 +75,7 @@ export function kindOf(name: string, parsed: Parsed): Given {
   const known: readonly Given[] = [...faultKindNames, powerLoss];
   const kind = known.find((each) => each === name);
   if (kind === undefined) {
-    const near = nearest(name, known);
+    const near = closestName(name, known);
     throw new UsageError(
       `there is no fault "${name}"${near === null ? `; there are ${known.join(', ')}` : `; did you mean ${near}?`}`,
     );

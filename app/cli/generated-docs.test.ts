@@ -7,7 +7,7 @@ import * as prettier from 'prettier';
 import { expect, test } from 'vitest';
 import { faultKindNames, faultKindDefinition } from '../../main/core/fault-kinds.ts';
 import { drillSchema } from '../../main/rehearsal/drills/drill-file.ts';
-import { settingsText, stepName } from '../../main/rehearsal/drills/fault-steps.ts';
+import { faultStepSettingsText, faultStepName } from '../../main/rehearsal/drills/fault-steps.ts';
 import { optionsText } from './fault-options.ts';
 
 const pathOf = (name: string): string => fileURLToPath(new URL(`../../docs/${name}`, import.meta.url));
@@ -27,7 +27,7 @@ test('docs/FAULTS.md lists every fault kind with its options and settings', asyn
   const cell = (text: string) => text.replaceAll('|', '\\|');
   const rows = faultKindNames.map((kind) => {
     const options = optionsText(kind);
-    const step = [`\`${stepName(kind)}\``, settingsText(kind)].filter((each) => each !== '').join(': ');
+    const step = [`\`${faultStepName(kind)}\``, faultStepSettingsText(kind)].filter((each) => each !== '').join(': ');
     return `| \`${kind}\` | ${options === '' ? '' : `\`${cell(options)}\``} | ${step} | ${faultKindDefinition(kind).does} |`;
   });
   const table = ['| kind | options | step of a drill: settings | what happens |', '| --- | --- | --- | --- |', ...rows];

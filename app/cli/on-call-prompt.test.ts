@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { OnCall } from '../../main/rehearsal/incidents/on-call.ts';
+import { OnCallSession } from '../../main/rehearsal/incidents/on-call.ts';
 import { OnCallPrompt } from './on-call-prompt.ts';
 
 function desk() {
   const printed: string[] = [];
   const done: string[] = [];
-  const onCall = new OnCall({
+  const onCall = new OnCallSession({
     level: 'basic',
     places: { broker: ['1', '2'], topic: ['payments'], client: ['checkout'] },
     nowMs: () => 1000,

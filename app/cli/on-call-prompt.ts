@@ -2,8 +2,8 @@
 
 import { createInterface, type Interface } from 'node:readline';
 import { errorMessage } from '../../main/core/error-message.ts';
-import { joinMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
-import type { ClientMark, DrillProgress, DrillSample } from '../../main/contract/drill-views.ts';
+import { mergeClientMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
+import type { ClientTimelineEvent, DrillProgress, DrillSample } from '../../main/contract/drill-views.ts';
 import {
   causes,
   repairs,
@@ -12,7 +12,7 @@ import {
   type IncidentTargets,
   type RepairKind,
 } from '../../main/contract/incident-views.ts';
-import type { OnCall } from '../../main/rehearsal/incidents/on-call.ts';
+import type { OnCallSession } from '../../main/rehearsal/incidents/on-call.ts';
 import { table } from './output/table.ts';
 
 type Place = { readonly bootstrap: string; readonly dataDir: string; readonly seed: number };
@@ -29,10 +29,10 @@ const help = `  clients                rate, latency, lag and errors of the appl
 
 export class OnCallPrompt {
   readonly #print: (line: string) => void;
-  #onCall: OnCall | null = null;
+  #onCall: OnCallSession | null = null;
   #lines: Interface | null = null;
   #sample: DrillSample | null = null;
-  #marks: readonly ClientMark[] = [];
+  #marks: readonly ClientTimelineEvent[] = [];
   #hasBegun = false;
   /** Runs the commands one at a time, in input order. */
   #work: Promise<void> = Promise.resolve();
@@ -41,12 +41,12 @@ export class OnCallPrompt {
     this.#print = print;
   }
 
-  serve(onCall: OnCall): void {
+  serve(onCall: OnCallSession): void {
     this.#onCall = onCall;
   }
 
   /** Prints the introduction and starts reading commands from standard input. */
-  open(onCall: OnCall, { bootstrap, dataDir, seed }: Place): void {
+  open(onCall: OnCallSession, { bootstrap, dataDir, seed }: Place): void {
     this.serve(onCall);
     const { topic, client } = onCall.view().places;
     this.#print(`
@@ -71,7 +71,7 @@ ${help}
 
   take({ samples, marks, state }: DrillProgress): void {
     this.#sample = samples.at(-1) ?? this.#sample;
-    this.#marks = joinMarks(this.#marks, marks).slice(-marksShown);
+    this.#marks = mergeClientMarks(this.#marks, marks).slice(-marksShown);
     if (state === 'running' && !this.#hasBegun) {
       this.#hasBegun = true;
       this.#print('The clients are running.');

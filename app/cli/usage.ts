@@ -1,6 +1,6 @@
 // The errors that commands report to the user.
 
-import { nearest } from '../../main/core/nearest.ts';
+import { closestName } from '../../main/core/nearest.ts';
 
 /** Reports an invalid command line. The process exits with code 2. */
 export class UsageError extends Error {
@@ -9,7 +9,7 @@ export class UsageError extends Error {
 
 /** Returns a "did you mean" suggestion to append to an error message, or an empty string if no known name is close. */
 export function didYouMean(written: string, names: readonly string[], format = (name: string) => `"${name}"`): string {
-  const near = nearest(written, names);
+  const near = closestName(written, names);
   return near === null ? '' : `; did you mean ${format(near)}?`;
 }
 

@@ -14,7 +14,7 @@ export class ClusterError extends Error {
   }
 }
 
-export const errorOfRefusal = ({ code, message, advice }: Refusal) => new ClusterError(code, message, advice);
+export const refusalToClusterError = ({ code, message, advice }: Refusal) => new ClusterError(code, message, advice);
 
 /**
  * Throws ClusterError unless the code is NONE. An undefined code means that the response lacked the expected entry, and
@@ -37,14 +37,14 @@ export function refusalOf(errorCode: number, message: string | null, advice: str
   const permission = requestDump.exec(message ?? '')?.[1];
   const words = permission === undefined ? message : `this user lacks the ${permission} permission on the cluster`;
   const isWordless = words === null || words === '';
-  return new ClusterError(name, isWordless ? denial(name) : words, isDenied(name) ? null : advice);
+  return new ClusterError(name, isWordless ? denial(name) : words, isAuthorizationError(name) ? null : advice);
 }
 
 /** Whether the code is an authorization error, which retrying cannot fix. */
-export const isDenied = (code: string): boolean => code.endsWith('_AUTHORIZATION_FAILED');
+export const isAuthorizationError = (code: string): boolean => code.endsWith('_AUTHORIZATION_FAILED');
 
 function denial(code: string): string {
-  if (!isDenied(code)) return code;
+  if (!isAuthorizationError(code)) return code;
   const what = code.replace('_AUTHORIZATION_FAILED', '').toLowerCase().replaceAll('_', ' ');
   return `this user lacks a permission on the ${what}`;
 }

@@ -3,6 +3,6 @@
 import type { BrokerView } from './views.ts';
 
 /** A broker is up if its process is running and its registration is active (neither fenced nor shutting down). */
-export function isUp({ process, registration }: Pick<BrokerView, 'process' | 'registration'>): boolean {
+export function isBrokerUp({ process, registration }: Pick<BrokerView, 'process' | 'registration'>): boolean {
   return process === 'running' && registration === 'active';
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { effectOf } from './changes.ts';
+import { endpointEffect } from './changes.ts';
 
 test('validateOnly requests have no effect, and an unclean election counts as a loss', () => {
-  expect(effectOf('topic.alterConfigs', { validateOnly: true })).toBe('none');
-  expect(effectOf('topic.alterConfigs', { validateOnly: false })).toBe('loss');
-  expect(effectOf('topic.electLeaders', { unclean: false })).toBe('change');
-  expect(effectOf('topic.electLeaders', { unclean: true })).toBe('loss');
+  expect(endpointEffect('topic.alterConfigs', { validateOnly: true })).toBe('none');
+  expect(endpointEffect('topic.alterConfigs', { validateOnly: false })).toBe('loss');
+  expect(endpointEffect('topic.electLeaders', { unclean: false })).toBe('change');
+  expect(endpointEffect('topic.electLeaders', { unclean: true })).toBe('loss');
 });

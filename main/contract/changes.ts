@@ -7,10 +7,10 @@
 import type { ClusterEndpoint } from './contract.ts';
 
 /** `loss` means that the request can cost data, offsets, access or availability. */
-export type Effect = 'none' | 'change' | 'loss';
+export type EndpointEffect = 'none' | 'change' | 'loss';
 
 /** The type requires an entry for every endpoint. Read-only connections would reject an endpoint that had none. */
-const effects: Readonly<Record<ClusterEndpoint, Effect>> = {
+const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'cluster.snapshot': 'none',
   'topic.create': 'change',
   'topic.validate': 'none',
@@ -141,7 +141,7 @@ const effects: Readonly<Record<ClusterEndpoint, Effect>> = {
  * Returns the effect of a request, or null for an unknown endpoint. The inputs `validateOnly` and `unclean` override
  * the table.
  */
-export function effectOf(endpoint: string, input: unknown): Effect | null {
+export function endpointEffect(endpoint: string, input: unknown): EndpointEffect | null {
   const { validateOnly, unclean } = (input ?? {}) as { validateOnly?: unknown; unclean?: unknown };
   if (validateOnly === true) return 'none';
   if (unclean === true) return 'loss';

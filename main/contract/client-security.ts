@@ -8,10 +8,10 @@ import {
   javaScriptString,
   type ClientLogin,
 } from './client-logins.ts';
-import type { SecuredView } from './views.ts';
+import type { SecuredListenerView } from './views.ts';
 
 export type ClientSecurity = {
-  readonly protocol: SecuredView['protocol'];
+  readonly protocol: SecuredListenerView['protocol'];
   /** Path of the CA certificate (PEM). Null if the client uses the platform's trust store or no TLS. */
   readonly authorityFile: string | null;
   /** Path of the client's key and certificate (PEM). Null if it presents no certificate. */
@@ -25,7 +25,7 @@ type Setting = readonly [name: string, value: string];
 /**
  * Derives default client settings for a listener. A client certificate is included only if the listener requests one.
  */
-export function securityOf({ protocol, users, tls, login }: SecuredView): ClientSecurity {
+export function defaultClientSecurity({ protocol, users, tls, login }: SecuredListenerView): ClientSecurity {
   return {
     protocol,
     authorityFile: tls?.files?.authority ?? null,

@@ -67,7 +67,7 @@ const defaultPort = 9092;
 /**
  * Normalizes bootstrap servers for comparison: lower-case `host:port` without a scheme, with 9092 as the default port.
  */
-export function addressesOf(bootstrap: string): readonly string[] {
+export function normalizeBootstrapAddresses(bootstrap: string): readonly string[] {
   return bootstrap
     .split(',')
     .map((each) =>
@@ -88,10 +88,10 @@ type SecretDestination = Pick<ExternalSettings, 'bootstrap' | 'mechanism' | 'tok
  * A saved secret may be sent only to the addresses it was saved for. Otherwise, editing the bootstrap servers or the
  * token endpoint would send the stored password to a different host without the user entering it again.
  */
-export function leadsToSameAddresses(before: SecretDestination, now: SecretDestination): boolean {
-  const known = addressesOf(before.bootstrap);
+export function canReuseSavedSecrets(before: SecretDestination, now: SecretDestination): boolean {
+  const known = normalizeBootstrapAddresses(before.bootstrap);
   return (
-    addressesOf(now.bootstrap).every((address) => known.includes(address)) &&
+    normalizeBootstrapAddresses(now.bootstrap).every((address) => known.includes(address)) &&
     secretRecipient(before) === secretRecipient(now)
   );
 }

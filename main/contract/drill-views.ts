@@ -46,7 +46,7 @@ export type DrillStepRecord = {
 /** `hold` (a wait for a fixed time) appears only in old recordings. */
 export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait' | 'hold';
 
-export function isWaiting({ kind }: DrillStepRecord): boolean {
+export function isWaitStep({ kind }: DrillStepRecord): boolean {
   return kind === 'wait' || kind === 'hold';
 }
 
@@ -84,7 +84,7 @@ export type GroupSample = {
 };
 
 /** A client event, drawn in that client's lane of the timeline. */
-export type ClientMark = {
+export type ClientTimelineEvent = {
   readonly atMs: number;
   readonly client: string;
   /**
@@ -118,7 +118,7 @@ export type ClientMark = {
 };
 
 /** An interval in which a client could not write or read, according to its own history. */
-export type Gap = {
+export type ClientOutage = {
   readonly client: string;
   readonly kind: 'writes' | 'reads';
   readonly partition: string;
@@ -274,7 +274,7 @@ export type DrillVerdict = {
   readonly producers: readonly ProducerVerdict[];
   readonly groups: readonly GroupVerdict[];
   readonly elections: readonly ElectionRecord[];
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly ClientOutage[];
   /** The first 100 lost records. */
   readonly lostRecords: readonly LostRecord[];
   /**
@@ -308,7 +308,7 @@ export type DrillRunView = {
   readonly narration: string;
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
-  readonly marks: readonly ClientMark[];
+  readonly marks: readonly ClientTimelineEvent[];
   readonly topics: readonly string[];
   readonly verdict: DrillVerdict | null;
 };
@@ -325,7 +325,7 @@ export type DrillProgress = {
   readonly narration: string;
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
-  readonly marks: readonly ClientMark[];
+  readonly marks: readonly ClientTimelineEvent[];
   /** Set during an incident with a user on call. `steps`, `drill` and `title` then reveal nothing about the cause. */
   readonly onCall: OnCallView | null;
   /** True if the drill runs on a dedicated cluster instead of the one that the page shows. */

@@ -55,7 +55,7 @@ export type AppApi = {
 };
 
 /** Hosts one cluster without an app around it. Requests to the app, or to a named workspace, are refused. */
-export function singleCluster(api: EngineApi): AppApi {
+export function singleClusterAppApi(api: EngineApi): AppApi {
   const refuse = (): never => {
     throw Object.assign(new Error('this connection reaches only one cluster, not the app'), { code: 'NEEDS_APP' });
   };

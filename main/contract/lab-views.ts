@@ -12,13 +12,13 @@ export type KeyStream =
   | { readonly kind: 'list'; readonly list: readonly { readonly key: string; readonly weight: number }[] };
 
 /** The settings that the user can change to fix key skew. */
-export type Layout = {
+export type KeyLabLayout = {
   readonly partitions: number;
   readonly members: number;
-  readonly keying: Keying;
+  readonly keying: KeyingStrategy;
 };
 
-export type Keying =
+export type KeyingStrategy =
   | { readonly kind: 'plain' }
   /** Each hot key is split into `suffixes` keys: `shoes|0`, `shoes|1` and so on. */
   | { readonly kind: 'composite'; readonly suffixes: number }
@@ -32,7 +32,7 @@ export type KeyLabSetup = {
   /** A member's processing time per record. */
   readonly workMs: number;
   /** The initial layout. Its partition count determines which keys count as hot. */
-  readonly layout: Layout;
+  readonly layout: KeyLabLayout;
 };
 
 export type MeasuredPartition = {
@@ -67,7 +67,7 @@ export type KeyLabSample = {
 /** A layout change applied during the run. */
 export type KeyLabChange = {
   readonly atMs: number;
-  readonly layout: Layout;
+  readonly layout: KeyLabLayout;
   readonly lag: number;
   /**
    * Time until the lag fell to one second's worth of records. Null if it has not yet, or if it was already that low.
@@ -80,7 +80,7 @@ export type KeyLabRunView = {
   readonly topic: string;
   readonly setup: KeyLabSetup;
   /** The current layout. */
-  readonly layout: Layout;
+  readonly layout: KeyLabLayout;
   readonly elapsedMs: number;
   readonly acknowledged: number;
   readonly failed: number;

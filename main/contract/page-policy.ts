@@ -16,4 +16,4 @@ export function pagePolicy(connect: readonly string[]): string {
 }
 
 /** Origins of the page's WebSocket in the browser shell. */
-export const localSockets = ['ws://127.0.0.1:*', 'ws://localhost:*'];
+export const localWebSocketOrigins = ['ws://127.0.0.1:*', 'ws://localhost:*'];

@@ -1,12 +1,12 @@
 // Packs a partition's frequently changing numbers into an array. With 10,000 partitions under load, sending full views
 // would be too expensive. The engine and the page both use this file, so they agree on the order. Pure.
 
-import type { PartitionFigures, PartitionView } from './views.ts';
+import type { PackedPartitionMetrics, PartitionView } from './views.ts';
 
 const ownFigures = 4;
 const replicaFigures = 3;
 
-export function figuresOf(view: PartitionView): PartitionFigures {
+export function packPartitionMetrics(view: PartitionView): PackedPartitionMetrics {
   return [
     view.logStartOffset,
     view.highWatermark,
@@ -17,7 +17,7 @@ export function figuresOf(view: PartitionView): PartitionFigures {
 }
 
 /** Returns a copy of the view with updated numbers. The leader and ISR are unchanged. */
-export function withFigures(view: PartitionView, figures: PartitionFigures): PartitionView {
+export function applyPartitionMetrics(view: PartitionView, figures: PackedPartitionMetrics): PartitionView {
   const at = (index: number): number | null => figures[index] ?? null;
   return {
     ...view,

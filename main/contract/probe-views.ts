@@ -12,7 +12,7 @@ export type Disturbance = (typeof disturbances)[number];
  * A disturbance at one request. `before` means that the broker has not received the request, and `after` that the
  * program has not received the response.
  */
-export type Moment = {
+export type ProbeMoment = {
   readonly disturbance: Disturbance;
   /** The Kafka API name. */
   readonly api: string;
@@ -20,7 +20,7 @@ export type Moment = {
 };
 
 /** The requests to one API during the undisturbed run. */
-export type ConversationStep = {
+export type ApiUsageSummary = {
   readonly api: string;
   /** The partitions, group or topics of the first such request. */
   readonly subject: string;
@@ -29,7 +29,7 @@ export type ConversationStep = {
   readonly phase: 'start' | 'work';
 };
 
-export type RecordFate = {
+export type RecordOutcome = {
   readonly id: string;
   readonly partition: number;
   readonly offset: number | null;
@@ -39,8 +39,8 @@ export type RecordFate = {
   readonly handledMs: number | null;
 };
 
-export type MomentResult = {
-  readonly moment: Moment;
+export type ProbeMomentResult = {
+  readonly moment: ProbeMoment;
   /**
    * `sound` or `broken` indicates whether the guarantee held. `not reached` means that the program never sent the
    * request.
@@ -60,13 +60,13 @@ export type MomentResult = {
   /** The last line that the program printed before it stalled. Null if it did not stall or printed nothing. */
   readonly lastWords: string | null;
   /** Up to 20 records that were lost or processed twice. */
-  readonly examples: readonly RecordFate[];
+  readonly examples: readonly RecordOutcome[];
   /** The `cause` of the finding that explains this result. */
   readonly cause: string | null;
 };
 
 /** An explanation of why the program violates its guarantee, and how to fix it. */
-export type Finding = {
+export type ProbeFinding = {
   readonly cause: string;
   readonly title: string;
   readonly why: string;
@@ -87,11 +87,11 @@ export type ProbeReport = {
   readonly failure: string | null;
   readonly startedWallMs: number;
   readonly elapsedMs: number;
-  readonly conversation: readonly ConversationStep[];
-  readonly moments: readonly MomentResult[];
+  readonly conversation: readonly ApiUsageSummary[];
+  readonly moments: readonly ProbeMomentResult[];
   /** Moments that were skipped because time ran out. */
-  readonly notTried: readonly Moment[];
-  readonly findings: readonly Finding[];
+  readonly notTried: readonly ProbeMoment[];
+  readonly findings: readonly ProbeFinding[];
 };
 
 /** The live state of a probe, including all results so far. */
@@ -104,7 +104,7 @@ export type ProbeView = {
   readonly startedWallMs: number;
   /** Null until the cluster has started. */
   readonly progress: ProbeProgress | null;
-  readonly moments: readonly MomentResult[];
+  readonly moments: readonly ProbeMomentResult[];
   /** The program's most recent output lines. */
   readonly output: readonly string[];
   readonly isOver: boolean;

@@ -2,7 +2,7 @@
 
 import type { Channel, PushPayloads } from './contract.ts';
 
-export class Pushes {
+export class PushDispatcher {
   readonly #receivers = new Map<Channel, Set<(payload: never) => void>>();
 
   /** Returns a function that unsubscribes. */

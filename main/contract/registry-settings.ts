@@ -39,7 +39,7 @@ type SecretDestination = Pick<RegistrySettings, 'url' | 'login' | 'token'>;
  * Whether secrets saved with the settings `before` may be reused with the settings `now`. A saved secret may be sent
  * only to the URLs it was saved for, so that editing a URL cannot disclose it to another host.
  */
-export function leadsToSameRegistry(before: SecretDestination, now: SecretDestination): boolean {
+export function canReuseRegistrySecrets(before: SecretDestination, now: SecretDestination): boolean {
   const known = registryUrls(before.url);
   return (
     now.login === before.login &&

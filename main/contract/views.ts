@@ -22,12 +22,12 @@ export type { JournalEvent, JournalEntry, JournalKind } from '../core/journal.ts
  * A partition's frequently changing numbers: log start offset, high watermark, log end offset and messages per second,
  * followed by each replica's log end offset, high watermark and size.
  */
-export type PartitionFigures = readonly (number | null)[];
+export type PackedPartitionMetrics = readonly (number | null)[];
 
 /** The figures of one topic's partitions, paired with their partition numbers. */
-export type TopicFigures = {
+export type PackedTopicMetrics = {
   readonly topic: string;
-  readonly partitions: readonly (readonly [partition: number, figures: PartitionFigures])[];
+  readonly partitions: readonly (readonly [partition: number, figures: PackedPartitionMetrics])[];
 };
 
 export type BrokerView = {
@@ -188,7 +188,7 @@ export type WorkloadView = {
 };
 
 /** The secured listener (SASL, TLS or both) that is offered in addition to the plaintext listener. */
-export type SecuredView = {
+export type SecuredListenerView = {
   readonly bootstrap: string;
   readonly protocol: 'SASL_PLAINTEXT' | 'SSL' | 'SASL_SSL';
   /** Whether brokers and controllers also use this protocol between themselves. Null if unknown. */
@@ -210,7 +210,7 @@ export type SecuredView = {
 };
 
 /** How an external cluster is polled, and which data it does not report. */
-export type ExternalFacts = {
+export type ExternalClusterStatus = {
   readonly environment: Environment;
   /** If true, Highwater rejects every request that would change the cluster. */
   readonly isReadOnly: boolean;
@@ -228,7 +228,7 @@ export type ClusterView = {
   readonly clusterId: string;
   readonly bootstrap: string;
   /** Null if there is only the plaintext listener. */
-  readonly secured: SecuredView | null;
+  readonly secured: SecuredListenerView | null;
   /** One URL, or several comma-separated URLs of the same registry. Null or absent if there is no registry. */
   readonly schemaRegistryUrl?: string | null;
   /** The registry URL for clients that use authentication, TLS or both. */
@@ -241,7 +241,7 @@ export type ClusterView = {
   /** `dataDir` and `profile` are null for an external cluster. */
   readonly dataDir: string | null;
   readonly profile: 'laptop' | 'kafka' | null;
-  readonly external: ExternalFacts | null;
+  readonly external: ExternalClusterStatus | null;
   readonly ephemeral: boolean;
   readonly state: 'starting' | 'ready' | 'degraded' | 'stopping' | 'failed';
   readonly readyMs: number | null;
@@ -255,7 +255,7 @@ export type ClusterView = {
   /** The supervisor's active faults, oldest first. */
   readonly faults: readonly ActiveFault[];
   /** The broker addition or removal in progress. Null or absent if there is none. */
-  readonly fleet?: FleetChange | null;
+  readonly fleet?: BrokerChangeProgress | null;
   /** The most recent `eventsMax` events, oldest first. */
   readonly events: readonly JournalEvent[];
   /** Monotonic and wall-clock time of the latest change, used to display ages. */
@@ -266,7 +266,7 @@ export type ClusterView = {
 export const eventsMax = 2000;
 
 /** Progress of the reassignments for adding or removing a broker. */
-export type FleetChange = {
+export type BrokerChangeProgress = {
   readonly brokerId: number;
   readonly isLeaving: boolean;
   /** `done` out of `of` partitions have been moved. Both are 0 while the moves are being planned. */
@@ -293,7 +293,7 @@ export type ClusterDelta = {
   readonly removedTopics?: readonly string[];
   readonly partitions?: readonly PartitionView[];
   /** Partitions in which only the frequently changing numbers changed. */
-  readonly figures?: readonly TopicFigures[];
+  readonly figures?: readonly PackedTopicMetrics[];
   /** `topic-partition` keys. */
   readonly removedPartitions?: readonly string[];
   readonly groups?: readonly GroupView[];

@@ -52,11 +52,11 @@ export type WorkspaceView = {
   readonly runBy: number | null;
   /** True while a drill is running on this cluster. */
   readonly drilling: boolean;
-  readonly figures: WorkspaceFigures | null;
+  readonly figures: WorkspaceMetrics | null;
 };
 
 /** Summary of a running workspace, taken from its cluster view once per second. */
-export type WorkspaceFigures = {
+export type WorkspaceMetrics = {
   readonly clusterId: string;
   readonly bootstrap: string;
   /** Bootstrap servers for containers and other machines. Absent if they cannot connect. */

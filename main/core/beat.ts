@@ -3,6 +3,6 @@
 // time, the same work costs 50 % more, because each process finds its CPU caches cold.
 
 /** Returns the first multiple of `periodMs` after `nowMs`. */
-export function nextBeat(nowMs: number, periodMs: number): number {
+export function nextAlignedTickMs(nowMs: number, periodMs: number): number {
   return (Math.floor(nowMs / periodMs) + 1) * periodMs;
 }

@@ -102,8 +102,8 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
     // Shorter intervals would be indistinguishable from timer jitter.
     amounts: { everyMs: ms('ms', 'every', 'the interval of a flapping link', { least: 10 }) },
     state: ({ everyMs }) => `flaps every ${everyMs} ms`,
-    step: ({ everyMs }, { traffic }) => `Cut and restore ${traffic} every ${timeText(everyMs)}`,
-    cell: ({ everyMs }) => `flaps ${timeText(everyMs)}`,
+    step: ({ everyMs }, { traffic }) => `Cut and restore ${traffic} every ${faultDurationText(everyMs)}`,
+    cell: ({ everyMs }) => `flaps ${faultDurationText(everyMs)}`,
   },
   delay: {
     on: 'link',
@@ -113,7 +113,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
       jitterMs: ms('jitter', 'jitter', 'the jitter', { otherwise: 0 }),
     },
     state: ({ delayMs, jitterMs }) => `delayed by ${delayMs} ms${jitterMs > 0 ? ` ± ${jitterMs} ms` : ''}`,
-    step: ({ delayMs }, { traffic }) => `Delay ${traffic} by ${timeText(delayMs)}`,
+    step: ({ delayMs }, { traffic }) => `Delay ${traffic} by ${faultDurationText(delayMs)}`,
     cell: ({ delayMs, jitterMs }) => `+${delayMs}${jitterMs > 0 ? `±${jitterMs}` : ''} ms`,
   },
   loss: {
@@ -160,7 +160,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
     },
     state: () => 'held',
     step: ({ api, message, forMs }, { broker, others }) =>
-      `Hold ${message === 'answer' ? 'the answer to ' : ''}the next ${api} from ${others} to ${broker} for up to ${timeText(forMs)}`,
+      `Hold ${message === 'answer' ? 'the answer to ' : ''}the next ${api} from ${others} to ${broker} for up to ${faultDurationText(forMs)}`,
   },
   'disk-full': {
     on: 'disk',
@@ -181,8 +181,8 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
     state: ({ syncMs, writeMs }) => `slow disk: sync + ${syncMs} ms${writeMs > 0 ? `, write + ${writeMs} ms` : ''}`,
     step: ({ syncMs, writeMs }, { broker }) => {
       const slower = [
-        ...(syncMs > 0 ? [`each sync takes ${timeText(syncMs)} more`] : []),
-        ...(writeMs > 0 ? [`each write takes ${timeText(writeMs)} more`] : []),
+        ...(syncMs > 0 ? [`each sync takes ${faultDurationText(syncMs)} more`] : []),
+        ...(writeMs > 0 ? [`each write takes ${faultDurationText(writeMs)} more`] : []),
       ];
       return `Slow the disk of ${broker}: ${slower.join(', ')}`;
     },
@@ -231,7 +231,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
       return `clock ${[...offset, ...(rate === 1 ? [] : [`${tidy(rate)} times as fast`])].join(', ') || 'exact'}`;
     },
     step: ({ offsetMs, rate }, { broker }) => {
-      const jump = `Set the clock of ${broker} ${offsetMs < 0 ? 'back' : 'forward'} by ${timeText(Math.abs(offsetMs))}`;
+      const jump = `Set the clock of ${broker} ${offsetMs < 0 ? 'back' : 'forward'} by ${faultDurationText(Math.abs(offsetMs))}`;
       if (rate === 1) return jump;
       const pace = `${tidy(rate)} times as fast`;
       return offsetMs === 0 ? `Let the clock of ${broker} run ${pace}` : `${jump} and let it run ${pace}`;
@@ -292,7 +292,7 @@ function bytes(option: string, setting: string, name: string, least: number): Nu
   return { form: 'number', unit: 'bytes', option, setting, least, most: Number.MAX_SAFE_INTEGER, name };
 }
 
-export function timeText(milliseconds: number): string {
+export function faultDurationText(milliseconds: number): string {
   return milliseconds >= 1000 ? `${Number((milliseconds / 1000).toFixed(1))} s` : `${milliseconds} ms`;
 }
 

@@ -5,16 +5,18 @@ import type { ActiveFault, Fault, FaultPeer, HeldMessage, MessageHold } from './
 import type { LinkFaultParameters } from './link-conditions.ts';
 
 /** Describes an active fault, including the message that a hold has caught. */
-export function describeActive({ fault, held }: ActiveFault): string {
-  return fault.kind === 'hold' && held !== undefined ? `${describeHeld(fault, held)} held` : describeFault(fault);
+export function describeActiveFault({ fault, held }: ActiveFault): string {
+  return fault.kind === 'hold' && held !== undefined
+    ? `${describeHeldMessage(fault, held)} held`
+    : describeFault(fault);
 }
 
 export function describeFault(fault: Fault): string {
-  return `${subjectOf(fault)} ${faultKindDefinition(fault.kind).state(fault)}`;
+  return `${describeFaultTarget(fault)} ${faultKindDefinition(fault.kind).state(fault)}`;
 }
 
 /** A short label for a cell of the network matrix. */
-export function cellText(fault: LinkFaultParameters): string {
+export function networkMatrixLabel(fault: LinkFaultParameters): string {
   const { cell } = faultKinds[fault.kind] as { cell(amounts: LinkFaultParameters): string };
   return cell(fault);
 }
@@ -25,7 +27,7 @@ export function describeHoldTarget(fault: MessageHold): string {
 }
 
 /** Describes a held message and its sender. */
-export function describeHeld(fault: MessageHold, { from, clientId, subject }: HeldMessage): string {
+export function describeHeldMessage(fault: MessageHold, { from, clientId, subject }: HeldMessage): string {
   const whose = from === 'clients' ? (clientId ?? 'a client') : `broker ${from}`;
   return `${messageText(fault, whose)}${subject === '' ? '' : ` for ${subject}`}`;
 }
@@ -36,7 +38,7 @@ function messageText({ api, message, brokerId }: MessageHold, whose: string): st
 }
 
 /** Describes a fault's target, such as `broker 1 ↔ clients`. */
-export function subjectOf(fault: Fault): string {
+export function describeFaultTarget(fault: Fault): string {
   if (fault.kind === 'hold') return describeHoldTarget(fault);
   const broker = `broker ${fault.brokerId}`;
   if (!('direction' in fault)) return broker;

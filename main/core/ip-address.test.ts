@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addressFromBytes, addressToBytes, javaAddress } from './ip-address.ts';
+import { addressFromBytes, addressToBytes, formatAddressLikeJava } from './ip-address.ts';
 
 describe('IP addresses', () => {
   it.each([
@@ -10,12 +10,12 @@ describe('IP addresses', () => {
     ['2001:DB8::a:0', '2001:db8:0:0:0:0:a:0'],
     ['1:2:3:4:5:6:7:8', '1:2:3:4:5:6:7:8'],
   ])('formats %s as %s like Java, and round-trips its bytes', (address, printed) => {
-    expect(javaAddress(address)).toBe(printed);
+    expect(formatAddressLikeJava(address)).toBe(printed);
     expect(addressFromBytes(addressToBytes(address))).toBe(printed);
   });
 
   it.each(['node-1', '1:2:3', '1::2::3', '1.2.3.999', ''])('leaves the invalid address %j unchanged', (text) => {
-    expect(javaAddress(text)).toBe(text);
+    expect(formatAddressLikeJava(text)).toBe(text);
     expect(addressFromBytes(addressToBytes(text))).toBe('0:0:0:0:0:0:0:1');
   });
 

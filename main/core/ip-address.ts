@@ -28,7 +28,7 @@ export function addressToBytes(address: string): Buffer {
 }
 
 /** Formats an address as Java does. Other text is returned unchanged. */
-export function javaAddress(address: string): string {
+export function formatAddressLikeJava(address: string): string {
   const bytes = parseIpv4(address) ?? parseIpv6(address);
   return (bytes === null ? null : addressFromBytes(bytes)) ?? address;
 }

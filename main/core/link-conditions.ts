@@ -5,7 +5,7 @@ import type { ActiveFault, Fault, FaultDirection, FaultPeer } from './faults.ts'
 export type LinkEnd = number | 'clients';
 
 /** A link that alternates between cut and connected, starting with cut. */
-export type Flapping = {
+export type FlapSchedule = {
   readonly everyMs: number;
   /** On the machine's monotonic clock, so that both ends of the link switch together. */
   readonly sinceMonotonicMs: number;
@@ -20,10 +20,10 @@ export type LinkCondition = {
   readonly loss: number;
   /** Null for no limit. */
   readonly bytesPerSecond: number | null;
-  readonly flapping: readonly Flapping[];
+  readonly flapping: readonly FlapSchedule[];
 };
 
-export const clearLink: LinkCondition = {
+export const faultFreeLink: LinkCondition = {
   isCut: false,
   delayMs: 0,
   jitterMs: 0,
@@ -45,14 +45,14 @@ export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: L
   return brokerId === to && direction !== 'out' && peerIncludes(peer, from);
 }
 
-/** Returns the condition of the traffic from `from` to `to`, or the `clearLink` object itself if no fault applies. */
+/** Returns the condition of the traffic from `from` to `to`, or the `faultFreeLink` object itself if no fault applies. */
 export function linkCondition(faults: readonly ActiveFault[], from: LinkEnd, to: LinkEnd): LinkCondition {
   return faults.reduce(
     (link, active) =>
       isNetworkFault(active.fault) && affectsLink(active.fault, from, to)
         ? withFault(link, active.fault, active.sinceMonotonicMs)
         : link,
-    clearLink,
+    faultFreeLink,
   );
 }
 

@@ -1,7 +1,7 @@
 // Finds the known name that is closest to a misspelled one. Pure.
 
 /** Returns null if no name is close enough. The edit distance may be up to a third of the length. */
-export function nearest(written: string, names: readonly string[]): string | null {
+export function closestName(written: string, names: readonly string[]): string | null {
   let best: string | null = null;
   let least = Math.max(1, Math.floor(written.length / 3)) + 1;
   for (const name of names) {

@@ -9,6 +9,6 @@ export function isOwnClientId(clientId: string | null): boolean {
 const rehearsals = /^(drill-|highwater-(trial|lab)-|lab-(compaction|retention)$)/;
 
 /** Whether a topic or group belongs to a drill, lab or measurement. */
-export function isRehearsalResource(name: string): boolean {
+export function isDrillOrLabResource(name: string): boolean {
   return rehearsals.test(name);
 }

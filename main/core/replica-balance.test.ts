@@ -1,14 +1,17 @@
 import { expect, test } from 'vitest';
-import { planEven, planReplicationFactor } from './replica-balance.ts';
-import type { PlacedPartition } from './replica-spread.ts';
+import { planBalancedReplicas, planReplicationFactor } from './replica-balance.ts';
+import type { PartitionPlacement } from './replica-spread.ts';
 
 const brokers = [1, 2, 3, 4].map((id) => ({ id, rack: null }));
 
-function placed(...all: readonly (readonly number[])[]): PlacedPartition[] {
+function placed(...all: readonly (readonly number[])[]): PartitionPlacement[] {
   return all.map((replicas, partition) => ({ topic: 'orders', partition, replicas }));
 }
 
-function after(before: readonly PlacedPartition[], moves: readonly PlacedPartition[]): readonly (readonly number[])[] {
+function after(
+  before: readonly PartitionPlacement[],
+  moves: readonly PartitionPlacement[],
+): readonly (readonly number[])[] {
   return before.map(
     ({ partition, replicas }) => moves.find((move) => move.partition === partition)?.replicas ?? replicas,
   );
@@ -22,20 +25,20 @@ function counts(all: readonly (readonly number[])[], place?: number): readonly n
 
 test('spreads replicas and preferred leaders evenly with the fewest copies', () => {
   const before = placed([1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2]);
-  const moves = planEven(before, brokers);
+  const moves = planBalancedReplicas(before, brokers);
   expect(counts(after(before, moves))).toEqual([4, 4, 4, 4]);
   expect(counts(after(before, moves), 0)).toEqual([2, 2, 2, 2]);
   const copies = moves.flatMap(({ partition, replicas }) =>
     replicas.filter((id) => before[partition]?.replicas.includes(id) === false),
   );
   expect(copies).toHaveLength(8);
-  expect(planEven(placed([1, 2], [2, 3], [3, 4], [4, 1]), brokers)).toEqual([]);
+  expect(planBalancedReplicas(placed([1, 2], [2, 3], [3, 4], [4, 1]), brokers)).toEqual([]);
 });
 
 test('keeps a partition’s replicas in different racks', () => {
   const racks = brokers.map(({ id }) => ({ id, rack: id <= 2 ? 'a' : 'b' }));
   const before = placed([1, 3], [1, 3], [1, 3], [1, 3]);
-  const all = after(before, planEven(before, racks));
+  const all = after(before, planBalancedReplicas(before, racks));
   expect(counts(all)).toEqual([2, 2, 2, 2]);
   expect(all.every((replicas) => replicas.some((id) => id <= 2) && replicas.some((id) => id > 2))).toBe(true);
 });

@@ -1,18 +1,18 @@
 // Plans replica moves that balance brokers or change the replication factor. Pure.
 
 import {
-  isRackNew,
+  isRackUnusedByReplicas,
   balancePreferredLeader,
   BrokerLoads,
-  type PlacedPartition,
-  type SpreadBroker,
+  type PartitionPlacement,
+  type BrokerWithRack,
 } from './replica-spread.ts';
 
 /** Balances replicas and preferred leaders across the brokers. Returns only the partitions that change. */
-export function planEven(
-  partitions: readonly PlacedPartition[],
-  brokers: readonly SpreadBroker[],
-): readonly PlacedPartition[] {
+export function planBalancedReplicas(
+  partitions: readonly PartitionPlacement[],
+  brokers: readonly BrokerWithRack[],
+): readonly PartitionPlacement[] {
   const loads = new BrokerLoads(partitions);
   const placed = [...partitions];
   // Each move reduces the imbalance, so the loop terminates.
@@ -30,7 +30,7 @@ export function planEven(
 }
 
 /** Moves one replica from the most to the least loaded broker that allows a move. Returns false if there is none. */
-function moveOne(placed: PlacedPartition[], brokers: readonly SpreadBroker[], loads: BrokerLoads): boolean {
+function moveOne(placed: PartitionPlacement[], brokers: readonly BrokerWithRack[], loads: BrokerLoads): boolean {
   const byLoad = brokers.toSorted((a, b) => loads.replicas(a.id) - loads.replicas(b.id) || a.id - b.id);
   for (const to of byLoad) {
     for (const from of byLoad.toReversed()) {
@@ -50,30 +50,30 @@ function moveOne(placed: PlacedPartition[], brokers: readonly SpreadBroker[], lo
 /** A move must not reduce the number of racks that the partition spans. */
 function canMove(
   replicas: readonly number[],
-  from: SpreadBroker,
-  to: SpreadBroker,
-  brokers: readonly SpreadBroker[],
+  from: BrokerWithRack,
+  to: BrokerWithRack,
+  brokers: readonly BrokerWithRack[],
 ): boolean {
   if (!replicas.includes(from.id) || replicas.includes(to.id)) return false;
   const staying = replicas.filter((id) => id !== from.id);
-  return isRackNew(to, staying, brokers) || !isRackNew(from, staying, brokers);
+  return isRackUnusedByReplicas(to, staying, brokers) || !isRackUnusedByReplicas(from, staying, brokers);
 }
 
 /**
  * Changes each partition's replication factor. New replicas go to the least loaded brokers, preferably in unused racks.
  */
 export function planReplicationFactor(
-  partitions: readonly PlacedPartition[],
+  partitions: readonly PartitionPlacement[],
   factor: number,
-  brokers: readonly SpreadBroker[],
-): readonly PlacedPartition[] {
+  brokers: readonly BrokerWithRack[],
+): readonly PartitionPlacement[] {
   const loads = new BrokerLoads(partitions);
   const placed = partitions.map((partition) => {
     // Always keep the first replica, which is the preferred leader.
     const replicas = partition.replicas.slice(0, Math.max(1, factor));
     while (replicas.length < factor) {
       const free = brokers.filter(({ id }) => !replicas.includes(id));
-      const elsewhere = free.filter((broker) => isRackNew(broker, replicas, brokers));
+      const elsewhere = free.filter((broker) => isRackUnusedByReplicas(broker, replicas, brokers));
       const [best] = (elsewhere.length > 0 ? elsewhere : free).toSorted((a, b) =>
         loads.compare(a.id, b.id, replicas.length),
       );
@@ -86,6 +86,9 @@ export function planReplicationFactor(
   return changed(partitions, placed);
 }
 
-function changed(before: readonly PlacedPartition[], after: readonly PlacedPartition[]): readonly PlacedPartition[] {
+function changed(
+  before: readonly PartitionPlacement[],
+  after: readonly PartitionPlacement[],
+): readonly PartitionPlacement[] {
   return after.filter(({ replicas }, index) => replicas.join() !== before[index]?.replicas.join());
 }

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { planJoining, planLeaving, type PlacedPartition } from './replica-spread.ts';
+import { planBrokerAddition, planBrokerRemoval, type PartitionPlacement } from './replica-spread.ts';
 
 const brokers = (ids: readonly number[], rackOf: (id: number) => string | null = () => null) =>
   ids.map((id) => ({ id, rack: rackOf(id) }));
 
 /** Assigns replicas round-robin, as Kafka does. */
-function topic(name: string, count: number, ids: readonly number[], factor = 3): PlacedPartition[] {
+function topic(name: string, count: number, ids: readonly number[], factor = 3): PartitionPlacement[] {
   return Array.from({ length: count }, (_, partition) => ({
     topic: name,
     partition,
@@ -13,13 +13,13 @@ function topic(name: string, count: number, ids: readonly number[], factor = 3):
   }));
 }
 
-function after(before: readonly PlacedPartition[], moves: readonly PlacedPartition[]): PlacedPartition[] {
+function after(before: readonly PartitionPlacement[], moves: readonly PartitionPlacement[]): PartitionPlacement[] {
   return before.map(
     (each) => moves.find((move) => move.topic === each.topic && move.partition === each.partition) ?? each,
   );
 }
 
-function counts(partitions: readonly PlacedPartition[], ids: readonly number[]) {
+function counts(partitions: readonly PartitionPlacement[], ids: readonly number[]) {
   const of = (wanted: (replicas: readonly number[], id: number) => boolean) =>
     ids.map((id) => partitions.filter(({ replicas }) => wanted(replicas, id)).length);
   return { replicas: of((replicas, id) => replicas.includes(id)), firsts: of((replicas, id) => replicas[0] === id) };
@@ -28,7 +28,7 @@ function counts(partitions: readonly PlacedPartition[], ids: readonly number[]) 
 describe('planJoining', () => {
   test('moves exactly the new broker’s share of replicas and preferred leaders', () => {
     const before = [...topic('orders', 12, [1, 2, 3]), ...topic('payments', 4, [1, 2, 3])];
-    const moves = planJoining(before, { id: 4, rack: null }, brokers([1, 2, 3]));
+    const moves = planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3]));
     expect(moves).toHaveLength(12);
     const result = after(before, moves);
     expect(counts(result, [1, 2, 3, 4])).toEqual({ replicas: [12, 12, 12, 12], firsts: [4, 4, 4, 4] });
@@ -37,20 +37,20 @@ describe('planJoining', () => {
 
   test('gives the new broker its share across many small topics', () => {
     const before = Array.from({ length: 40 }, (_, index) => topic(`t${index}`, 1, [1, 2, 3])).flat();
-    const result = after(before, planJoining(before, { id: 4, rack: null }, brokers([1, 2, 3])));
+    const result = after(before, planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3])));
     expect(counts(result, [4])).toEqual({ replicas: [30], firsts: [10] });
   });
 
   test('plans no moves for a broker that already has its share', () => {
     const before = topic('orders', 12, [1, 2, 3]);
-    const result = after(before, planJoining(before, { id: 4, rack: null }, brokers([1, 2, 3])));
-    expect(planJoining(result, { id: 4, rack: null }, brokers([1, 2, 3]))).toEqual([]);
+    const result = after(before, planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3])));
+    expect(planBrokerAddition(result, { id: 4, rack: null }, brokers([1, 2, 3]))).toEqual([]);
   });
 
   test('keeps the number of racks that each partition spans', () => {
     const rackOf = (id: number) => ['a', 'b', 'c', 'a'][id - 1] ?? null;
     const before = topic('orders', 12, [1, 2, 3]);
-    const moves = planJoining(before, { id: 4, rack: 'a' }, brokers([1, 2, 3], rackOf));
+    const moves = planBrokerAddition(before, { id: 4, rack: 'a' }, brokers([1, 2, 3], rackOf));
     expect(moves.length).toBeGreaterThan(0);
     for (const { replicas } of after(before, moves)) expect(new Set(replicas.map(rackOf)).size).toBe(3);
   });
@@ -59,14 +59,14 @@ describe('planJoining', () => {
 describe('planLeaving', () => {
   test('spreads the leaving broker’s replicas evenly over the others', () => {
     const before = topic('orders', 12, [1, 2, 3, 4]);
-    const { moves, stuck } = planLeaving(before, 4, brokers([1, 2, 3]));
+    const { moves, stuck } = planBrokerRemoval(before, 4, brokers([1, 2, 3]));
     expect(stuck).toEqual([]);
     expect(counts(after(before, moves), [1, 2, 3, 4])).toEqual({ replicas: [12, 12, 12, 0], firsts: [4, 4, 4, 0] });
   });
 
   test('reports partitions that cannot move off the leaving broker', () => {
     const before = [...topic('orders', 2, [1, 2, 3, 4], 4), ...topic('payments', 1, [4, 1])];
-    const { moves, stuck } = planLeaving(before, 4, brokers([1, 2, 3]));
+    const { moves, stuck } = planBrokerRemoval(before, 4, brokers([1, 2, 3]));
     expect(stuck.map(({ topic: name }) => name)).toEqual(['orders', 'orders']);
     expect(moves.map(({ topic: name }) => name)).toEqual(['payments']);
   });

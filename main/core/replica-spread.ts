@@ -3,19 +3,19 @@
 import { groupBy } from './group-by.ts';
 
 /** The first replica is the preferred leader. */
-export type PlacedPartition = {
+export type PartitionPlacement = {
   readonly topic: string;
   readonly partition: number;
   readonly replicas: readonly number[];
 };
-export type SpreadBroker = { readonly id: number; readonly rack: string | null };
+export type BrokerWithRack = { readonly id: number; readonly rack: string | null };
 
 /** Counts each broker's replicas and preferred leaderships ("firsts"). */
 export class BrokerLoads {
   readonly #replicas = new Map<number, number>();
   readonly #firsts = new Map<number, number>();
 
-  constructor(partitions: readonly PlacedPartition[]) {
+  constructor(partitions: readonly PartitionPlacement[]) {
     for (const { replicas } of partitions) {
       for (const [place, id] of replicas.entries()) this.#count(id, place, 1);
     }
@@ -59,20 +59,20 @@ export class BrokerLoads {
  * Moves every replica off a broker, each to a broker that does not have the partition yet, preferably in a rack that
  * the partition does not use. `stuck` lists the partitions for which no such broker exists.
  */
-export function planLeaving(
-  partitions: readonly PlacedPartition[],
+export function planBrokerRemoval(
+  partitions: readonly PartitionPlacement[],
   leaving: number,
-  others: readonly SpreadBroker[],
-): { readonly moves: readonly PlacedPartition[]; readonly stuck: readonly PlacedPartition[] } {
+  others: readonly BrokerWithRack[],
+): { readonly moves: readonly PartitionPlacement[]; readonly stuck: readonly PartitionPlacement[] } {
   const loads = new BrokerLoads(partitions);
-  const moves: PlacedPartition[] = [];
-  const stuck: PlacedPartition[] = [];
+  const moves: PartitionPlacement[] = [];
+  const stuck: PartitionPlacement[] = [];
   for (const partition of partitions) {
     const place = partition.replicas.indexOf(leaving);
     if (place < 0) continue;
     const staying = partition.replicas.filter((id) => id !== leaving);
     const free = others.filter(({ id }) => !staying.includes(id));
-    const elsewhere = free.filter((broker) => isRackNew(broker, staying, others));
+    const elsewhere = free.filter((broker) => isRackUnusedByReplicas(broker, staying, others));
     const [best] = (elsewhere.length > 0 ? elsewhere : free).toSorted((a, b) => loads.compare(a.id, b.id, place));
     if (best === undefined) {
       stuck.push(partition);
@@ -105,14 +105,14 @@ export function balancePreferredLeader(
 }
 
 /** Gives a new broker an average share of replicas and preferred leaderships, drawn proportionally from each topic. */
-export function planJoining(
-  partitions: readonly PlacedPartition[],
-  joining: SpreadBroker,
-  others: readonly SpreadBroker[],
-): readonly PlacedPartition[] {
+export function planBrokerAddition(
+  partitions: readonly PartitionPlacement[],
+  joining: BrokerWithRack,
+  others: readonly BrokerWithRack[],
+): readonly PartitionPlacement[] {
   const loads = new BrokerLoads(partitions);
   const brokers = [...others, joining];
-  const moves: PlacedPartition[] = [];
+  const moves: PartitionPlacement[] = [];
   // Running totals carry the rounding remainder of one topic over to the next.
   const total = { replicas: 0, firsts: 0 };
   const given = { replicas: 0, firsts: 0 };
@@ -141,9 +141,9 @@ export function planJoining(
 
 /** Picks the replica to take from the most loaded broker: a preferred leader if `isFirst`, and otherwise a follower. */
 function chooseDonor(
-  partitions: readonly PlacedPartition[],
-  joining: SpreadBroker,
-  brokers: readonly SpreadBroker[],
+  partitions: readonly PartitionPlacement[],
+  joining: BrokerWithRack,
+  brokers: readonly BrokerWithRack[],
   loads: BrokerLoads,
   isFirst: boolean,
 ): { readonly index: number; readonly place: number } | null {
@@ -152,22 +152,24 @@ function chooseDonor(
     for (const [place, donor] of replicas.entries()) {
       if ((place === 0) !== isFirst) continue;
       const staying = replicas.filter((id) => id !== donor);
-      const keepsRacks = isRackNew(joining, staying, brokers) || !isRackNew(brokerOf(brokers, donor), staying, brokers);
+      const keepsRacks =
+        isRackUnusedByReplicas(joining, staying, brokers) ||
+        !isRackUnusedByReplicas(brokerOf(brokers, donor), staying, brokers);
       if (keepsRacks && (best === null || loads.compare(donor, best.donor, place) > 0)) best = { index, place, donor };
     }
   }
   return best;
 }
 
-function brokerOf(brokers: readonly SpreadBroker[], id: number): SpreadBroker {
+function brokerOf(brokers: readonly BrokerWithRack[], id: number): BrokerWithRack {
   return brokers.find((each) => each.id === id) ?? { id, rack: null };
 }
 
 /** Whether none of the replicas is in the broker's rack. Always false for a broker without a rack. */
-export function isRackNew(
-  { rack }: SpreadBroker,
+export function isRackUnusedByReplicas(
+  { rack }: BrokerWithRack,
   replicas: readonly number[],
-  brokers: readonly SpreadBroker[],
+  brokers: readonly BrokerWithRack[],
 ): boolean {
   return rack !== null && replicas.every((id) => brokerOf(brokers, id).rack !== rack);
 }

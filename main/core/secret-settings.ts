@@ -5,7 +5,7 @@ const pattern =
   /(?:password|passphrase|secret|token|credentials?|jaas\.config|\.key|certificate\.chain|truststore\.certificates)$/i;
 
 /** The placeholder that Kafka shows for a secret value. */
-export const hiddenValue = '[hidden]';
+export const hiddenSecretPlaceholder = '[hidden]';
 
 type Configs = Readonly<Record<string, string>>;
 
@@ -13,8 +13,8 @@ export function isSecretSetting(name: string): boolean {
   return pattern.test(name);
 }
 
-export function withHiddenValues(configs: Configs): Record<string, string> {
-  return mapped(configs, (name, value) => (isSecretSetting(name) ? hiddenValue : value));
+export function hideSecretValues(configs: Configs): Record<string, string> {
+  return mapped(configs, (name, value) => (isSecretSetting(name) ? hiddenSecretPlaceholder : value));
 }
 
 export function withoutSecrets(configs: Configs): Record<string, string> {
@@ -22,8 +22,8 @@ export function withoutSecrets(configs: Configs): Record<string, string> {
 }
 
 /** Replaces hidden placeholders with the values in `known`. `unknown` supplies the value for any that is missing. */
-export function withKnownValues(configs: Configs, known: Configs, unknown: (name: string) => string): Configs {
-  const isHidden = (name: string, value: string) => value === hiddenValue && isSecretSetting(name);
+export function restoreHiddenSecrets(configs: Configs, known: Configs, unknown: (name: string) => string): Configs {
+  const isHidden = (name: string, value: string) => value === hiddenSecretPlaceholder && isSecretSetting(name);
   return mapped(configs, (name, value) => (isHidden(name, value) ? (known[name] ?? unknown(name)) : value));
 }
 

@@ -12,7 +12,7 @@ export function timestampOf(digits: string): Timestamp | null {
 }
 
 /** Returns a − b, wrapping around at 64 bits. */
-export function timeBetween(a: Timestamp, b: Timestamp): number | bigint {
+export function timestampDifference(a: Timestamp, b: Timestamp): number | bigint {
   const difference = typeof a === 'number' && typeof b === 'number' ? a - b : NaN;
   return Number.isSafeInteger(difference) ? difference : BigInt.asIntN(64, BigInt(a) - BigInt(b));
 }

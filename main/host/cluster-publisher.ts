@@ -1,13 +1,13 @@
 // Publishes a local cluster's view, with at most ten deltas per second. While a user is on call, a filter hides the
 // incident's secret actions from pages and commands. Drill recorders see everything.
 
-import { isUp } from '../contract/broker-status.ts';
-import type { Pushes } from '../contract/pushes.ts';
+import { isBrokerUp } from '../contract/broker-status.ts';
+import type { PushDispatcher } from '../contract/pushes.ts';
 import type { ActiveFault, ClusterDelta, ClusterView } from '../contract/views.ts';
-import type { WorkspaceFigures } from '../contract/workspace-views.ts';
+import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
-import { externalBootstrapOf } from '../cluster/supervisor/topology.ts';
-import type { DrillWorld } from '../rehearsal/drill-world.ts';
+import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
+import type { DrillEnvironment } from '../rehearsal/drill-world.ts';
 import { IncidentFilter } from '../rehearsal/incidents/incident-filter.ts';
 import type { Clock, Timer } from '../runtime/runtime.ts';
 
@@ -16,12 +16,12 @@ const deltaIntervalMs = 100;
 export class ClusterPublisher {
   readonly #clock: Clock;
   readonly #supervisor: Supervisor;
-  readonly #pushes: Pushes;
+  readonly #pushes: PushDispatcher;
   readonly #incidentFilter: IncidentFilter;
   readonly #recorders = new Set<(delta: ClusterDelta) => void>();
   #timer: Timer | null = null;
 
-  constructor(clock: Clock, supervisor: Supervisor, pushes: Pushes) {
+  constructor(clock: Clock, supervisor: Supervisor, pushes: PushDispatcher) {
     this.#clock = clock;
     this.#supervisor = supervisor;
     this.#pushes = pushes;
@@ -39,9 +39,9 @@ export class ClusterPublisher {
   }
 
   /** Returns the totals shown in the list of clusters. */
-  figures(): WorkspaceFigures {
+  figures(): WorkspaceMetrics {
     const { view, topology } = this.#supervisor;
-    const externalBootstrap = externalBootstrapOf(topology);
+    const externalBootstrap = externalBootstrapServers(topology);
     const brokers = view.brokerViews().map((broker) => this.#incidentFilter.broker(broker));
     const sum = (name: 'bytesInPerSecond' | 'residentBytes') =>
       brokers.reduce((total, broker) => total + (broker[name] ?? 0), 0);
@@ -50,7 +50,7 @@ export class ClusterPublisher {
       bootstrap: view.facts.bootstrap,
       ...(externalBootstrap === null ? {} : { externalBootstrap }),
       state: this.#incidentFilter.state(view.facts.state),
-      brokersUp: brokers.filter(isUp).length,
+      brokersUp: brokers.filter(isBrokerUp).length,
       brokerCount: brokers.length,
       ...view.userFigures(),
       bytesInPerSecond: sum('bytesInPerSecond'),
@@ -64,7 +64,7 @@ export class ClusterPublisher {
   }
 
   /** Gives a drill the unfiltered view, and control of the incident filter. */
-  forDrill(): Pick<DrillWorld, 'view' | 'follow' | 'incidentFilter'> {
+  forDrill(): Pick<DrillEnvironment, 'view' | 'follow' | 'incidentFilter'> {
     const { view } = this.#supervisor;
     return {
       view: () => view.view(),

@@ -10,12 +10,12 @@ import type { ProfileName } from '../cluster/supervisor/profiles.ts';
 import type { ActiveFault, Fault, PowerLoss } from '../core/faults.ts';
 import { DrillLibrary } from '../rehearsal/drills/drill-library.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
-import { externalBootstrapOf } from '../cluster/supervisor/topology.ts';
+import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
 import type { FirstTopic } from '../cluster/topics/first-topic.ts';
 import { Engine } from './engine.ts';
 import { programPlan } from '../rehearsal/program/program-plan.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
-import { runProbeOnFreshCluster, runProbeOnUsedCluster } from './run-probe.ts';
+import { runProbeOnFreshCluster, runProbeOnExistingCluster } from './run-probe.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 
 export type * from './public-types.ts';
@@ -215,7 +215,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
   return {
     bootstrap: engine.view().bootstrap,
     securedBootstrap: engine.view().secured?.bootstrap ?? null,
-    externalBootstrap: externalBootstrapOf(engine.supervisor.topology),
+    externalBootstrap: externalBootstrapServers(engine.supervisor.topology),
     tlsFiles: engine.view().secured?.tls?.files ?? null,
     schemaRegistryUrl: engine.view().schemaRegistryUrl ?? null,
     securedSchemaRegistryUrl: engine.view().securedSchemaRegistryUrl ?? null,
@@ -236,7 +236,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     clearFaults: () => supervisor.clearFaults(),
     powerLoss: (brokerId, how) => supervisor.powerLoss(brokerId, how),
     runDrill: (nameOrFile, { seed = 1 } = {}) => engine.runDrill(nameOrFile, seed),
-    probe: (asked) => runProbeOnUsedCluster(engine.drillWorld(''), probeSettings(asked)),
+    probe: (asked) => runProbeOnExistingCluster(engine.drillWorld(''), probeSettings(asked)),
     view: () => engine.view(),
     stop: () => engine.stop(),
     [Symbol.asyncDispose]: () => engine.stop(),

@@ -6,22 +6,22 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { DrillRunRecord } from '../contract/drill-views.ts';
 import type { EngineApi } from '../contract/host.ts';
-import { Pushes } from '../contract/pushes.ts';
+import { PushDispatcher } from '../contract/pushes.ts';
 import type { ClusterView } from '../contract/views.ts';
-import type { WorkspaceFigures } from '../contract/workspace-views.ts';
+import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { BrokerFleet } from '../cluster/supervisor/fleet/broker-fleet.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
 import { serveControl } from '../cluster/supervisor/control-server.ts';
-import { provideScramUsers } from '../cluster/supervisor/scram-users.ts';
+import { ensureScramUsers } from '../cluster/supervisor/scram-users.ts';
 import { prepareCluster, type LaunchOptions } from '../cluster/supervisor/launch.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { schemaHandlersOf } from '../registry/schema-handlers.ts';
 import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
-import { bootstrapOf } from '../cluster/supervisor/topology.ts';
+import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
 import { schemaRegistryOptions } from './schema-registry-options.ts';
 import { DrillHost } from '../rehearsal/drills/drill-host.ts';
-import type { DrillWorld } from '../rehearsal/drill-world.ts';
+import type { DrillEnvironment } from '../rehearsal/drill-world.ts';
 import type { ClusterRequirements, FreshCluster, OpenFreshCluster } from '../rehearsal/drills/fresh-cluster.ts';
 import { faultHandlers } from '../cluster/supervisor/fault-handlers.ts';
 import { ProbeHost } from '../rehearsal/probe/probe-host.ts';
@@ -30,19 +30,19 @@ import { nodePrograms } from '../runtime/node/node-programs.ts';
 import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import type { Listener, Runtime } from '../runtime/runtime.ts';
-import { createFirstTopics, type FirstTopics } from '../cluster/topics/first-topics.ts';
+import { createStartupTopics, type StartupTopics } from '../cluster/topics/first-topics.ts';
 import { runAllSteps } from './run-all-steps.ts';
-import { ScreenServices } from './screen-services.ts';
+import { ClusterEndpointServices } from './screen-services.ts';
 import { ClusterPublisher } from './cluster-publisher.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
-import { chooseDemoNames, untilDemoTopicIsKnown } from '../rehearsal/clients/demo-names.ts';
+import { chooseDemoNames, waitForDemoTopicPropagation } from '../rehearsal/clients/demo-names.ts';
 import { DemoWorkload } from '../rehearsal/clients/demo-workload.ts';
 import { socketAddressResolver } from '../rehearsal/clients/kafkajs.ts';
 import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
   /** Topics to create before the start completes. */
-  readonly firstTopics?: FirstTopics;
+  readonly firstTopics?: StartupTopics;
 };
 
 /** Prefix of a drill's topics and groups on a cluster that is shared with other topics. */
@@ -53,18 +53,18 @@ export class Engine implements HostedCluster {
   readonly directory: ClusterDirectory;
   readonly #runtime: Runtime;
   readonly #workload: DemoWorkload;
-  readonly #screens: ScreenServices;
+  readonly #screens: ClusterEndpointServices;
   readonly #fleet: BrokerFleet;
   readonly #drills: DrillHost;
   readonly #probes: ProbeHost;
   readonly #keyLab: KeyLab;
-  readonly #pushes = new Pushes();
+  readonly #pushes = new PushDispatcher();
   readonly #shown: ClusterPublisher;
   readonly #token: string;
   readonly #socketDirectory: string;
   /** Users who were given a password at this launch. */
   readonly #renewedUsers: readonly string[];
-  readonly #firstTopics: FirstTopics;
+  readonly #firstTopics: StartupTopics;
   #control: Listener | null = null;
   #schemaRegistry: SchemaRegistry | null = null;
   #uiUrl: string | null = null;
@@ -100,18 +100,18 @@ export class Engine implements HostedCluster {
     });
     this.#workload = new DemoWorkload({
       clock: runtime.clock,
-      bootstrap: bootstrapOf(topology),
+      bootstrap: plaintextBootstrapServers(topology),
       resolveAddress: socketAddressResolver(this.#socketDirectory),
       replicationFactor: Math.min(3, topology.brokers.length),
       names: () => chooseDemoNames(runtime, this.#endpoints, this.supervisor.view.view().groups),
-      untilKnown: (topic) => untilDemoTopicIsKnown(runtime, this.#endpoints, topic),
+      untilKnown: (topic) => waitForDemoTopicPropagation(runtime, this.#endpoints, topic),
       onChange: (workload) => {
         this.supervisor.view.setFacts({ workload });
         this.#shown.changed();
       },
       record: (entry) => this.supervisor.record(entry),
     });
-    this.#screens = new ScreenServices({
+    this.#screens = new ClusterEndpointServices({
       runtime,
       supervisor: this.supervisor,
       directory: this.directory,
@@ -192,8 +192,8 @@ export class Engine implements HostedCluster {
     this.#writeRunning();
     this.#screens.start();
     const [started] = await Promise.all([starting, this.#provideSchemaRegistry(starting)]);
-    await provideScramUsers(this.#runtime, this.supervisor.topology, this.#renewedUsers);
-    await createFirstTopics(this.#runtime, this.#endpoints, this.#firstTopics);
+    await ensureScramUsers(this.#runtime, this.supervisor.topology, this.#renewedUsers);
+    await createStartupTopics(this.#runtime, this.#endpoints, this.#firstTopics);
     await this.#restoreLeftoverQuotas();
     return started;
   }
@@ -239,7 +239,7 @@ export class Engine implements HostedCluster {
     return this.#shown.view();
   }
 
-  figures(): WorkspaceFigures {
+  figures(): WorkspaceMetrics {
     return this.#shown.figures();
   }
 
@@ -249,7 +249,7 @@ export class Engine implements HostedCluster {
   }
 
   /** Exposes this cluster to a drill. `prefix` separates the drill's topics and groups from others. */
-  drillWorld(prefix: string): DrillWorld {
+  drillWorld(prefix: string): DrillEnvironment {
     const { supervisor } = this;
     return {
       runtime: this.#runtime,

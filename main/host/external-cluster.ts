@@ -2,13 +2,13 @@
 // or a link of this machine are rejected with the reason.
 
 import { errorMessage } from '../core/error-message.ts';
-import { effectOf } from '../contract/changes.ts';
-import { isUp } from '../contract/broker-status.ts';
+import { endpointEffect } from '../contract/changes.ts';
+import { isBrokerUp } from '../contract/broker-status.ts';
 import type { ConnectionSecrets, ExternalSettings } from '../contract/connection-views.ts';
 import { inputs, type ClusterChannel, type PushPayloads } from '../contract/contract.ts';
 import type { EndpointHandlers, EngineApi } from '../contract/host.ts';
-import { Pushes } from '../contract/pushes.ts';
-import type { WorkspaceFigures } from '../contract/workspace-views.ts';
+import { PushDispatcher } from '../contract/pushes.ts';
+import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
 import { AccessAdmin } from '../cluster/admin/access-admin.ts';
 import { BrokerInspection } from '../cluster/admin/broker-inspection.ts';
 import { ClusterAdmin } from '../cluster/admin/cluster-admin.ts';
@@ -19,11 +19,11 @@ import { ClusterSamples } from '../cluster/view/cluster-samples.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { Messages } from '../cluster/messages/messages.ts';
 import { describeQuorum } from '../cluster/quorum/quorum-admin.ts';
-import { producersOf } from '../cluster/topics/replica-logs.ts';
+import { fetchActiveProducers } from '../cluster/topics/replica-logs.ts';
 import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { ClusterWatch } from '../cluster/external/cluster-watch.ts';
-import { connectionOf } from '../cluster/external/connection-settings.ts';
+import { resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
 import { encryptedNetwork } from '../cluster/external/tls-handshake.ts';
 import { schemaHandlersOf } from '../registry/schema-handlers.ts';
 import type { SchemaHandlers } from '../registry/schema-handlers.ts';
@@ -55,7 +55,7 @@ export class ExternalCluster implements HostedCluster {
   readonly #samples = new ClusterSamples();
   readonly #topics: TopicAdmin;
   readonly #groups: GroupAdmin;
-  readonly #pushes = new Pushes();
+  readonly #pushes = new PushDispatcher();
   readonly #handlers: EndpointHandlers;
 
   /** Null if the connection has no schema registry. */
@@ -66,7 +66,7 @@ export class ExternalCluster implements HostedCluster {
   private constructor({ runtime, settings, secrets, path }: ExternalClusterOptions, schemas: SchemaHandlers | null) {
     this.#runtime = runtime;
     this.#settings = settings;
-    const { bootstrap, credentials, tls } = connectionOf(settings, secrets);
+    const { bootstrap, credentials, tls } = resolveConnectionSettings(settings, secrets);
     this.#schemas = schemas;
     const network = tls === null ? runtime.network : encryptedNetwork(runtime.network, tls);
     const clientOf = (clientId: string): ClusterClient =>
@@ -157,7 +157,7 @@ export class ExternalCluster implements HostedCluster {
     };
   }
 
-  figures(): WorkspaceFigures {
+  figures(): WorkspaceMetrics {
     const { view } = this.#watch;
     const brokers = view.brokerViews();
     const users = view.userFigures();
@@ -165,7 +165,7 @@ export class ExternalCluster implements HostedCluster {
       clusterId: view.facts.clusterId,
       bootstrap: this.#settings.bootstrap,
       state: view.facts.state,
-      brokersUp: brokers.filter(isUp).length,
+      brokersUp: brokers.filter(isBrokerUp).length,
       brokerCount: brokers.length,
       topicCount: users.topicCount,
       messagesInPerSecond: this.#watch.hasRates ? users.messagesInPerSecond : null,
@@ -206,7 +206,7 @@ export class ExternalCluster implements HostedCluster {
       'samples.group': ({ groupId }) => this.#samples.groupHistory(groupId),
       // The files are on other machines, so only the leader's producers can be shown.
       'partition.replicas': ({ topic, partition }) =>
-        producersOf(client, topic, partition).then(
+        fetchActiveProducers(client, topic, partition).then(
           (producers) => ({ replicas: [], producers, producersProblem: null }),
           (error: unknown) => ({ replicas: [], producers: [], producersProblem: errorMessage(error) }),
         ),
@@ -243,7 +243,7 @@ export class ExternalCluster implements HostedCluster {
 async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions): Promise<SchemaHandlers | null> {
   if (settings.registry === undefined) return null;
   const { openRegistry } = await import('../registry/client/open-registry.ts');
-  const clusterTls = connectionOf(settings, secrets).tls;
+  const clusterTls = resolveConnectionSettings(settings, secrets).tls;
   return openRegistry({ settings: settings.registry, secrets, clusterTls, clock: runtime.clock });
 }
 
@@ -289,7 +289,7 @@ function guarded(
         );
       }
       const isReadOnly = settings.readOnly || (endpoint.startsWith('schemas.') && settings.registry?.readOnly === true);
-      const isChange = effectOf(endpoint, input) !== 'none';
+      const isChange = endpointEffect(endpoint, input) !== 'none';
       if (isReadOnly && isChange) {
         throw new ClusterError(
           'READ_ONLY',

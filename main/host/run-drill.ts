@@ -5,7 +5,7 @@ import type { DrillPlan } from '../rehearsal/drills/drill-plan.ts';
 import { DrillRun } from '../rehearsal/drills/drill-run.ts';
 import { Engine } from './engine.ts';
 
-export type FreshDrillOptions = {
+export type TemporaryClusterDrillOptions = {
   readonly plan: DrillPlan;
   readonly seed: number;
   /** The cluster's data directory, which is deleted afterwards. */
@@ -19,7 +19,7 @@ export type FreshDrillOptions = {
 };
 
 /** Throws ClusterError if the cluster cannot start. Failures during the run are reported in the verdict. */
-export async function runDrillOnFreshCluster(options: FreshDrillOptions): Promise<DrillRunRecord> {
+export async function runDrillOnFreshCluster(options: TemporaryClusterDrillOptions): Promise<DrillRunRecord> {
   const { plan, seed, dataDir, brokerScript, onProgress, onStart, isOnCall = false } = options;
   const { world, close } = await Engine.openFresh(plan, { dataDir, brokerScript });
   try {

@@ -2,8 +2,8 @@
 
 import type { ProbeReport } from '../contract/probe-views.ts';
 import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts';
-import { createProbeTopics, probeCluster } from '../rehearsal/probe/probe-topics.ts';
-import type { DrillWorld } from '../rehearsal/drill-world.ts';
+import { createProbeTopics, probeClusterRequirements } from '../rehearsal/probe/probe-topics.ts';
+import type { DrillEnvironment } from '../rehearsal/drill-world.ts';
 import { RunChanges } from '../rehearsal/drills/run-changes.ts';
 import { Engine } from './engine.ts';
 
@@ -14,16 +14,16 @@ type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {
   readonly onStart?: (run: ProbeRun) => void;
 };
 
-export type FreshProbeOptions = ProbeSettings & {
+export type TemporaryClusterProbeOptions = ProbeSettings & {
   /** The cluster's data directory, which is deleted afterwards. */
   readonly dataDir: string;
   readonly brokerScript: string;
 };
 
 /** Throws ClusterError if the cluster cannot start. Later failures are included in the report. */
-export async function runProbeOnFreshCluster(options: FreshProbeOptions): Promise<ProbeReport> {
+export async function runProbeOnFreshCluster(options: TemporaryClusterProbeOptions): Promise<ProbeReport> {
   const { dataDir, brokerScript } = options;
-  const { world, close } = await Engine.openFresh(probeCluster, { dataDir, brokerScript });
+  const { world, close } = await Engine.openFresh(probeClusterRequirements, { dataDir, brokerScript });
   try {
     return await runProbe(world, options);
   } finally {
@@ -35,7 +35,10 @@ export async function runProbeOnFreshCluster(options: FreshProbeOptions): Promis
  * Probes on an existing cluster. Afterwards it clears the probe's faults and restarts its brokers, even if the probe
  * was interrupted.
  */
-export async function runProbeOnUsedCluster(world: DrillWorld, settings: ProbeSettings): Promise<ProbeReport> {
+export async function runProbeOnExistingCluster(
+  world: DrillEnvironment,
+  settings: ProbeSettings,
+): Promise<ProbeReport> {
   const own = new RunChanges(world);
   try {
     return await runProbe({ ...world, control: own.control }, settings);
@@ -45,7 +48,7 @@ export async function runProbeOnUsedCluster(world: DrillWorld, settings: ProbeSe
 }
 
 /** Throws ClusterError when the topics can't be used. */
-async function runProbe(world: DrillWorld, options: ProbeSettings): Promise<ProbeReport> {
+async function runProbe(world: DrillEnvironment, options: ProbeSettings): Promise<ProbeReport> {
   await createProbeTopics(world, options.plan, options.partitions);
   const run = new ProbeRun({ ...options, world });
   options.onStart?.(run);

@@ -12,7 +12,7 @@ import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterSamples } from '../cluster/view/cluster-samples.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
-import { addController, makeDynamic, removeController } from '../cluster/quorum/quorum-admin.ts';
+import { addController, upgradeToDynamicQuorum, removeController } from '../cluster/quorum/quorum-admin.ts';
 import { QuorumReader } from '../cluster/quorum/quorum-reader.ts';
 import { RequestMonitor, type RequestMonitorOptions } from '../cluster/requests/request-monitor.ts';
 import { SegmentInspector } from '../cluster/inspection/segment-inspector.ts';
@@ -20,14 +20,14 @@ import { Messages } from '../cluster/messages/messages.ts';
 import type { SchemaSource } from '../cluster/messages/schema-cache.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
-import { ReplicaLogs } from '../cluster/topics/replica-logs.ts';
+import { ReplicaLogHandlers } from '../cluster/topics/replica-logs.ts';
 import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
-import { nextBeat } from '../core/beat.ts';
+import { nextAlignedTickMs } from '../core/beat.ts';
 import type { Runtime, Timer } from '../runtime/runtime.ts';
 import { PresetMeasurements } from '../rehearsal/presets/preset-measurements.ts';
 
-export type ScreenServicesOptions = {
+export type ClusterEndpointServicesOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
@@ -38,14 +38,14 @@ export type ScreenServicesOptions = {
   readonly requests: Pick<RequestMonitorOptions, 'audience' | 'push'>;
 };
 
-export class ScreenServices {
-  readonly #options: ScreenServicesOptions;
+export class ClusterEndpointServices {
+  readonly #options: ClusterEndpointServicesOptions;
   readonly #client: ClusterClient;
   readonly #readingClient: ClusterClient;
   readonly #admin: ClusterAdmin;
   readonly #topics: TopicAdmin;
   readonly #messages: Messages;
-  readonly #logs: ReplicaLogs;
+  readonly #logs: ReplicaLogHandlers;
   readonly #samples = new ClusterSamples();
   readonly #groups: GroupAdmin;
   readonly #access: AccessAdmin;
@@ -56,7 +56,7 @@ export class ScreenServices {
   readonly #requests: RequestMonitor;
   #timer: Timer | null = null;
 
-  constructor(options: ScreenServicesOptions) {
+  constructor(options: ClusterEndpointServicesOptions) {
     this.#options = options;
     const { runtime, supervisor, directory } = options;
     const { host, brokers } = supervisor.topology;
@@ -75,7 +75,7 @@ export class ScreenServices {
     });
     this.#messages = new Messages(this.#readingClient, runtime, options.registry);
     const inspector = new SegmentInspector(runtime.disk, (brokerId) => directory.existingLogDirs(brokerId));
-    this.#logs = new ReplicaLogs(this.#client, inspector, (topic, partition) =>
+    this.#logs = new ReplicaLogHandlers(this.#client, inspector, (topic, partition) =>
       supervisor.view.replicasOf(topic, partition),
     );
     this.#groups = new GroupAdmin(this.#client, runtime.clock, {
@@ -125,7 +125,7 @@ export class ScreenServices {
         else await removeController(this.#client, nodeId);
         return null;
       },
-      'quorum.upgrade': () => makeDynamic(this.#client).then(() => null),
+      'quorum.upgrade': () => upgradeToDynamicQuorum(this.#client).then(() => null),
       'quorum.events': () => this.#options.supervisor.view.rareEvents('quorum'),
       'groups.events': ({ groupId }) =>
         this.#options.supervisor.view
@@ -171,7 +171,7 @@ export class ScreenServices {
   #sampleNext(): void {
     const { runtime, supervisor, onSample } = this.#options;
     const { clock } = runtime;
-    this.#timer = clock.at(nextBeat(clock.monotonicMs(), sampleIntervalMs), () => {
+    this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), sampleIntervalMs), () => {
       onSample(this.#samples.add(supervisor.view.samplingView(), clock.wallMs(), clock.monotonicMs()));
       this.#sampleNext();
     });

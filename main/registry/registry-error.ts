@@ -49,7 +49,7 @@ export class RegistryError extends Error {
 }
 
 /** Returns null for an unexpected error. A schema that parses can still be refused when it is compared or printed. */
-export function registryErrorOf(error: unknown): RegistryError | null {
+export function toRegistryError(error: unknown): RegistryError | null {
   if (error instanceof RegistryError) return error;
   if (!(error instanceof InvalidSchema)) return null;
   return new RegistryError('invalidSchema', `this schema can’t be used: ${error.message}`, error);

@@ -7,7 +7,7 @@ export const defaultContext = '.';
 /** Settings in this context apply to all contexts. */
 export const globalContext = '.__GLOBAL';
 /** The subject prefix that matches all contexts. */
-export const everyContext = ':*:';
+export const allContextsPrefix = ':*:';
 
 const reservedSubjects = ['__GLOBAL', '__EMPTY'];
 
@@ -24,19 +24,19 @@ export function joinSubject(context: string, subject: string): string {
   return context === defaultContext ? subject : `:${context}:${subject}`;
 }
 
-export function contextOf(name: string): string {
+export function subjectContext(name: string): string {
   return splitSubject(name).context;
 }
 
 /** Returns the canonical spelling of a subject: `:.:orders` becomes `orders`. */
-export function normalSubject(name: string): string {
+export function canonicalSubject(name: string): string {
   const { context, subject } = splitSubject(name);
   return joinSubject(context, subject);
 }
 
 /** Resolves a referenced subject. An unqualified name is in the context of the referring schema. */
 export function resolveSubject(parent: string, subject: string): string {
-  return subject.startsWith(':.') ? normalSubject(subject) : joinSubject(contextOf(parent), subject);
+  return subject.startsWith(':.') ? canonicalSubject(subject) : joinSubject(subjectContext(parent), subject);
 }
 
 export function requireValidSubject(name: string): void {

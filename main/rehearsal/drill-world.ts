@@ -16,7 +16,7 @@ export type RequestSource = {
   details(id: number): RequestDetails;
 };
 
-export type DrillWorld = {
+export type DrillEnvironment = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly control: ClusterControl;
   readonly bootstrap: readonly NodeEndpoint[];

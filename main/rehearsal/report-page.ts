@@ -31,7 +31,7 @@ ${page.body}
 `;
 }
 
-export function reportTime(wallMs: number): string {
+export function formatReportTime(wallMs: number): string {
   const format = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'medium', timeZone: 'UTC' });
   return `${format.format(wallMs)} UTC`;
 }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../main/contract/views.ts';
-import { families } from '../../main/rehearsal/timeline/journal-sentences.ts';
+import { eventFamilies } from '../../main/rehearsal/timeline/journal-sentences.ts';
 import { anEvent } from './fixtures.test-data.ts';
 import { burstSentence } from '../features/events/burst-sentences.ts';
 import { toBursts } from './bursts.ts';
 import { narrate } from '../features/events/narrator.ts';
 
-const all = new Set(families);
+const all = new Set(eventFamilies);
 const killed: JournalEntry = { kind: 'process.killed', brokerId: 2, pid: 7 };
 const elected = (partition: number, leader: number): JournalEntry => ({
   kind: 'partition.leaderElected',

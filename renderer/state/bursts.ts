@@ -2,7 +2,7 @@
 // merges related events into bursts, so that fifty simultaneous leader changes take one line.
 
 import type { JournalEntry, JournalEvent } from '../../main/contract/views.ts';
-import { type Family, familyOf } from '../../main/rehearsal/timeline/journal-sentences.ts';
+import { type EventFamily, eventFamilyOf } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
 /** Maximum gap between consecutive events of one burst. */
 const burstGapMs = 150;
@@ -31,14 +31,14 @@ export type Burst = {
 type GrowingBurst = { key: string; events: [JournalEvent, ...JournalEvent[]]; sinceFaultMs: number | null };
 
 /** Groups `events` into bursts. Both the input and the result are ordered oldest first. */
-export function toBursts(events: readonly JournalEvent[], shown: ReadonlySet<Family>): readonly Burst[] {
+export function toBursts(events: readonly JournalEvent[], shown: ReadonlySet<EventFamily>): readonly Burst[] {
   const bursts: GrowingBurst[] = [];
   // Event kinds interleave (a new leader, its ISR, the next leader), so keep one open burst per grouping key.
   const open = new Map<string, GrowingBurst>();
   const faults = new FaultFinder();
   for (const event of events) {
     const fault = faults.before(event);
-    if (!shown.has(familyOf(event))) continue;
+    if (!shown.has(eventFamilyOf(event))) continue;
     const grouping = groupingOf(event);
     const last = grouping === null ? undefined : open.get(grouping.key);
     const newest = last?.events.at(-1);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { figuresOf } from '../../main/contract/partition-figures.ts';
+import { packPartitionMetrics } from '../../main/contract/partition-figures.ts';
 import { eventsMax } from '../../main/contract/views.ts';
 import { modelOf, applyDelta } from './cluster-model.ts';
 import { anEvent, aPartition, aTopic, aView } from './fixtures.test-data.ts';
@@ -39,7 +39,7 @@ test("applies a partition's metrics update only to that partition, and ignores u
   const after = applyDelta(before, {
     number: 1,
     figures: [
-      { topic: 'orders', partitions: [[1, figuresOf(moved)]] },
+      { topic: 'orders', partitions: [[1, packPartitionMetrics(moved)]] },
       { topic: 'gone', partitions: [[0, []]] },
     ],
   });

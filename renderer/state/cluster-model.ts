@@ -12,8 +12,8 @@ import {
   type PartitionView,
   type TopicView,
 } from '../../main/contract/views.ts';
-import { withFigures } from '../../main/contract/partition-figures.ts';
-import { isRehearsalResource } from '../../main/core/own-clients.ts';
+import { applyPartitionMetrics } from '../../main/contract/partition-figures.ts';
+import { isDrillOrLabResource } from '../../main/core/own-clients.ts';
 import { compareNames } from '../text/name-order.ts';
 import { timeOf } from './bursts.ts';
 
@@ -97,7 +97,7 @@ function reducePartitions(partitions: ClusterModel['partitions'], delta: Cluster
     for (const [number, figures] of moved) {
       const index = indexOf(list, number);
       const view = list[index];
-      if (view !== undefined) list[index] = withFigures(view, figures);
+      if (view !== undefined) list[index] = applyPartitionMetrics(view, figures);
     }
     remaining.set(topic, list);
   }
@@ -166,7 +166,7 @@ function byGroup(a: GroupView, b: GroupView): number {
  * push the user's own off the screen.
  */
 export function nameSortKey(name: string): string {
-  return `${isRehearsalResource(name) ? '\uffff' : ''}${name}`;
+  return `${isDrillOrLabResource(name) ? '\uffff' : ''}${name}`;
 }
 
 function byName(a: string, b: string): number {

@@ -1,7 +1,7 @@
 // The overall status of the cluster. The engine reports whether it is running. Its health is computed from the same
 // brokers and partitions as the partition matrix, so that the two always agree.
 
-import { isUp } from '../../main/contract/broker-status.ts';
+import { isBrokerUp } from '../../main/contract/broker-status.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import { summarizePartitions } from './matrix-rows.ts';
@@ -17,7 +17,7 @@ export function clusterStatus(model: ClusterModel): ClusterStatus {
   if (isUnreachable(model)) return 'unreachable';
   if (state !== 'ready' && state !== 'degraded') return state;
   if (lacksController(model.facts)) return 'unavailable';
-  let isHealthy = model.brokers.every(isUp);
+  let isHealthy = model.brokers.every(isBrokerUp);
   for (const partitions of model.partitions.values()) {
     const { offline, refusing, underReplicated } = summarizePartitions(partitions);
     if (offline + refusing > 0) return 'unavailable';

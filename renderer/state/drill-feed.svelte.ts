@@ -1,6 +1,6 @@
 // Tracks the running drill. Its history is requested on connect, and updates are pushed.
 
-import { joinMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
+import { mergeClientMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
@@ -63,7 +63,7 @@ export class DrillFeed {
       steps: [...known.steps.slice(0, from), ...progress.steps],
       // Requested and pushed samples may overlap, so skip the known ones.
       samples: [...kept, ...progress.samples.filter((sample) => sample.atMs > newest)],
-      marks: joinMarks(isLong ? known.marks.slice(-onCallMarksMax) : known.marks, progress.marks),
+      marks: mergeClientMarks(isLong ? known.marks.slice(-onCallMarksMax) : known.marks, progress.marks),
     };
   }
 }

@@ -2,7 +2,7 @@
 // their requests through the guarded link, so none can skip the confirmation.
 
 import { untrack } from 'svelte';
-import { effectOf } from '../../main/contract/changes.ts';
+import { endpointEffect } from '../../main/contract/changes.ts';
 import { type EngineLink, RequestRefused } from '../engine/engine-link.ts';
 
 export type ProductionConfirmation = {
@@ -31,7 +31,8 @@ export class ProductionGuard {
         request: async (endpoint, input) => {
           // Read untracked. Otherwise an effect that sends a request would rerun on every update of the cluster list.
           const cluster = untrack(this.#guardedName);
-          if (cluster !== null && effectOf(endpoint, input) === 'loss') await this.#confirm(cluster, endpoint, input);
+          if (cluster !== null && endpointEffect(endpoint, input) === 'loss')
+            await this.#confirm(cluster, endpoint, input);
           return link.bridge.request(endpoint, input);
         },
       },

@@ -1,7 +1,7 @@
 // UI state of a cluster's page: collapsed topics, selections and open dialogs. Most filters are stored in the URL
 // instead.
 
-import { families, type Family } from '../../main/rehearsal/timeline/journal-sentences.ts';
+import { eventFamilies, type EventFamily } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
 /** The replicas to reassign: those of the named topics, or all replicas on one broker. */
 export type MoveRequest = { readonly topics: readonly string[] } | { readonly offBroker: number };
@@ -9,7 +9,7 @@ export type MoveRequest = { readonly topics: readonly string[] } | { readonly of
 export class Screen {
   /** Topics whose partitions are collapsed. */
   folded = $state.raw<ReadonlySet<string>>(new Set());
-  families = $state.raw<ReadonlySet<Family>>(new Set(families));
+  families = $state.raw<ReadonlySet<EventFamily>>(new Set(eventFamilies));
   /** Id of the event whose details are open. */
   selectedEvent = $state<string | null>(null);
   /** Groups that the user expanded or collapsed. Other groups are expanded if there is room. */
@@ -39,16 +39,16 @@ export class Screen {
     this.groupsOpen = new Map(this.groupsOpen).set(groupId, open);
   }
 
-  toggleFamily(family: Family): void {
+  toggleFamily(family: EventFamily): void {
     this.families = toggled(this.families, family);
   }
 
   showAllFamilies(): void {
-    this.families = new Set(families);
+    this.families = new Set(eventFamilies);
   }
 
   /** Selects an event, and shows its category if the filter hides it. */
-  revealEvent(id: string, family: Family): void {
+  revealEvent(id: string, family: EventFamily): void {
     if (!this.families.has(family)) this.toggleFamily(family);
     this.selectedEvent = id;
   }

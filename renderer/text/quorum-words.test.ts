@@ -1,10 +1,16 @@
 import { expect, test } from 'vitest';
-import type { ExternalFacts, QuorumView } from '../../main/contract/views.ts';
+import type { ExternalClusterStatus, QuorumView } from '../../main/contract/views.ts';
 import { describeQuorum } from './quorum-words.ts';
 
 const none: QuorumView = { leaderId: null, epoch: 0, highWatermark: null, nodes: [] };
 const node = { id: 3, role: 'leader', epoch: 7, votedFor: null, logEndOffset: 9, deadlineInMs: null };
-const external: ExternalFacts = { environment: 'test', isReadOnly: true, everyMs: 2000, lookedWallMs: 0, gaps: [] };
+const external: ExternalClusterStatus = {
+  environment: 'test',
+  isReadOnly: true,
+  everyMs: 2000,
+  lookedWallMs: 0,
+  gaps: [],
+};
 
 test.each([
   ['an external cluster that does not report its quorum', external, none, 'not reported', false, ''],

@@ -13,12 +13,12 @@
   import { formatTimestamp } from '../text/date-time.ts';
   import { formatCount, formatDuration, plural } from '../text/format.ts';
   import {
-    families,
-    type Family,
-    familyNames,
+    eventFamilies,
+    type EventFamily,
+    eventFamilyNames,
     eventStyleOf,
-    sentenceOf,
-    type Tone,
+    describeJournalEvent,
+    type EventTone,
   } from '../../main/rehearsal/timeline/journal-sentences.ts';
   import Button from '../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../ui/DataTable.svelte';
@@ -35,7 +35,7 @@
   const { cluster, preferences, router } = getPage();
   const model = getModel();
 
-  const looks: Readonly<Record<Tone, { shape: GlyphShape; tone: GlyphTone }>> = {
+  const looks: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
     bad: { shape: 'cross', tone: 'lost' },
     warn: { shape: 'half', tone: 'degraded' },
     good: { shape: 'disc', tone: 'ok' },
@@ -48,7 +48,7 @@
   const source = $derived(router.query('source'));
   const hidden = $derived(new Set(router.query('without').split(',').filter(Boolean)));
   const chosen = $derived(router.query('event'));
-  const shownFamilies = $derived(new Set(families.filter((family) => !hidden.has(family))));
+  const shownFamilies = $derived(new Set(eventFamilies.filter((family) => !hidden.has(family))));
   // Also show internal topics when the search text looks like the name of one.
   const withInternal = $derived(preferences.showInternal || text.includes('__') || text.includes(schemasTopic));
   const events = $derived(model.current.events);
@@ -64,15 +64,15 @@
   let sort = $state<Sort | null>(null);
   let size = $state(380);
 
-  const toggle = (family: Family): void => {
+  const toggle = (family: EventFamily): void => {
     const next = new Set(hidden);
     if (!next.delete(family)) next.add(family);
     router.setQuery({ without: [...next].join(',') });
   };
   const filterItems = $derived([
-    ...families.map((family) => ({
+    ...eventFamilies.map((family) => ({
       kind: 'check' as const,
-      label: familyNames[family],
+      label: eventFamilyNames[family],
       checked: !hidden.has(family),
       toggle: () => toggle(family),
     })),
@@ -147,7 +147,7 @@
       {#snippet trigger({ props })}
         <Button {...props} size="small"
           ><ListFilter size={14} />
-          {hidden.size === 0 ? 'All kinds' : `${shownFamilies.size} of ${families.length} kinds`}</Button
+          {hidden.size === 0 ? 'All kinds' : `${shownFamilies.size} of ${eventFamilies.length} kinds`}</Button
         >
       {/snippet}
     </Menu>
@@ -193,7 +193,13 @@
             tip: 'Since the kill, freeze or stop before it; exact',
           },
           { id: 'kind', label: 'Kind', width: 160, cell: kindCell },
-          { id: 'sentence', label: 'What happened', width: 320, grow: true, text: (row) => sentenceOf(row.event) },
+          {
+            id: 'sentence',
+            label: 'What happened',
+            width: 320,
+            grow: true,
+            text: (row) => describeJournalEvent(row.event),
+          },
           { id: 'source', label: 'Source', width: 92, quiet: true, spare: true, text: (row) => row.event.source },
           { id: 'cause', label: 'Cause', width: 128, quiet: true, spare: true, text: (row) => row.event.cause ?? '' },
         ] satisfies Column<Row>[]}

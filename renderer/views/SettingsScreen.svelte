@@ -1,6 +1,6 @@
 <!-- The Settings screen: appearance, cluster details and client code snippets. -->
 <script lang="ts">
-  import type { SecuredView } from '../../main/contract/views.ts';
+  import type { SecuredListenerView } from '../../main/contract/views.ts';
   import Snippets from '../features/settings/Snippets.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import type { Density, Theme } from '../state/preferences.svelte.ts';
@@ -47,7 +47,7 @@
       ? [{ name: 'Ready in', value: facts.readyMs === null ? unknown : formatDuration(facts.readyMs), copy: false }]
       : []),
   ]);
-  function securedRows({ bootstrap, protocol, isBetweenNodes, tls }: SecuredView) {
+  function securedRows({ bootstrap, protocol, isBetweenNodes, tls }: SecuredListenerView) {
     return [
       { name: protocol, value: bootstrap, copy: true },
       ...(isBetweenNodes === null

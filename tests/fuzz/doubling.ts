@@ -2,7 +2,7 @@
 // and doubles it until the CPU time is measurable. Each doubling must then cost clearly less than four times as much.
 
 import { apis, ApiKey, latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
-import { defaultsOf } from '../../main/wire/protocol/codec.ts';
+import { structDefaults } from '../../main/wire/protocol/codec.ts';
 import type { Field, Fields } from '../../main/wire/protocol/fields.ts';
 import { encodeRequest } from '../../main/wire/protocol/headers.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
@@ -50,7 +50,7 @@ const growingLists: readonly List[] = apis
 
 /** Builds a request with one element in each list along `path`, and `count` distinct elements in the last list. */
 function filled(fields: Fields, version: number, path: readonly string[], count: number): Record<string, unknown> {
-  const values: Record<string, unknown> = { ...defaultsOf(fields) };
+  const values: Record<string, unknown> = { ...structDefaults(fields) };
   for (const [name, field] of Object.entries(fields)) if (!isThere(field, version)) values[name] = field.default;
   const [next, ...rest] = path;
   const element = next === undefined ? null : (fields[next]?.element ?? null);
@@ -72,7 +72,7 @@ function numbered(kind: string, index: number): unknown {
 }
 
 function numberedStruct(fields: Fields, version: number, index: number): Record<string, unknown> {
-  const values: Record<string, unknown> = { ...defaultsOf(fields) };
+  const values: Record<string, unknown> = { ...structDefaults(fields) };
   const first = Object.entries(fields).find(
     ([, each]) => isThere(each, version) && ['string', 'uuid', 'int32'].includes(each.kind),
   );

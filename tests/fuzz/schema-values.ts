@@ -1,6 +1,6 @@
 // Generates random values from a message's schema. It fills every field of the version, often with boundary values.
 
-import { defaultOf } from '../../main/wire/protocol/codec.ts';
+import { fieldDefault } from '../../main/wire/protocol/codec.ts';
 import type { Field, Fields } from '../../main/wire/protocol/fields.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 import { includesVersion, parseVersions } from '../../main/wire/protocol/versions.ts';
@@ -56,7 +56,7 @@ export function randomStruct(
   for (const [name, field] of Object.entries(fields)) {
     values[name] = existsIn(field.versions, version)
       ? randomValue(field, version, random, words, depth)
-      : defaultOf(field);
+      : fieldDefault(field);
   }
   return values;
 }
@@ -64,7 +64,7 @@ export function randomStruct(
 function randomValue(field: Field, version: number, random: Random, words: Vocabulary, depth: number): unknown {
   const mayBeNull = existsIn(field.nullable, version);
   if (mayBeNull && random.below(4) === 0) return null;
-  if (random.below(5) === 0 && (field.default !== null || mayBeNull)) return defaultOf(field);
+  if (random.below(5) === 0 && (field.default !== null || mayBeNull)) return fieldDefault(field);
   if (field.kind === 'array') {
     const count = depth > deepestArrays ? random.below(2) : random.below(arrayLengthMax + 1);
     return Array.from({ length: count }, () => randomElement(field, version, random, words, depth + 1));

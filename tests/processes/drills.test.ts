@@ -11,7 +11,7 @@ import { rebalancesOfRun } from '../../main/rehearsal/timeline/rebalance-compari
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { runDrillOnFreshCluster } from '../../main/host/run-drill.ts';
-import { quotaOf, setQuota } from '../../main/rehearsal/drills/drill-admin.ts';
+import { fetchProducerQuota, setQuota } from '../../main/rehearsal/drills/drill-admin.ts';
 import { removeEarlierTopic } from '../../main/rehearsal/drills/earlier-run.ts';
 import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
@@ -407,7 +407,7 @@ test('on a user’s cluster, a drill leaves existing faults, stopped brokers and
   expect(verdict?.failure).toBeNull();
   expect(supervisor.listFaults()).toMatchObject([{ fault: { brokerId: 1, syncMs: 1 } }]);
   expect(engine.view().brokers.map(({ process }) => process)).toEqual(['running', 'running', 'running', 'stopped']);
-  expect(await quotaOf(client, 'shop')).toBe(900_000);
+  expect(await fetchProducerQuota(client, 'shop')).toBe(900_000);
 });
 
 test('quotas changed by a killed drill are restored at the next start, unless the user has changed them since', async () => {
@@ -438,12 +438,20 @@ test('quotas changed by a killed drill are restored at the next start, unless th
   const page = await ContractClient.connect(first.cluster.ready.uiUrl ?? '');
   cleanUps.push(() => page.close());
   await page.request('drill.run', { source });
-  await eventually('the drill has set its quotas', async () => (await quotaOf(first.client, 'billing')) === 8000);
+  await eventually(
+    'the drill has set its quotas',
+    async () => (await fetchProducerQuota(first.client, 'billing')) === 8000,
+  );
   await setQuota(first.client, 'support', 70_000);
   await first.cluster.end('SIGKILL');
   await eventually('the broker has ended', () => first.cluster.ready.brokers.every(({ pid }) => !isAlive(pid)));
 
   const { client } = await started();
-  await eventually('the quota of the drill is gone', async () => (await quotaOf(client, 'billing')) === null);
-  expect([await quotaOf(client, 'shop'), await quotaOf(client, 'support')]).toEqual([900_000, 70_000]);
+  await eventually(
+    'the quota of the drill is gone',
+    async () => (await fetchProducerQuota(client, 'billing')) === null,
+  );
+  expect([await fetchProducerQuota(client, 'shop'), await fetchProducerQuota(client, 'support')]).toEqual([
+    900_000, 70_000,
+  ]);
 });

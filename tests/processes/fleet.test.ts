@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { alterBrokerConfig } from '../../main/cluster/admin/alter-broker-config.ts';
-import { resourceType } from '../../main/cluster/admin/config-views.ts';
+import { configResourceType } from '../../main/cluster/admin/config-views.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { describeConfigsApi } from '../../main/wire/protocol/messages/describe-configs.ts';
@@ -91,7 +91,7 @@ async function withClient<Found>(action: (client: ClusterClient) => Promise<Foun
 const cordonedOf = (brokerId: number): Promise<string | null | undefined> =>
   withClient(async (client) => {
     const resources = [
-      { resourceType: resourceType.broker, resourceName: String(brokerId), configurationKeys: [cordoned] },
+      { resourceType: configResourceType.broker, resourceName: String(brokerId), configurationKeys: [cordoned] },
     ];
     const { results } = await client.send(brokerId, describeConfigsApi, { resources });
     return results[0]?.configs[0]?.value;

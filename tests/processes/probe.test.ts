@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { Engine } from '../../main/host/engine.ts';
-import { runProbeOnUsedCluster } from '../../main/host/run-probe.ts';
+import { runProbeOnExistingCluster } from '../../main/host/run-probe.ts';
 import type { ProbeRun } from '../../main/rehearsal/probe/probe-run.ts';
 import { programPlan } from '../../main/rehearsal/program/program-plan.ts';
 import { highwater } from '../support/cluster.ts';
@@ -79,7 +79,7 @@ test('an aborted probe leaves no fault on the running cluster', async () => {
   let run: ProbeRun | null = null;
   let tried = 0;
   const command = ['node', service, '{bootstrap}', 'writes-first'];
-  await runProbeOnUsedCluster(engine.drillWorld(''), {
+  await runProbeOnExistingCluster(engine.drillWorld(''), {
     plan: programPlan('program', { command, from: 'orders', to: 'invoices' }),
     promise: 'at-least-once',
     forMs: 60_000,

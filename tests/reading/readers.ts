@@ -11,7 +11,7 @@ import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Messages } from '../../main/cluster/messages/messages.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
 import type { EndpointHandlers } from '../../main/contract/host.ts';
-import { LoggedRegistry } from '../../main/registry/server/logged-registry.ts';
+import { LogBackedRegistry } from '../../main/registry/server/logged-registry.ts';
 import { schemaHandlers } from '../../main/registry/server/schema-screens.ts';
 import { framed } from '../../main/serde/schemas/framing.ts';
 import { messageWriter, writeJson } from '../../main/serde/schemas/message-writer.ts';
@@ -50,7 +50,7 @@ export async function startReaders() {
   const { world } = cluster;
   const runtime = world.runtimeFor(200);
   const connect = () => new ClusterClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'test' });
-  const registry = new LoggedRegistry(connect(), runtime.clock);
+  const registry = new LogBackedRegistry(connect(), runtime.clock);
   await world.settle(registry.open(), 30_000);
   const schemas = schemaHandlers(registry);
   const handlers = { ...schemas, ...new Messages(connect(), runtime, () => schemas).handlers() } as EndpointHandlers;

@@ -9,7 +9,7 @@ import type { CompressionType } from '../../main/wire/records/compression-type.t
 import type { Random } from '../../main/runtime/runtime.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import type { FinalLog, HistoryEvent, InSyncFact } from '../../main/rehearsal/delivery-checks/history.ts';
+import type { FinalLog, HistoryEvent, IsrSnapshot } from '../../main/rehearsal/delivery-checks/history.ts';
 import { Admin } from './clients/admin.ts';
 import { applyClientQuotas } from './clients/client-quotas.ts';
 import { Copier } from './clients/copier.ts';
@@ -526,7 +526,7 @@ export class ClientFleet {
   }
 
   /** Describes the records that were delivered to the share group again after their acknowledgement was confirmed. */
-  shareRedeliveries(inSync: readonly InSyncFact[]): string[] {
+  shareRedeliveries(inSync: readonly IsrSnapshot[]): string[] {
     return this.#shareGroup?.ledger.redeliveries(jobsTopic, inSync) ?? [];
   }
 

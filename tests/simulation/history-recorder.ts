@@ -3,13 +3,13 @@
 import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../main/wire/records/record.ts';
 import {
-  nameFromText,
+  parseRecordName,
   type DiskLoss,
   type FinalLog,
   type History,
   type HistoryEvent,
-  type InSyncFact,
-  type ProducerFacts,
+  type IsrSnapshot,
+  type ProducerDeliverySettings,
   type RecordName,
   type StoredRecord,
   type TransactionEvent,
@@ -35,10 +35,10 @@ export type RefusedBatch = RecordName & {
 };
 
 export class HistoryRecorder {
-  readonly producers: ProducerFacts[] = [];
+  readonly producers: ProducerDeliverySettings[] = [];
   readonly events: HistoryEvent[] = [];
   readonly logs: FinalLog[] = [];
-  readonly inSync: InSyncFact[] = [];
+  readonly inSync: IsrSnapshot[] = [];
   readonly diskLosses: DiskLoss[] = [];
   readonly uncleanEnds: UncleanShutdown[] = [];
   readonly groupPartitions = new Map<string, number>();
@@ -54,8 +54,8 @@ export class HistoryRecorder {
   /** Records of a deleted topic that were served under the id of the recreated topic. */
   readonly ghosts: string[] = [];
   /** Notifies the cluster-level checks of each acknowledgement as it happens. */
-  onAcknowledged: (producer: ProducerFacts, leader: number, partition: string, startMs: number) => void = () =>
-    undefined;
+  onAcknowledged: (producer: ProducerDeliverySettings, leader: number, partition: string, startMs: number) => void =
+    () => undefined;
   /** Called when a client asks a coordinator to end a transaction. */
   onEnding: (coordinator: number) => void = () => undefined;
   onRecordsDeleted: (leader: number) => void = () => undefined;
@@ -74,7 +74,7 @@ export class HistoryRecorder {
     return { producers, events, logs, inSync, diskLosses, uncleanEnds, groupPartitions, uncleanTopics };
   }
 
-  producer(facts: ProducerFacts): void {
+  producer(facts: ProducerDeliverySettings): void {
     this.producers.push(facts);
   }
 
@@ -201,7 +201,7 @@ export function storedRecords(batches: Iterable<RecordBatch>, fromOffset: number
       if (offset < fromOffset) continue;
       // A tombstone has no value, so its identity is in a header.
       const text = (record.value ?? record.headers[0]?.value)?.toString('latin1') ?? '';
-      const name = nameFromText(text) ?? { producer: `unreadable ${text.slice(0, 20)}`, number: 0 };
+      const name = parseRecordName(text) ?? { producer: `unreadable ${text.slice(0, 20)}`, number: 0 };
       const key = record.key === null ? {} : { key: record.key.toString('latin1') };
       records.push({ ...name, offset, leaderEpoch: batch.partitionLeaderEpoch, ...key });
     }

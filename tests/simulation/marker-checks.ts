@@ -8,7 +8,7 @@ import { batchesIn, type RecordBatch } from '../../main/wire/records/record-batc
 import { recordsOf } from '../../main/wire/records/record.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 import {
-  nameFromText,
+  parseRecordName,
   type HistoryEvent,
   type TransactionEvent,
 } from '../../main/rehearsal/delivery-checks/history.ts';
@@ -106,7 +106,7 @@ function checkRuns(
       continue;
     }
     for (const { value } of recordsOf(batch)) {
-      const record = nameFromText(value?.toString('latin1') ?? '');
+      const record = parseRecordName(value?.toString('latin1') ?? '');
       if (record === null) continue;
       const event = transactions.get(`${record.producer}#${record.number}`);
       const text = `${record.producer}#${record.number}`;

@@ -5,7 +5,7 @@ import { decodeMetadataRecord, type MetadataRecord } from '../../main/wire/proto
 import { batchesIn } from '../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../main/wire/records/record.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
-import type { InSyncFact } from '../../main/rehearsal/delivery-checks/history.ts';
+import type { IsrSnapshot } from '../../main/rehearsal/delivery-checks/history.ts';
 import { mainDirectory } from './log-directories.ts';
 
 type Known = {
@@ -63,9 +63,9 @@ export class MetadataFacts {
    * `hasty` lists the reassignments that completed too early: before the new replicas were in sync, or by shrinking the
    * replica set while a remaining replica was out of sync.
    */
-  read(): { readonly inSync: InSyncFact[]; readonly registrations: Registration[]; readonly hasty: string[] } {
+  read(): { readonly inSync: IsrSnapshot[]; readonly registrations: Registration[]; readonly hasty: string[] } {
     const state: Partitions = { names: new Map(), partitions: new Map() };
-    const inSync: InSyncFact[] = [];
+    const inSync: IsrSnapshot[] = [];
     const registrations: Registration[] = [];
     const hasty: string[] = [];
     let atMs = 0;

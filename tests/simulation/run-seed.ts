@@ -7,7 +7,7 @@ import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts'
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { checkHistory } from '../../main/rehearsal/delivery-checks/check-history.ts';
 import type { History, HistoryCounts, UncleanShutdown } from '../../main/rehearsal/delivery-checks/history.ts';
-import { isLossExcused, mayHaveLost } from '../../main/rehearsal/delivery-checks/loss-excuse.ts';
+import { isLossExcused, mayHaveLostRecords } from '../../main/rehearsal/delivery-checks/loss-excuse.ts';
 import {
   ClientFleet,
   copiersGroupName,
@@ -258,7 +258,7 @@ class SeedRun {
         await this.#waitUntilRecovered();
         this.#clients.rest(false);
         const facts = { ...this.#history.history, ...this.#readMetadata() };
-        const isCopyingLost = copierTopics.some((topic) => mayHaveLost(topic, facts));
+        const isCopyingLost = copierTopics.some((topic) => mayHaveLostRecords(topic, facts));
         await this.#clients.until(() => this.#clients.hasProgressedSince(progress, isCopyingLost));
       },
       recoveryMsMax,
@@ -383,7 +383,7 @@ class SeedRun {
     // If lost disks may have destroyed transaction state, Kafka guarantees nothing for the transactions in progress, so
     // neither do these checks.
     const facts = { ...this.#history.history, ...this.#readMetadata() };
-    const mayHave = (topic: string): boolean => mayHaveLost(topic, facts);
+    const mayHave = (topic: string): boolean => mayHaveLostRecords(topic, facts);
     const isCopyingLost = copierTopics.some(mayHave);
     const lost = {
       isCopyingLost,

@@ -1,7 +1,7 @@
 // Records the deliveries and acknowledgements of a share group (KIP-932). A record whose acceptance was confirmed must
 // never be delivered again, whatever fails, and every record acknowledged to its producer must be delivered.
 
-import type { InSyncFact, RecordName } from '../../main/rehearsal/delivery-checks/history.ts';
+import type { IsrSnapshot, RecordName } from '../../main/rehearsal/delivery-checks/history.ts';
 
 /** A record's name together with its position, because a truncated offset can later hold a different record. */
 export type SharedRecord = RecordName & { readonly partition: number; readonly offset: number };
@@ -40,7 +40,7 @@ export class ShareLedger {
    * Describes the redeliveries by a current leader. A stale leader is excused: as with reads, Kafka lets a leader that
    * is cut off keep serving until it learns of its successor.
    */
-  redeliveries(topic: string, inSync: readonly InSyncFact[]): string[] {
+  redeliveries(topic: string, inSync: readonly IsrSnapshot[]): string[] {
     const isLeading = ({ record, startMs, leader }: Delivery): boolean =>
       inSync.findLast((fact) => fact.topic === topic && fact.partition === record.partition && fact.atMs <= startMs)
         ?.leader === leader;

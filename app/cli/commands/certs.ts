@@ -10,8 +10,8 @@ import {
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import {
-  addClients,
-  defaultClient,
+  issueClientCertificates,
+  defaultCertificateClient,
   conflictingFiles,
   createCertificates,
   TlsDirectory,
@@ -38,9 +38,9 @@ export async function run(args: string[]): Promise<number> {
     const [first] = parsed.values['force'] === true ? [] : conflictingFiles(options);
     if (first !== undefined) throw fileExistsError(first);
     await createCertificates(options);
-    made = [...new Set([defaultClient, ...clients])];
+    made = [...new Set([defaultCertificateClient, ...clients])];
   } else {
-    made = await addClients(options);
+    made = await issueClientCertificates(options);
     if (made.length === 0) throw refusal(directory);
   }
   const files = {
@@ -75,7 +75,7 @@ function clientNames(names: readonly string[]): readonly string[] {
 }
 
 function textOf(directory: TlsDirectory, clients: readonly string[], isNew: boolean): string {
-  const [client = defaultClient] = clients;
+  const [client = defaultCertificateClient] = clients;
   const clientFile = directory.clientFile(client);
   const security = { protocol: 'SSL', authorityFile: directory.authorityFile, clientFile, login: null } as const;
   const equations = (settings: readonly (readonly [string, string])[]): string[] =>

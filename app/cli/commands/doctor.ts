@@ -13,7 +13,7 @@ import {
 } from '../../../main/contract/connection-views.ts';
 import { testConnection } from '../../../main/cluster/external/connection-test.ts';
 import { parseBootstrap, type ConnectionSettings } from '../../../main/cluster/external/connection-settings.ts';
-import { certificatesOf, privateKeyOf } from '../../../main/cluster/external/given-certificates.ts';
+import { certificatesToPem, privateKeyToPem } from '../../../main/cluster/external/given-certificates.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
 import type { PasswordCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
@@ -63,9 +63,9 @@ export function settingsOf(parsed: Parsed): ConnectionSettings & { readonly cred
     credentials: user === undefined ? null : credentialsOf(parsed, user),
     tls: usesTls(protocol)
       ? {
-          trusted: fromFile(parsed, 'ca', certificatesOf),
-          certificateChain: fromFile(parsed, 'cert', certificatesOf),
-          privateKey: fromFile(parsed, 'key', privateKeyOf),
+          trusted: fromFile(parsed, 'ca', certificatesToPem),
+          certificateChain: fromFile(parsed, 'cert', certificatesToPem),
+          privateKey: fromFile(parsed, 'key', privateKeyToPem),
         }
       : null,
   };

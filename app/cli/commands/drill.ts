@@ -6,12 +6,12 @@ import type { DrillProgress, DrillRunRecord, DrillStepRecord } from '../../../ma
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
-import { DrillLibrary, levels } from '../../../main/rehearsal/drills/drill-library.ts';
+import { DrillLibrary, difficultyLevels } from '../../../main/rehearsal/drills/drill-library.ts';
 import type { DrillPlan } from '../../../main/rehearsal/drills/drill-plan.ts';
 import { chooseIncident } from '../../../main/rehearsal/drills/choose-incident.ts';
 import { htmlReport } from '../../../main/rehearsal/drills/report/html-report.ts';
 import { junitReport } from '../../../main/rehearsal/drills/report/junit-report.ts';
-import { runFromText, runToText } from '../../../main/rehearsal/drills/run-file.ts';
+import { parseRunFile, serializeRun } from '../../../main/rehearsal/drills/run-file.ts';
 import { runLogText, verdictText } from '../../../main/rehearsal/drills/report/verdict-text.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
@@ -96,7 +96,8 @@ function reportResult(record: DrillRunRecord, parsed: Parsed): number {
 async function incident(subject: string | undefined, parsed: Parsed): Promise<number> {
   const seed = integer(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
   const level = text(parsed, 'level') ?? null;
-  if (level !== null && !levels.includes(level)) throw new UsageError(`--level must be one of ${levels.join(', ')}`);
+  if (level !== null && !difficultyLevels.includes(level))
+    throw new UsageError(`--level must be one of ${difficultyLevels.join(', ')}`);
   const plan = subject === undefined ? chooseIncident(library().plans(), level, seed) : library().find(subject);
   if (plan.incident === null) {
     throw new ClusterError(
@@ -133,7 +134,7 @@ function replay(path: string, parsed: Parsed): number {
   } catch (error) {
     throw new ClusterError('UNREADABLE', `${path} can't be read`, 'drill run --journal FILE writes one', error);
   }
-  const record = runFromText(content, path);
+  const record = parseRunFile(content, path);
   console.log(parsed.values['json'] === true ? JSON.stringify(summaryOf(record)) : runLogText(record));
   writeReports(record, parsed);
   return 0;
@@ -149,7 +150,7 @@ function writeReports(record: DrillRunRecord, parsed: Parsed): void {
   const files: [string, () => string][] = [
     ['report', () => htmlReport(record)],
     ['junit', () => junitReport([record])],
-    ['journal', () => runToText(record)],
+    ['journal', () => serializeRun(record)],
   ];
   for (const [option, content] of files) {
     const path = text(parsed, option);

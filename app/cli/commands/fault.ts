@@ -1,6 +1,6 @@
 // `highwater fault add|list|heal|drop …`: injects, lists and clears the faults of a running cluster.
 
-import { describeActive, describeFault } from '../../../main/core/fault-text.ts';
+import { describeActiveFault, describeFault } from '../../../main/core/fault-text.ts';
 import type { ActiveFault } from '../../../main/contract/views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { faultOf, kindOf } from '../fault-options.ts';
@@ -93,7 +93,7 @@ async function drop(parsed: Parsed, ids: readonly string[], asJson: boolean): Pr
 export function faultTable(faults: readonly ActiveFault[]): string {
   return table(
     ['fault', 'what', 'since'],
-    faults.map((active) => [active.id, describeActive(active), new Date(active.sinceWallMs).toISOString()]),
+    faults.map((active) => [active.id, describeActiveFault(active), new Date(active.sinceWallMs).toISOString()]),
   );
 }
 

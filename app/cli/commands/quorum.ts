@@ -2,7 +2,7 @@
 // metadata quorum (KIP-853).
 
 import type { QuorumDescription } from '../../../main/contract/quorum-views.ts';
-import { isDynamic } from '../../../main/cluster/quorum/quorum-admin.ts';
+import { isDynamicQuorum } from '../../../main/cluster/quorum/quorum-admin.ts';
 import { commands } from '../command-table.ts';
 import { dataDir } from '../options.ts';
 import { parse } from '../parse-options.ts';
@@ -51,7 +51,7 @@ function statusOf(quorum: QuorumDescription) {
     leader: leaderId,
     epoch,
     highWatermark,
-    kraftVersion: isDynamic(quorum) ? 1 : 0,
+    kraftVersion: isDynamicQuorum(quorum) ? 1 : 0,
     voters: nodes.filter((_, index) => replicas[index]?.isVoter === true),
     observers: nodes.filter((_, index) => replicas[index]?.isVoter === false),
   };

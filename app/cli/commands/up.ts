@@ -8,7 +8,7 @@ import { errorMessage } from '../../../main/core/error-message.ts';
 import type { UiServer } from '../../browser/server.ts';
 import { prepareApp } from '../../../main/host/app.ts';
 import { checkBrokerConfigs } from '../../../main/host/check-broker-configs.ts';
-import { externalBootstrapOf } from '../../../main/cluster/supervisor/topology.ts';
+import { externalBootstrapServers } from '../../../main/cluster/supervisor/topology.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { Engine } from '../../../main/host/engine.ts';
 import { freePortRange } from '../../../main/host/workspaces/port-ranges.ts';
@@ -138,7 +138,7 @@ export function readyLine(engine: Engine, readyMs: number, uiUrl: string | null)
     bootstrap: view.bootstrap,
     securedBootstrap: view.secured?.bootstrap ?? null,
     schemaRegistryUrl: view.schemaRegistryUrl ?? null,
-    externalBootstrap: externalBootstrapOf(engine.supervisor.topology),
+    externalBootstrap: externalBootstrapServers(engine.supervisor.topology),
     securedSchemaRegistryUrl: view.securedSchemaRegistryUrl ?? null,
     dataDir: view.dataDir,
     uiUrl,

@@ -1,9 +1,9 @@
 // The lines that `up` and `app` print about the listener for containers and other machines.
 
-import { externalBootstrapOf, type Topology } from '../../../main/cluster/supervisor/topology.ts';
+import { externalBootstrapServers, type Topology } from '../../../main/cluster/supervisor/topology.ts';
 
 export function externalLines(topology: Topology): string[] {
-  const bootstrap = externalBootstrapOf(topology);
+  const bootstrap = externalBootstrapServers(topology);
   if (bootstrap === null) return [];
   const isOpen = topology.secured?.users === undefined && topology.secured?.tls?.clientAuth !== 'required';
   return [

@@ -1,12 +1,12 @@
 // The lines that `up` and `status` print about the plaintext and secured listeners.
 
-import type { SecuredView } from '../../../main/contract/views.ts';
+import type { SecuredListenerView } from '../../../main/contract/views.ts';
 
 const dayMs = 86_400_000;
 const soonDays = 30;
 
 /** Warns that anonymous clients of an open plaintext port have full access. */
-export function plaintextLines(secured: SecuredView | null): string[] {
+export function plaintextLines(secured: SecuredListenerView | null): string[] {
   return secured?.isOnlyWay === true
     ? ['  plaintext  closed: only Highwater itself reaches that port']
     : [
@@ -15,7 +15,7 @@ export function plaintextLines(secured: SecuredView | null): string[] {
       ];
 }
 
-export function securedLines(secured: SecuredView | null): string[] {
+export function securedLines(secured: SecuredListenerView | null): string[] {
   if (secured === null) return [];
   const { bootstrap, protocol, isBetweenNodes, users, tls } = secured;
   const who = users.length === 0 ? '' : ` (${users.join(', ')})`;

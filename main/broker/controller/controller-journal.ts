@@ -2,7 +2,7 @@
 // once. Events are linked to their cause: for example, a fencing is the cause of the elections in the same batch.
 
 import type { EventId, Journal, JournalEntry } from '../../core/journal.ts';
-import { hiddenValue, isSecretSetting } from '../../core/secret-settings.ts';
+import { hiddenSecretPlaceholder, isSecretSetting } from '../../core/secret-settings.ts';
 import type { MetadataDelta } from '../metadata/metadata-delta.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType, configValues, type ConfigResource } from '../metadata/settings-image.ts';
@@ -66,7 +66,7 @@ function journalConfigs(journal: Journal, { delta, after, cause }: CommittedChan
       const value = now.get(name) ?? null;
       if (value === (before.get(name) ?? null)) continue;
       // Hide secrets, because journals are displayed and included in reports that users share.
-      const displayed = value !== null && isSecretSetting(name) ? hiddenValue : value;
+      const displayed = value !== null && isSecretSetting(name) ? hiddenSecretPlaceholder : value;
       journal.record({ kind: 'config.changed', resource: resourceName(resource), name, value: displayed }, cause);
     }
   }

@@ -2,7 +2,7 @@
 // offline partitions, removing expired tokens, and writing the no-op records that show the quorum is still committing
 // (KIP-835). Each timer is set for an exact deadline.
 
-import { nextBeat } from '../../core/beat.ts';
+import { nextAlignedTickMs } from '../../core/beat.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { tokenSecret } from '../metadata/delegation-tokens.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
@@ -105,8 +105,8 @@ export class PeriodicTasks {
   #beat(): void {
     if (this.#idleIntervalMs === null) return;
     // Write the no-op record just before the next multiple of the idle interval. The followers' idle fetches complete
-    // at that time (see `nextBeat`), so their responses carry the record.
-    this.#at(nextBeat(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
+    // at that time (see `nextAlignedTickMs`), so their responses carry the record.
+    this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#beat();
     });

@@ -5,8 +5,8 @@
 import {
   scramIterationsMax,
   scramMechanismOfType,
-  serverKeyOf,
-  storedKeyOf,
+  deriveServerKey,
+  deriveStoredKey,
   type ScramMechanism,
 } from '../../wire/net/sasl/scram-keys.ts';
 import { scramKey } from '../metadata/settings-image.ts';
@@ -76,8 +76,8 @@ function credentialRecord({ name, mechanism, iterations, salt, saltedPassword }:
     name,
     mechanism,
     salt: Buffer.from(salt),
-    storedKey: storedKeyOf(known, saltedPassword),
-    serverKey: serverKeyOf(known, saltedPassword),
+    storedKey: deriveStoredKey(known, saltedPassword),
+    serverKey: deriveServerKey(known, saltedPassword),
     iterations,
   };
   return { name: 'UserScramCredentialRecord', version: 0, value };

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatLogDirectory } from '../log/log-directory.ts';
 import { bootstrapRecords } from '../metadata/features.ts';
-import { scramMechanisms, credentialOfPassword } from '../../wire/net/sasl/scram-keys.ts';
+import { scramMechanisms, deriveScramCredential } from '../../wire/net/sasl/scram-keys.ts';
 import type { SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
@@ -107,7 +107,7 @@ it('users created with `kafka-storage format --add-scram` can authenticate broke
   const cluster = new SimulatedCluster(4, 3, byScram, credentials);
   for (const id of cluster.ids) {
     const { disk } = cluster.world.runtimeFor(id);
-    const keys = credentialOfPassword(mechanism, 'inside', Buffer.from('salt of the earth'));
+    const keys = deriveScramCredential(mechanism, 'inside', Buffer.from('salt of the earth'));
     const user: MetadataRecord = {
       name: 'UserScramCredentialRecord',
       version: 0,

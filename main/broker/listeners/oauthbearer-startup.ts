@@ -7,7 +7,7 @@ import {
   readSignedToken,
   readUnsecuredToken,
   UnknownSigningKey,
-  type UnsecuredRules,
+  type UnsecuredTokenRules,
 } from '../../wire/net/sasl/web-token.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { listValues } from '../metadata/configs/config-definition.ts';
@@ -46,7 +46,7 @@ function unsecured({ options, runtime }: OauthbearerStartup): Validate {
   if (!/^\d*$/.test(skew)) {
     throw new StartupError(`Allowable clock skew millis must not be negative: ${skew}`, 'give it in milliseconds');
   }
-  const rules: UnsecuredRules = {
+  const rules: UnsecuredTokenRules = {
     principalClaim: option('PrincipalClaimName') || 'sub',
     scopeClaim: option('ScopeClaimName') || 'scope',
     requiredScope: option('RequiredScope')

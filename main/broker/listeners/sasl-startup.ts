@@ -12,12 +12,12 @@ import { plainMechanism } from '../../wire/net/sasl/plain-mechanism.ts';
 import { SaslAuthenticator } from '../../wire/net/sasl/sasl-authenticator.ts';
 import type { SaslMechanism } from '../../wire/net/sasl/sasl-mechanism.ts';
 import {
-  credentialOfPassword,
+  deriveScramCredential,
   findScramMechanism,
   tokenHmac,
   type ScramMechanism,
 } from '../../wire/net/sasl/scram-keys.ts';
-import { scramMechanism, type TokenLogin } from '../../wire/net/sasl/scram-mechanism.ts';
+import { scramMechanism, type DelegationTokenLogin } from '../../wire/net/sasl/scram-mechanism.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { JaasConfigError, parseJaasConfig } from './jaas-config.ts';
 import { listenerSetting, type ListenerAddress } from './listener-config.ts';
@@ -87,13 +87,13 @@ function mechanismNamed(name: string, startup: SaslStartup): SaslMechanism {
  * Builds the SCRAM login for a delegation token, whose password is the token's HMAC. The salt is generated for each
  * login rather than stored. A stored salt would add no security, because the HMAC is as long as the derived keys.
  */
-function tokenLogin(tokenId: string, mechanism: ScramMechanism, startup: SaslStartup): TokenLogin | null {
+function tokenLogin(tokenId: string, mechanism: ScramMechanism, startup: SaslStartup): DelegationTokenLogin | null {
   const { settings, runtime, image } = startup;
   const secret = tokenSecret(settings);
   const token = secret === null ? undefined : image().delegationTokens.get(tokenId);
   if (secret === null || token === undefined) return null;
   const password = tokenHmac(secret, tokenId).toString('base64');
-  const credential = credentialOfPassword(mechanism, password, Buffer.from(runtime.random.bytes(tokenSaltBytes)));
+  const credential = deriveScramCredential(mechanism, password, Buffer.from(runtime.random.bytes(tokenSaltBytes)));
   return { owner: principalName(token.owner), credential, endsMs: token.expirationTimestamp };
 }
 

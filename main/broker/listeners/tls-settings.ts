@@ -1,7 +1,7 @@
 // Reads the TLS settings that servers and clients share. Keys and certificates may be inline PEM, PEM files (KIP-651)
 // or Java key stores. An unusable setting throws a StartupError that names it and suggests a fix.
 
-import { openKeyStore, pemOf, trustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
+import { openKeyStore, encodePem, trustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError, type KeyStore } from '../../wire/net/tls/key-stores/stored.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { TlsError, TlsIdentity, TlsSettings, TlsVersion } from '../../runtime/tls.ts';
@@ -98,9 +98,9 @@ function storedIdentity(reader: SettingReader, storePassword: string): TlsIdenti
       'check with keytool -list that it is not a trust store',
     );
   }
-  const certificateChain = key.chain.map((each) => pemOf('CERTIFICATE', each)).join('');
+  const certificateChain = key.chain.map((each) => encodePem('CERTIFICATE', each)).join('');
   try {
-    const privateKey = pemOf('PRIVATE KEY', key.privateKey(reader.text('ssl.key.password') ?? storePassword));
+    const privateKey = encodePem('PRIVATE KEY', key.privateKey(reader.text('ssl.key.password') ?? storePassword));
     return { certificateChain, privateKey, keyPassword: null };
   } catch (error) {
     if (!(error instanceof KeyStoreError)) throw error;
@@ -156,7 +156,7 @@ function trustedOf(reader: SettingReader): string | null {
       reader.fail('ssl.truststore.type', message, 'set it to PEM');
     }
     const trusted = trustedCertificates(keyStore(reader, 'ssl.truststore'));
-    if (trusted.length > 0) return trusted.map((each) => pemOf('CERTIFICATE', each)).join('');
+    if (trusted.length > 0) return trusted.map((each) => encodePem('CERTIFICATE', each)).join('');
     const advice = 'add one with keytool -importcert; a PKCS12 store needs ssl.truststore.password';
     reader.fail('ssl.truststore.location', 'holds no trusted certificate', advice);
   }

@@ -4,7 +4,7 @@
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListenerSetting } from '../metadata/configs/listener-settings.ts';
-import { subjectOf } from '../../wire/net/tls/distinguished-name.ts';
+import { certificateSubject } from '../../wire/net/tls/distinguished-name.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { TlsContext } from '../../runtime/tls.ts';
 import { usesTls, listenerSetting, type Listeners, type NodeListener, type SettingSource } from './listener-config.ts';
@@ -93,7 +93,7 @@ export class TlsStores {
     after: TlsContext,
   ): string | null {
     const allows = (setting: string): boolean => listenerSetting(settings, listener, setting) === 'true';
-    const [old, next] = [before, after].map(({ certificate }) => subjectOf(certificate));
+    const [old, next] = [before, after].map(({ certificate }) => certificateSubject(certificate));
     if (!allows('ssl.allow.dn.changes') && old?.toLowerCase() !== next?.toLowerCase()) {
       return `Keystore DistinguishedName does not match:  existing={alias=kafka, DN=${old}}, new={alias=kafka, DN=${next}}`;
     }

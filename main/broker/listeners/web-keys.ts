@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { httpGet } from '../../wire/net/http-get.ts';
-import { readWebKeys, type WebKey } from '../../wire/net/sasl/web-token.ts';
+import { parseJwks, type JwksKey } from '../../wire/net/sasl/web-token.ts';
 import type { Clock, Disk, Network } from '../../runtime/runtime.ts';
 
 export type WebKeysOptions = {
@@ -25,7 +25,7 @@ const earlyRefreshIntervalMs = 10_000;
 
 export class WebKeys {
   readonly #options: WebKeysOptions;
-  #keys: readonly WebKey[] = [];
+  #keys: readonly JwksKey[] = [];
   #refreshedMs = -Infinity;
   #failureCount = 0;
 
@@ -37,11 +37,11 @@ export class WebKeys {
     this.#options = options;
     const { url, disk } = options;
     if (url.protocol === 'file:') {
-      this.#keys = readWebKeys(Buffer.from(disk.readFile(decodeURIComponent(url.pathname))).toString('utf8'));
+      this.#keys = parseJwks(Buffer.from(disk.readFile(decodeURIComponent(url.pathname))).toString('utf8'));
     } else void this.#refresh();
   }
 
-  get all(): readonly WebKey[] {
+  get all(): readonly JwksKey[] {
     return this.#keys;
   }
 
@@ -57,7 +57,7 @@ export class WebKeys {
     this.#refreshedMs = clock.monotonicMs();
     const startedMs = this.#refreshedMs;
     try {
-      this.#keys = readWebKeys(await httpGet({ clock, network, url, timeoutMs, bytesMax: responseBytesMax }));
+      this.#keys = parseJwks(await httpGet({ clock, network, url, timeoutMs, bytesMax: responseBytesMax }));
       this.#failureCount = 0;
     } catch (error) {
       const message = errorMessage(error);

@@ -5,7 +5,7 @@
 // watermark, not merely written. An unreplicated marker can still be truncated, so read_committed consumers must not
 // act on it.
 
-import { emptyMap, withEntry, withoutEntry } from '../../core/sparse.ts';
+import { emptyMap, setInSparseMap, deleteFromSparseMap } from '../../core/sparse.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import type { AbortedTransaction, ActiveProducer, VerificationGuard } from './log-types.ts';
 import {
@@ -79,7 +79,7 @@ export class ProducerState {
   update(append: ProducerAppend): void {
     const { updated } = append;
     const entry = this.#producers.get(updated.producerId);
-    if (entry === undefined) this.#producers = withEntry(this.#producers, updated.producerId, updated);
+    if (entry === undefined) this.#producers = setInSparseMap(this.#producers, updated.producerId, updated);
     else {
       if (entry.producerEpoch !== updated.producerEpoch) entry.batches = [];
       for (const batch of updated.batches) {
@@ -148,7 +148,7 @@ export class ProducerState {
     const known = this.#verifications.get(producerId);
     if (known === undefined) {
       const guard = { producerId };
-      this.#verifications = withEntry(this.#verifications, producerId, {
+      this.#verifications = setInSparseMap(this.#verifications, producerId, {
         guard,
         timestampMs: nowMs,
         supportsEpochBump,
@@ -174,16 +174,16 @@ export class ProducerState {
    * whether a transaction is open.
    */
   clearVerification(producerId: number): void {
-    this.#verifications = withoutEntry(this.#verifications, producerId);
+    this.#verifications = deleteFromSparseMap(this.#verifications, producerId);
   }
 
   removeExpired(nowMs: number, expirationMs: number): void {
     for (const [producerId, entry] of this.#producers) {
-      if (isExpired(entry, nowMs, expirationMs)) this.#producers = withoutEntry(this.#producers, producerId);
+      if (isExpired(entry, nowMs, expirationMs)) this.#producers = deleteFromSparseMap(this.#producers, producerId);
     }
     for (const [producerId, state] of this.#verifications) {
       if (nowMs - state.timestampMs >= expirationMs) {
-        this.#verifications = withoutEntry(this.#verifications, producerId);
+        this.#verifications = deleteFromSparseMap(this.#verifications, producerId);
       }
     }
   }
@@ -191,7 +191,7 @@ export class ProducerState {
   load(entries: readonly ProducerEntry[], nowMs: number, expirationMs: number): void {
     for (const entry of entries) {
       if (isExpired(entry, nowMs, expirationMs)) continue;
-      this.#producers = withEntry(this.#producers, entry.producerId, entry);
+      this.#producers = setInSparseMap(this.#producers, entry.producerId, entry);
       if (entry.currentTxnFirstOffset < 0) continue;
       this.#ongoing.push({ producerId: entry.producerId, firstOffset: entry.currentTxnFirstOffset, lastOffset: -1 });
     }

@@ -9,7 +9,7 @@
 // A fetch with nothing to return is parked until records are appended, the high watermark advances or its wait expires.
 
 import { present } from '../../core/assert.ts';
-import { nextBeat } from '../../core/beat.ts';
+import { nextAlignedTickMs } from '../../core/beat.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type { VoterChanges } from './voter-changes.ts';
 import type { QuorumCore } from './quorum-core.ts';
@@ -62,7 +62,7 @@ export class LeaderReplication {
     if (this.#core.role !== role) return this.#core.replyFetchError(token, 'NOT_LEADER_OR_FOLLOWER');
     const mustWait = request.maxWaitMs > 0 && role.parkedCount < parkedFetchesMax;
     if (!mustWait || this.#hasUpdateFor(role, request)) return this.#replyRecords(role, { token, request });
-    role.park({ token, request, deadlineMs: nextBeat(this.#core.nowMs, request.maxWaitMs) });
+    role.park({ token, request, deadlineMs: nextAlignedTickMs(this.#core.nowMs, request.maxWaitMs) });
   }
 
   #hasUpdateFor(role: Leader, request: QuorumFetchRequest): boolean {

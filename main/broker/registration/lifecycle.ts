@@ -6,7 +6,7 @@
 // If a heartbeat is rejected because the controller no longer has this registration, the broker returns to `starting`
 // and registers again.
 
-import { nextBeat } from '../../core/beat.ts';
+import { nextAlignedTickMs } from '../../core/beat.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { brokerHeartbeatApi, type BrokerHeartbeatResponse } from '../../wire/protocol/messages/broker-heartbeat.ts';
 import { brokerRegistrationApi } from '../../wire/protocol/messages/broker-registration.ts';
@@ -251,7 +251,7 @@ export class BrokerLifecycle {
     const nowMs = clock.monotonicMs();
     const isWaiting = this.#phase === 'stopping' || (this.#phase === 'fenced' && this.#isReadyToUnfence);
     if (response === null || isWaiting) return nowMs + Math.min(heartbeatIntervalMs, hurriedHeartbeatMs);
-    return nextBeat(nowMs, heartbeatIntervalMs);
+    return nextAlignedTickMs(nowMs, heartbeatIntervalMs);
   }
 
   /** Handles a heartbeat response. Returns false if this registration should send no more heartbeats. */

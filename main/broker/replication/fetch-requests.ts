@@ -5,7 +5,7 @@
 // response covers all partitions of a Produce request and never sees a half-applied change. Every event that can make
 // records readable must therefore end with `wakeAll`, or fetches would wait for their timeout.
 
-import { nextBeat } from '../../core/beat.ts';
+import { nextAlignedTickMs } from '../../core/beat.ts';
 import { toTopicId, zeroTopicId, type TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';
@@ -330,7 +330,7 @@ export class FetchRequests {
     session.wait = wait;
     // Align a follower's deadline to the next multiple of `maxWaitMs`, so that idle brokers wake up at the same time.
     // The wait never exceeds `maxWaitMs`.
-    wait.expiresMs = fetch.isFollower ? nextBeat(nowMs, fetch.maxWaitMs) : nowMs + fetch.maxWaitMs;
+    wait.expiresMs = fetch.isFollower ? nextAlignedTickMs(nowMs, fetch.maxWaitMs) : nowMs + fetch.maxWaitMs;
     const hasNews = fetch.isFollower && wait.mode === 'incremental' && reading.rows.length > 0;
     const deadlineMs = hasNews ? Math.min(wait.expiresMs, nowMs + watermarkUpdateDelayMs) : wait.expiresMs;
     wait.isHurried = hasNews;

@@ -11,7 +11,7 @@
 // Every method is synchronous, so no role change can occur between a check and the append that it guards. Waiting
 // requests are notified through watchers and commit waits.
 
-import { emptySet, withMember, withoutMember } from '../../core/sparse.ts';
+import { emptySet, addToSparseSet, deleteFromSparseSet } from '../../core/sparse.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import {
   unknownLeaderEpoch,
@@ -592,19 +592,19 @@ export class Partition {
   }
 
   watch(watcher: PartitionWatcher): void {
-    if (watcher.isFollower) this.followerWatchers = withMember(this.followerWatchers, watcher);
-    else this.consumerWatchers = withMember(this.consumerWatchers, watcher);
+    if (watcher.isFollower) this.followerWatchers = addToSparseSet(this.followerWatchers, watcher);
+    else this.consumerWatchers = addToSparseSet(this.consumerWatchers, watcher);
   }
 
   unwatch(watcher: PartitionWatcher): void {
-    if (watcher.isFollower) this.followerWatchers = withoutMember(this.followerWatchers, watcher);
-    else this.consumerWatchers = withoutMember(this.consumerWatchers, watcher);
+    if (watcher.isFollower) this.followerWatchers = deleteFromSparseSet(this.followerWatchers, watcher);
+    else this.consumerWatchers = deleteFromSparseSet(this.consumerWatchers, watcher);
   }
 
   onHighWatermark(listener: (highWatermark: Offset) => void): () => void {
-    this.highWatermarkListeners = withMember(this.highWatermarkListeners, listener);
+    this.highWatermarkListeners = addToSparseSet(this.highWatermarkListeners, listener);
     return () => {
-      this.highWatermarkListeners = withoutMember(this.highWatermarkListeners, listener);
+      this.highWatermarkListeners = deleteFromSparseSet(this.highWatermarkListeners, listener);
     };
   }
 

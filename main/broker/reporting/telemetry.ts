@@ -2,7 +2,7 @@
 // Otherwise it reports every two seconds, to keep the CPU and memory metrics current. Each source returns only what has
 // changed since the previous report.
 
-import { nextBeat } from '../../core/beat.ts';
+import { nextAlignedTickMs } from '../../core/beat.ts';
 import type { JournalEvent } from '../../core/journal.ts';
 import { countsAsInternal } from '../../core/internal-topics.ts';
 import { isActive } from '../metadata/cluster-image.ts';
@@ -133,7 +133,7 @@ export class Telemetry {
     this.#timer = this.#clock.at(atMs, () => {
       const hadChanges = this.#report(perReportMax);
       const nowMs = this.#clock.monotonicMs();
-      this.#schedule(hadChanges ? nowMs + this.#intervalMs : nextBeat(nowMs, idleIntervalMs));
+      this.#schedule(hadChanges ? nowMs + this.#intervalMs : nextAlignedTickMs(nowMs, idleIntervalMs));
     });
   }
 

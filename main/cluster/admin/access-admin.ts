@@ -37,7 +37,7 @@ import { pollUntil } from '../client/poll-until.ts';
 
 const any = 1;
 /** An empty list selects all users. So does null, but Kafka then never responds to an unauthorized client. */
-const everybody: readonly { readonly name: string }[] = [];
+const allUsers: readonly { readonly name: string }[] = [];
 const entityTypes = { user: 'user', clientId: 'client-id', ip: 'ip' } as const;
 const entityParts = ['user', 'clientId', 'ip'] as const;
 
@@ -129,7 +129,7 @@ export class AccessAdmin {
   }
 
   async #users(): Promise<readonly ScramUserView[]> {
-    const answer = await this.#client.sendToAny(describeUserScramCredentialsApi, { users: everybody });
+    const answer = await this.#client.sendToAny(describeUserScramCredentialsApi, { users: allUsers });
     requireOk(answer.errorCode, answer.errorMessage);
     return answer.results.map(({ user, credentialInfos }) => ({
       user,

@@ -3,7 +3,7 @@
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, requireOk } from '../cluster-error.ts';
-import { resourceType } from './config-views.ts';
+import { configResourceType } from './config-views.ts';
 
 const operation = { set: 0, delete: 1 } as const;
 
@@ -16,8 +16,8 @@ export async function alterBrokerConfig(
 ): Promise<void> {
   const configs = [{ name, value, configOperation: value === null ? operation.delete : operation.set }];
   const resourceName = brokerId === null ? '' : String(brokerId);
-  const body = { resources: [{ resourceType: resourceType.broker, resourceName, configs }], validateOnly };
-  if (brokerId !== null) await findBroker(client, brokerId);
+  const body = { resources: [{ resourceType: configResourceType.broker, resourceName, configs }], validateOnly };
+  if (brokerId !== null) await requireKnownBroker(client, brokerId);
   const answer = await (brokerId === null
     ? client.sendToAny(incrementalAlterConfigsApi, body)
     : client.send(brokerId, incrementalAlterConfigsApi, body));
@@ -26,7 +26,7 @@ export async function alterBrokerConfig(
 }
 
 /** Throws ClusterError if the broker is not in the cluster's metadata. */
-export async function findBroker(client: ClusterClient, brokerId: number): Promise<void> {
+export async function requireKnownBroker(client: ClusterClient, brokerId: number): Promise<void> {
   if (!client.nodeIds.includes(brokerId)) await client.refresh([]);
   if (client.nodeIds.includes(brokerId)) return;
   throw new ClusterError('BROKER_NOT_AVAILABLE', `broker ${brokerId} is not running`, 'start it first');

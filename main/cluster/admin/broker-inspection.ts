@@ -13,12 +13,12 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
 import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
-import { alterBrokerConfig, findBroker } from './alter-broker-config.ts';
+import { alterBrokerConfig, requireKnownBroker } from './alter-broker-config.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
-import { allConfigsOf, configView, resourceType } from './config-views.ts';
+import { describeAllConfigsRequest, configView, configResourceType } from './config-views.ts';
 import { pollUntil } from '../client/poll-until.ts';
-import { loggersOf, setLogLevel } from './logger-levels.ts';
+import { fetchBrokerLoggers, setLogLevel } from './logger-levels.ts';
 
 type BrokerHandlers = Pick<EndpointHandlers, keyof BrokerOutputs>;
 
@@ -50,7 +50,7 @@ export class BrokerInspection {
         return null;
       },
       'broker.logDirs': ({ brokerId }) => this.#logDirs(brokerId),
-      'broker.loggers': ({ brokerId }) => loggersOf(this.#client, brokerId),
+      'broker.loggers': ({ brokerId }) => fetchBrokerLoggers(this.#client, brokerId),
       'broker.setLogLevel': async ({ brokerId, logger, level }) => {
         await setLogLevel(this.#client, brokerId, { logger, level });
         return null;
@@ -61,8 +61,8 @@ export class BrokerInspection {
 
   /** Queries the broker itself, because no other broker knows its static configs. */
   async #configs(brokerId: number): Promise<readonly ConfigView[]> {
-    await findBroker(this.#client, brokerId);
-    const question = allConfigsOf(resourceType.broker, String(brokerId));
+    await requireKnownBroker(this.#client, brokerId);
+    const question = describeAllConfigsRequest(configResourceType.broker, String(brokerId));
     const answer = await this.#client.send(brokerId, describeConfigsApi, question);
     const result = answer.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
@@ -94,7 +94,7 @@ export class BrokerInspection {
   }
 
   async #logDirs(brokerId: number): Promise<readonly LogDirView[]> {
-    await findBroker(this.#client, brokerId);
+    await requireKnownBroker(this.#client, brokerId);
     const answer = await this.#client.send(brokerId, describeLogDirsApi, { topics: null });
     requireOk(answer.errorCode);
     return answer.results.map((result) => {

@@ -12,7 +12,7 @@ import { requireOk } from '../cluster-error.ts';
 
 const timeoutMs = 10_000;
 /** First DeleteTopics version that takes name-or-id entries instead of a list of names. */
-const deleteByIdFrom = 6;
+const firstDeleteByIdVersion = 6;
 const preferred = 0;
 
 export type AdminEndpoint = 'topic.create' | 'topics.delete' | 'partition.electPreferred';
@@ -51,7 +51,9 @@ export class ClusterAdmin {
     const answer = await this.#client.sendToController(
       deleteTopicsApi,
       (version) => ({
-        ...(version < deleteByIdFrom ? { topicNames: [...names] } : { topics: names.map((name) => ({ name })) }),
+        ...(version < firstDeleteByIdVersion
+          ? { topicNames: [...names] }
+          : { topics: names.map((name) => ({ name })) }),
         timeoutMs,
       }),
       timeoutMs,

@@ -5,7 +5,7 @@ import type { DescribeConfigsRequest, DescribeConfigsResponse } from '../../wire
 import type { Writable } from '../../wire/protocol/schema.ts';
 
 /** Kafka's config resource type codes. */
-export const resourceType = { topic: 2, broker: 4, brokerLogger: 8 } as const;
+export const configResourceType = { topic: 2, broker: 4, brokerLogger: 8 } as const;
 
 const sources: readonly ConfigSource[] = ['unknown', 'topic', 'broker', 'cluster', 'static', 'default'];
 const kinds: readonly ConfigKind[] = [
@@ -25,7 +25,10 @@ const kinds: readonly ConfigKind[] = [
 const documentationFrom = 3;
 
 /** Builds a request for all configs of one topic or broker. */
-export function allConfigsOf(type: number, name: string): (version: number) => Writable<DescribeConfigsRequest> {
+export function describeAllConfigsRequest(
+  type: number,
+  name: string,
+): (version: number) => Writable<DescribeConfigsRequest> {
   const resources = [{ resourceType: type, resourceName: name, configurationKeys: null }];
   return (version) => ({
     resources,

@@ -4,7 +4,7 @@
 // The rule is that of `kafka-transactions find-hanging`, with one addition: if a coordinator could not be queried, its
 // transactions may still be running and must not be offered for aborting.
 
-import { isOpenState, type HangingSearch } from '../../contract/endpoints/transactions.ts';
+import { isOpenTransactionState, type HangingTransactionSearchResult } from '../../contract/endpoints/transactions.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeTransactionsApi } from '../../wire/protocol/messages/describe-transactions.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -19,7 +19,10 @@ const unusedTransactionalId = 'an id that no producer has';
  * Finds hanging transactions whose last record is at or before `olderThanWallMs`. Throws ClusterError if no broker
  * responds.
  */
-export async function findHangingTransactions(client: ClusterClient, olderThanWallMs: number): Promise<HangingSearch> {
+export async function findHangingTransactions(
+  client: ClusterClient,
+  olderThanWallMs: number,
+): Promise<HangingTransactionSearchResult> {
   await client.refresh(null);
   const everywhere = client
     .topics()
@@ -45,12 +48,12 @@ export async function findHangingTransactions(client: ClusterClient, olderThanWa
  * `goesOn` is true if the coordinator also has the transaction open. `doubt` explains why an unqueried coordinator
  * might have it, and is null if that is ruled out.
  */
-type Verdict = { readonly goesOn: boolean; readonly doubt: string | null };
+type CoordinatorCheck = { readonly goesOn: boolean; readonly doubt: string | null };
 
 async function askCoordinators(
   client: ClusterClient,
   open: readonly ActiveProducer[],
-): Promise<(producer: ActiveProducer) => Verdict> {
+): Promise<(producer: ActiveProducer) => CoordinatorCheck> {
   const ids = [...new Set(open.map(({ producerId }) => producerId))];
   const { listed, silentBrokers } = await listTransactions(client, ids);
   const { transactions } = await describeListedTransactions(client, listed);
@@ -60,7 +63,8 @@ async function askCoordinators(
     const own = transactions.filter((each) => each.producerId === producerId);
     const goesOn = own.some(
       ({ state, partitions }) =>
-        isOpenState(state) && partitions.some((one) => one.topic === topic && one.partitions.includes(partition)),
+        isOpenTransactionState(state) &&
+        partitions.some((one) => one.topic === topic && one.partitions.includes(partition)),
     );
     if (own.length > 0) return { goesOn, doubt: null };
     const coordinator = listed.find((each) => each.producerId === producerId)?.coordinator;
@@ -89,7 +93,7 @@ async function unqueriedCoordinatorReason(
   return isRefused ? 'this user may not describe every transactional id' : null;
 }
 
-function countEach(reasons: Iterable<string>): HangingSearch['unseen'] {
+function countEach(reasons: Iterable<string>): HangingTransactionSearchResult['unseen'] {
   const counts = new Map<string, number>();
   for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
   return [...counts].map(([reason, partitions]) => ({ reason, partitions }));

@@ -8,15 +8,15 @@ import { describeConfigsApi } from '../../wire/protocol/messages/describe-config
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
-import { findBroker } from './alter-broker-config.ts';
-import { allConfigsOf, resourceType } from './config-views.ts';
+import { requireKnownBroker } from './alter-broker-config.ts';
+import { describeAllConfigsRequest, configResourceType } from './config-views.ts';
 
 const operation = { set: 0, delete: 1 } as const;
 
 /** Returns the broker's loggers sorted by name. Throws ClusterError. */
-export async function loggersOf(client: ClusterClient, brokerId: number): Promise<readonly LoggerView[]> {
-  await findBroker(client, brokerId);
-  const question = allConfigsOf(resourceType.brokerLogger, String(brokerId));
+export async function fetchBrokerLoggers(client: ClusterClient, brokerId: number): Promise<readonly LoggerView[]> {
+  await requireKnownBroker(client, brokerId);
+  const question = describeAllConfigsRequest(configResourceType.brokerLogger, String(brokerId));
   const answer = await client.send(brokerId, describeConfigsApi, question);
   const result = answer.results[0];
   requireOk(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, result?.errorMessage ?? null);
@@ -31,9 +31,9 @@ export async function setLogLevel(
   brokerId: number,
   { logger, level }: { readonly logger: string; readonly level: LogLevel | null },
 ): Promise<void> {
-  await findBroker(client, brokerId);
+  await requireKnownBroker(client, brokerId);
   const configs = [{ name: logger, value: level, configOperation: level === null ? operation.delete : operation.set }];
-  const resources = [{ resourceType: resourceType.brokerLogger, resourceName: String(brokerId), configs }];
+  const resources = [{ resourceType: configResourceType.brokerLogger, resourceName: String(brokerId), configs }];
   const answer = await client.send(brokerId, incrementalAlterConfigsApi, { resources, validateOnly: false });
   const result = answer.responses[0];
   requireOk(result?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, result?.errorMessage ?? null);

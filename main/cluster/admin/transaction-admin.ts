@@ -2,7 +2,7 @@
 // error messages are passed through unchanged.
 
 import {
-  isOpenState,
+  isOpenTransactionState,
   transactionsMax,
   type HangingTransaction,
   type TransactionList,
@@ -56,7 +56,10 @@ export class TransactionAdmin {
     await this.#client.refresh([]);
     const { listed, silentBrokers } = await listTransactions(this.#client, []);
     const chosen = listed
-      .toSorted((a, b) => Number(isOpenState(b.transactionState)) - Number(isOpenState(a.transactionState)))
+      .toSorted(
+        (a, b) =>
+          Number(isOpenTransactionState(b.transactionState)) - Number(isOpenTransactionState(a.transactionState)),
+      )
       .slice(0, transactionsMax);
     const described = await describeListedTransactions(this.#client, chosen);
     return {

@@ -15,7 +15,7 @@ import { sendToLeaders, withLeader, type TopicPartition } from './partition-lead
 export type ActiveProducer = TopicPartition &
   DescribeProducersResponse['topics'][number]['partitions'][number]['activeProducers'][number];
 
-export type SeenProducers = {
+export type DescribeProducersResult = {
   readonly producers: readonly ActiveProducer[];
   /** Why a partition could not be described, keyed by `topic-partition`. */
   readonly problems: ReadonlyMap<string, string>;
@@ -25,7 +25,7 @@ export type SeenProducers = {
 export async function describeProducers(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
-): Promise<SeenProducers> {
+): Promise<DescribeProducersResult> {
   const problems = new Map<string, string>();
   const led = withLeader(client, partitions);
   const hasLeader = new Set(led);

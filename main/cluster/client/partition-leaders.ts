@@ -7,7 +7,7 @@ import { ClusterError } from '../cluster-error.ts';
 
 export type TopicPartition = { readonly topic: string; readonly partition: number };
 /** Partitions of a topic that one broker leads. */
-export type LedTopic = { readonly name: string; readonly partitions: readonly number[] };
+export type LeaderTopicPartitions = { readonly name: string; readonly partitions: readonly number[] };
 export type ListedOffset = TopicPartition & {
   readonly errorCode: number;
   /** −1 if no record is at or after the requested timestamp. */
@@ -41,7 +41,7 @@ export function withLeader(client: ClusterClient, partitions: readonly TopicPart
 export async function sendToLeaders<Answer>(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
-  ask: (leader: number, led: readonly LedTopic[]) => Promise<Answer>,
+  ask: (leader: number, led: readonly LeaderTopicPartitions[]) => Promise<Answer>,
 ): Promise<readonly Answer[]> {
   const byLeader = groupBy(partitions, ({ topic, partition }) => client.leaderOf(topic, partition));
   const leaderless = byLeader.get(-1)?.[0];
@@ -68,7 +68,7 @@ export async function listOffsets(
 export async function listLeaderOffsets(
   client: ClusterClient,
   leader: number,
-  led: readonly LedTopic[],
+  led: readonly LeaderTopicPartitions[],
   { timestamp, isolationLevel = 0 }: OffsetsAt,
 ): Promise<readonly ListedOffset[]> {
   const asked = led.map(({ name, partitions }) => ({
@@ -86,7 +86,7 @@ export async function listLeaderOffsets(
   );
 }
 
-function byTopic(partitions: readonly TopicPartition[]): readonly LedTopic[] {
+function byTopic(partitions: readonly TopicPartition[]): readonly LeaderTopicPartitions[] {
   return [...groupBy(partitions, ({ topic }) => topic)].map(([name, own]) => ({
     name,
     partitions: own.map(({ partition }) => partition),

@@ -9,7 +9,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import { addressText } from './connection-settings.ts';
-import type { Cause } from './causes.ts';
+import type { FailureExplanation } from './causes.ts';
 
 type Broker = MetadataResponse['brokers'][number];
 
@@ -17,7 +17,7 @@ export type AddressChecker = {
   /** Resolves a host name. Throws a {@link Cause} on failure. */
   resolve(host: string): Promise<readonly string[]>;
   /** Connects as a client would, including the TLS handshake. Returns null on success. */
-  tryConnect(where: NodeEndpoint): Promise<Cause | null>;
+  tryConnect(where: NodeEndpoint): Promise<FailureExplanation | null>;
 };
 
 export type AdvertisedAddressResult = {
@@ -60,11 +60,11 @@ export async function checkAdvertisedAddresses(
   );
 }
 
-async function failureOf({ host, port }: Broker, reach: AddressChecker): Promise<Cause | null> {
+async function failureOf({ host, port }: Broker, reach: AddressChecker): Promise<FailureExplanation | null> {
   try {
     await reach.resolve(host);
   } catch (error) {
-    return error as Cause;
+    return error as FailureExplanation;
   }
   return reach.tryConnect({ host, port });
 }

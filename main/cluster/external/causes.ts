@@ -7,9 +7,9 @@ import { NetworkError } from '../../runtime/runtime.ts';
 import { addressText } from './connection-settings.ts';
 import type { PeerCertificate } from './tls-handshake.ts';
 
-export type Cause = { readonly message: string; readonly advice: string };
+export type FailureExplanation = { readonly message: string; readonly advice: string };
 
-export function dnsFailure(host: string, code: string): Cause {
+export function dnsFailure(host: string, code: string): FailureExplanation {
   if (code === 'ENOTFOUND') {
     return {
       message: `DNS has no entry for ${host}`,
@@ -19,7 +19,7 @@ export function dnsFailure(host: string, code: string): Cause {
   return { message: `${host} could not be resolved: ${code}`, advice: 'check the network and the name servers' };
 }
 
-export function tcpFailure(where: NodeEndpoint, error: unknown): Cause {
+export function tcpFailure(where: NodeEndpoint, error: unknown): FailureExplanation {
   const address = addressText(where);
   const code = error instanceof NetworkError ? error.code : null;
   if (code === 'refused') {
@@ -37,7 +37,7 @@ export function tcpFailure(where: NodeEndpoint, error: unknown): Cause {
   return { message: errorMessage(error), advice: 'check the route from this machine' };
 }
 
-export function tlsFailure(where: NodeEndpoint, error: unknown): Cause {
+export function tlsFailure(where: NodeEndpoint, error: unknown): FailureExplanation {
   const text = errorMessage(error);
   if (
     /wrong version number|(packet|encrypted) length too long|closed the connection|disconnected before|ECONNRESET/i.test(
@@ -53,12 +53,16 @@ export function tlsFailure(where: NodeEndpoint, error: unknown): Cause {
   return { message: text, advice: 'compare the TLS versions, ciphers and certificates of both sides' };
 }
 
-const certificateWanted: Cause = {
+const certificateWanted: FailureExplanation = {
   message: 'the broker requires a client certificate that it trusts',
   advice: 'give a certificate with its key, signed by an authority that the broker trusts (ssl.client.auth=required)',
 };
 
-export function certificateRefused(host: string, problem: string, certificate: PeerCertificate | null): Cause {
+export function certificateFailure(
+  host: string,
+  problem: string,
+  certificate: PeerCertificate | null,
+): FailureExplanation {
   const whose = certificate === null ? 'the certificate' : `the certificate of ${certificate.subject || 'the broker'}`;
   switch (problem) {
     case 'CERT_HAS_EXPIRED':
@@ -82,7 +86,7 @@ export function certificateRefused(host: string, problem: string, certificate: P
 }
 
 /** `isTls` is true if the server speaks TLS although the client connected without it. */
-export function apiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: boolean): Cause {
+export function apiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: boolean): FailureExplanation {
   if (isTls) {
     return {
       message: `${addressText(where)} requires TLS`,
@@ -107,7 +111,7 @@ export function apiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: b
   return { message: `${addressText(where)} does not speak Kafka: ${text}`, advice: 'check the port' };
 }
 
-export function loginFailure(error: unknown, mechanism: string): Cause {
+export function loginFailure(error: unknown, mechanism: string): FailureExplanation {
   if (!(error instanceof LoginError)) {
     return {
       message: `the connection broke during the login: ${errorMessage(error)}`,
@@ -139,7 +143,7 @@ export function loginFailure(error: unknown, mechanism: string): Cause {
 }
 
 /** `mechanisms` lists the listener's SASL mechanisms, or is null if it requires no login. */
-export function metadataFailure(error: unknown, mechanisms: readonly string[] | null): Cause {
+export function metadataFailure(error: unknown, mechanisms: readonly string[] | null): FailureExplanation {
   if (mechanisms !== null) {
     return {
       message: 'the broker requires a login',

@@ -6,7 +6,7 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { pause } from '../../runtime/pause.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { resourceType } from '../admin/config-views.ts';
+import { configResourceType } from '../admin/config-views.ts';
 import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
@@ -193,7 +193,7 @@ test('min.insync.replicas is fetched once a topic is under-replicated', async ()
   const { cluster, watch } = await watched(4);
   const minimaOf = () => new Set(watch.view.view().partitions.map(({ inSyncMin }) => inSyncMin));
   const set = { name: 'min.insync.replicas', configOperation: 0, value: '3' };
-  const resources = [{ resourceType: resourceType.topic, resourceName: 'orders', configs: [set] }];
+  const resources = [{ resourceType: configResourceType.topic, resourceName: 'orders', configs: [set] }];
   await cluster.ask(1, incrementalAlterConfigsApi, { resources, validateOnly: false });
   await cluster.world.runFor(5000);
   expect(minimaOf()).toEqual(new Set([undefined]));

@@ -4,17 +4,17 @@
 import { errorMessage } from '../../core/error-message.ts';
 import { usesTls, type ExternalSettings } from '../../contract/connection-views.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
-import type { ClusterView, SecuredView } from '../../contract/views.ts';
+import type { ClusterView, SecuredListenerView } from '../../contract/views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { pollUntil } from '../client/poll-until.ts';
 import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { BrokerHealthCheck } from './broker-health-check.ts';
-import { changesBetween } from './observed-changes.ts';
-import { reportsOf, type MessagesIn } from './observed-reports.ts';
-import type { Observation, SeenBroker } from './observation.ts';
-import { Observer } from './observer.ts';
+import { eventsBetweenPolls } from './observed-changes.ts';
+import { buildBrokerReports, type MessagesInByBroker } from './observed-reports.ts';
+import type { ClusterObservation, ObservedBroker } from './observation.ts';
+import { ClusterObserver } from './observer.ts';
 
 export type ClusterWatchOptions = {
   readonly client: ClusterClient;
@@ -44,9 +44,9 @@ const retryMsMax = 60_000;
 export class ClusterWatch {
   readonly view: ClusterViewState;
   readonly #options: ClusterWatchOptions;
-  readonly #observer: Observer;
-  readonly #messagesIn: MessagesIn = new Map();
-  #last: Observation | null = null;
+  readonly #observer: ClusterObserver;
+  readonly #messagesIn: MessagesInByBroker = new Map();
+  #last: ClusterObservation | null = null;
   #timer: Timer | null = null;
   #isPolling = false;
   #isStopped = false;
@@ -73,7 +73,7 @@ export class ClusterWatch {
 
   constructor(options: ClusterWatchOptions) {
     this.#options = options;
-    this.#observer = new Observer(options.client, options.controllerClient ?? options.client);
+    this.#observer = new ClusterObserver(options.client, options.controllerClient ?? options.client);
     this.#pulse = new BrokerHealthCheck({
       clock: options.clock,
       ask: (id, timeoutMs) => this.#askBroker(id, timeoutMs),
@@ -228,7 +228,7 @@ export class ClusterWatch {
     if (this.view.facts.problem !== problem || this.view.facts.state !== state) this.view.setFacts({ state, problem });
   }
 
-  #take(seen: Observation): void {
+  #take(seen: ClusterObservation): void {
     const { clock } = this.#options;
     const [monotonicMs, wallMs] = [clock.monotonicMs(), clock.wallMs()];
     const before = this.#last;
@@ -240,20 +240,20 @@ export class ClusterWatch {
     this.#publishFacts(seen);
     this.#publishProblem();
     this.#publishBrokers(seen);
-    for (const [id, report] of reportsOf(before, seen, this.#messagesIn, monotonicMs)) {
+    for (const [id, report] of buildBrokerReports(before, seen, this.#messagesIn, monotonicMs)) {
       this.view.applyTelemetry(id, report, wallMs);
     }
     this.view.setQuorum(seen.quorum);
     if (before === null) return;
     this.view.addEvents(
-      changesBetween(before, seen).map((entry) => {
+      eventsBetweenPolls(before, seen).map((entry) => {
         const sequence = ++this.#events;
         return { id: `observer:${sequence}`, source: 'observer', sequence, wallMs, monotonicMs, cause: null, entry };
       }),
     );
   }
 
-  #publishFacts({ clusterId, gaps, isControllerSilent }: Observation): void {
+  #publishFacts({ clusterId, gaps, isControllerSilent }: ClusterObservation): void {
     const { external } = this.view.facts;
     if (external === null) return;
     const told = [...gaps].map(([what, reason]) => ({ what, reason }));
@@ -263,7 +263,7 @@ export class ClusterWatch {
     this.view.setFacts({ clusterId, external: changed });
   }
 
-  #publishBrokers({ brokers, topics }: Observation): void {
+  #publishBrokers({ brokers, topics }: ClusterObservation): void {
     const assigned = new Set(
       [...topics.values()].flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas)),
     );
@@ -274,7 +274,7 @@ export class ClusterWatch {
       if (this.#published.get(id) === told) continue;
       this.#published.set(id, told);
       const known = now ?? this.view.brokerFacts(id) ?? { host: '', port: 0, rack: null };
-      const { host, port, rack }: Pick<SeenBroker, 'host' | 'port' | 'rack'> = known;
+      const { host, port, rack }: Pick<ObservedBroker, 'host' | 'port' | 'rack'> = known;
       const lastSeenWallMs = isSilent ? this.#pulse.lastAnswerWallMs(id) : null;
       this.view.setProcess(
         { id, host, port, rack, controllerPort: null, metricsPort: null, logDir: null, lastSeenWallMs },
@@ -290,7 +290,7 @@ export class ClusterWatch {
 }
 
 /** Describes the connection's security for the client code snippets that the screens offer. */
-function securedView(settings: ExternalSettings): SecuredView | null {
+function securedView(settings: ExternalSettings): SecuredListenerView | null {
   const { bootstrap, protocol, mechanism, user, token, awsRegion, certificate } = settings;
   if (protocol === 'PLAINTEXT') return null;
   const clientAuth = certificate === null ? 'none' : 'required';

@@ -7,9 +7,9 @@ import {
   type SecurityProtocol,
 } from '../../contract/connection-views.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { certificatesOf, privateKeyOf } from './given-certificates.ts';
+import { certificatesToPem, privateKeyToPem } from './given-certificates.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
-import { credentialsOf, type CredentialSources } from './login/login-credentials.ts';
+import { resolveSaslCredentials, type CredentialSources } from './login/login-credentials.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
 
@@ -32,15 +32,15 @@ export type ConnectionSettings = {
 /**
  * Combines the user's settings and secrets into a client configuration. Throws ClusterError if something is missing.
  */
-export function connectionOf(
+export function resolveConnectionSettings(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
   places: CredentialSources = thisMachine(),
 ): ConnectionSettings {
   const { protocol, authority, certificate } = settings;
   const bootstrap = parseBootstrap(settings.bootstrap);
-  const tls = usesTls(protocol) ? clientTls({ authority, certificate, privateKey: secrets.privateKey }) : null;
-  const credentials = credentialsOf(
+  const tls = usesTls(protocol) ? normalizeClientTls({ authority, certificate, privateKey: secrets.privateKey }) : null;
+  const credentials = resolveSaslCredentials(
     settings,
     secrets,
     { host: bootstrap[0]?.host ?? '', trusted: tls?.trusted ?? null },
@@ -56,7 +56,7 @@ type GivenTls = {
 };
 
 /** Normalizes user-supplied certificates and keys to PEM. Throws ClusterError if one is unusable. */
-export function clientTls({ authority, certificate, privateKey }: GivenTls): ClientTls {
+export function normalizeClientTls({ authority, certificate, privateKey }: GivenTls): ClientTls {
   if ((certificate === null) !== (privateKey === null)) {
     throw new ClusterError(
       'HALF_A_CERTIFICATE',
@@ -65,9 +65,9 @@ export function clientTls({ authority, certificate, privateKey }: GivenTls): Cli
     );
   }
   return {
-    trusted: authority === null ? null : certificatesOf(authority, 'the authority'),
-    certificateChain: certificate === null ? null : certificatesOf(certificate, 'the certificate'),
-    privateKey: privateKey === null ? null : privateKeyOf(privateKey, 'the private key'),
+    trusted: authority === null ? null : certificatesToPem(authority, 'the authority'),
+    certificateChain: certificate === null ? null : certificatesToPem(certificate, 'the certificate'),
+    privateKey: privateKey === null ? null : privateKeyToPem(privateKey, 'the private key'),
   };
 }
 

@@ -21,14 +21,14 @@ import type { Api } from '../../wire/protocol/schema.ts';
 import { NetworkError, type ConnectOptions, type Network, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { type AdvertisedAddressResult, checkAdvertisedAddresses } from './advertised.ts';
 import {
-  certificateRefused,
+  certificateFailure,
   tcpFailure,
   metadataFailure,
   tlsFailure,
   apiVersionsFailure,
   loginFailure,
   dnsFailure,
-  type Cause,
+  type FailureExplanation,
 } from './causes.ts';
 import { addressText, type ConnectionSettings } from './connection-settings.ts';
 import { encryptedNetwork, tlsHandshake, speaksTls } from './tls-handshake.ts';
@@ -45,7 +45,7 @@ const thisMachine: HostLookups = {
   speaksTls,
 };
 
-export type TestOptions = {
+export type ConnectionTestOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly settings: ConnectionSettings;
   /** Timeout of each network operation. */
@@ -72,7 +72,7 @@ class StageFailed extends Error {
 }
 
 /** Cluster and network failures are returned in the report, not thrown. */
-export async function testConnection(options: TestOptions): Promise<ConnectionReport> {
+export async function testConnection(options: ConnectionTestOptions): Promise<ConnectionReport> {
   const test = new ConnectionTest(options);
   let brokers: ConnectionReport['brokers'] = [];
   let clusterId: string | null = null;
@@ -93,12 +93,12 @@ export async function testConnection(options: TestOptions): Promise<ConnectionRe
 
 class ConnectionTest {
   readonly steps: ConnectionStep[] = [];
-  readonly #options: TestOptions;
+  readonly #options: ConnectionTestOptions;
   readonly #timeoutMs: number;
   readonly #network: Network;
   readonly #surroundings: HostLookups;
 
-  constructor(options: TestOptions) {
+  constructor(options: ConnectionTestOptions) {
     this.#options = options;
     this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
     this.#surroundings = options.surroundings ?? thisMachine;
@@ -197,7 +197,7 @@ class ConnectionTest {
     hands.socket.on('error', () => undefined);
     hands.socket.destroy();
     const { problem, certificate, version } = hands;
-    if (problem !== null) return fail(certificateRefused(where.host, problem, certificate));
+    if (problem !== null) return fail(certificateFailure(where.host, problem, certificate));
     if (certificate === null) return { value: null, message: version };
     const days = Math.floor((certificate.endsMs - this.#options.runtime.clock.wallMs()) / dayMs);
     const until = new Date(certificate.endsMs).toISOString().slice(0, 10);
@@ -251,7 +251,7 @@ class ConnectionTest {
     }
   }
 
-  async #tryConnect(where: NodeEndpoint): Promise<Cause | null> {
+  async #tryConnect(where: NodeEndpoint): Promise<FailureExplanation | null> {
     try {
       await this.#tcp(where);
       if (this.#options.settings.tls !== null) await this.#tls(where);
@@ -302,16 +302,16 @@ class ConnectionTest {
 
 type Found<T> = { readonly value: T; readonly message: string };
 
-class CauseFound extends Error implements Cause {
+class CauseFound extends Error implements FailureExplanation {
   override readonly name = 'CauseFound';
   readonly advice: string;
-  constructor({ message, advice }: Cause) {
+  constructor({ message, advice }: FailureExplanation) {
     super(message);
     this.advice = advice;
   }
 }
 
-function fail(cause: Cause): never {
+function fail(cause: FailureExplanation): never {
   throw new CauseFound(cause);
 }
 

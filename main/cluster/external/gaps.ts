@@ -4,7 +4,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 
-export class Gaps extends Map<string, string> {
+export class MissingPollData extends Map<string, string> {
   /** True if a request got no response, in which case the poll's duration does not reflect the cluster's size. */
   hasWaited = false;
 

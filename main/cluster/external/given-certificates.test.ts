@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { textOfFile } from '../../serde/file-text.ts';
 import { createAuthority } from '../security/certificates.ts';
-import { certificatesOf, privateKeyOf } from './given-certificates.ts';
+import { certificatesToPem, privateKeyToPem } from './given-certificates.ts';
 
 const fixture = (name: string): Uint8Array => readFileSync(new URL(`fixtures/${name}`, import.meta.url));
 const subject = (pem: string): string => new X509Certificate(pem).subject;
@@ -11,31 +11,31 @@ const subject = (pem: string): string => new X509Certificate(pem).subject;
 test.each(['ca.der', 'ca-indented.pem', 'ca-oneline.pem', 'ca-escaped.pem'])(
   'a certificate is read from %s',
   (name) => {
-    const pem = certificatesOf(fixture(name), name);
+    const pem = certificatesToPem(fixture(name), name);
     expect(subject(pem)).toBe('CN=Highwater authority');
     // The result is the same for pasted text, and for the Base64 form used in Kubernetes secrets.
-    if (!name.endsWith('.der')) expect(certificatesOf(textOfFile(fixture(name)), 'it')).toBe(pem);
-    expect(certificatesOf(Buffer.from(pem).toString('base64'), 'it')).toBe(pem);
+    if (!name.endsWith('.der')) expect(certificatesToPem(textOfFile(fixture(name)), 'it')).toBe(pem);
+    expect(certificatesToPem(Buffer.from(pem).toString('base64'), 'it')).toBe(pem);
   },
 );
 
 test('a chain keeps its order, and a key is read from PEM or DER', async () => {
   const made = await createAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
-  const other = certificatesOf(fixture('ca.der'), 'it');
-  const chain = certificatesOf(`Bag Attributes\n  x: 1\n${made.certificate}\n${other}`, 'it');
+  const other = certificatesToPem(fixture('ca.der'), 'it');
+  const chain = certificatesToPem(`Bag Attributes\n  x: 1\n${made.certificate}\n${other}`, 'it');
   expect(chain.match(/-----BEGIN/g)).toHaveLength(2);
   expect(subject(chain)).toBe('CN=a');
-  const key = privateKeyOf(made.privateKey, 'it');
+  const key = privateKeyToPem(made.privateKey, 'it');
   const der = Buffer.from(key.replaceAll(/-----.*-----|\s/g, ''), 'base64');
-  expect(privateKeyOf(der, 'key.der')).toBe(key);
-  expect(() => certificatesOf(key, 'ca.pem')).toThrow('no certificate can be read in ca.pem');
+  expect(privateKeyToPem(der, 'key.der')).toBe(key);
+  expect(() => certificatesToPem(key, 'ca.pem')).toThrow('no certificate can be read in ca.pem');
 });
 
 test('input without a valid certificate or key is rejected', () => {
-  const pem = certificatesOf(fixture('ca.der'), 'it');
+  const pem = certificatesToPem(fixture('ca.der'), 'it');
   const cut = pem.replace(/(.{64}\n){2}/, '');
   for (const text of ['', 'hello', '-----BEGIN CERTIFICATE-----', cut]) {
-    expect(() => certificatesOf(text, 'the authority')).toThrow('no certificate can be read in the authority');
+    expect(() => certificatesToPem(text, 'the authority')).toThrow('no certificate can be read in the authority');
   }
-  expect(() => privateKeyOf(pem, 'key.pem')).toThrow('no private key can be read in key.pem');
+  expect(() => privateKeyToPem(pem, 'key.pem')).toThrow('no private key can be read in key.pem');
 });

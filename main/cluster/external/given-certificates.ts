@@ -8,11 +8,12 @@ import { ClusterError } from '../cluster-error.ts';
 const certificate = /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[\s\S]*?-----END [A-Z0-9 ]+-----\n/g;
 
 /** Pasted text, or the bytes of a file. */
-type Given = string | Uint8Array;
-const pemOf = (given: Given): string | null => (typeof given === 'string' ? pemOfText(given) : pemOfFile(given));
+type CertificateInput = string | Uint8Array;
+const pemOf = (given: CertificateInput): string | null =>
+  typeof given === 'string' ? pemOfText(given) : pemOfFile(given);
 
 /** Returns the certificates as PEM, or throws ClusterError. `what` names the field or file in the error message. */
-export function certificatesOf(given: Given, what: string): string {
+export function certificatesToPem(given: CertificateInput, what: string): string {
   const pem = pemOf(given) ?? '';
   const found = pem.match(certificate) ?? [];
   for (const each of found) {
@@ -27,7 +28,7 @@ export function certificatesOf(given: Given, what: string): string {
 }
 
 /** Returns the private key as PEM, or throws ClusterError. */
-export function privateKeyOf(given: Given, what: string): string {
+export function privateKeyToPem(given: CertificateInput, what: string): string {
   const pem = pemOf(given);
   try {
     if (pem !== null) return (void createPrivateKey(pem), pem);

@@ -3,26 +3,26 @@
 
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
-import { resourceType } from '../admin/config-views.ts';
+import { configResourceType } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import type { Gaps } from './gaps.ts';
-import type { Observation } from './observation.ts';
+import type { MissingPollData } from './gaps.ts';
+import type { ClusterObservation } from './observation.ts';
 
 const setting = 'min.insync.replicas';
 /** Limits the request size when a broker fails in a cluster with thousands of topics. */
 const topicsMax = 500;
 
 /** The result omits topics that are fully replicated or whose config could not be read. */
-export async function inSyncMinima(
+export async function fetchMinInSyncReplicas(
   client: Pick<ClusterClient, 'sendToAny'>,
-  topics: Observation['topics'],
-  gaps: Gaps,
+  topics: ClusterObservation['topics'],
+  gaps: MissingPollData,
 ): Promise<ReadonlyMap<string, number>> {
   const short = [...topics.values()].filter(({ partitions }) =>
     partitions.some(({ inSyncReplicas, replicas }) => inSyncReplicas.length < replicas.length),
   );
   const resources = short.slice(0, topicsMax).map(({ topic: resourceName }) => {
-    return { resourceType: resourceType.topic, resourceName, configurationKeys: [setting] };
+    return { resourceType: configResourceType.topic, resourceName, configurationKeys: [setting] };
   });
   const minima = new Map<string, number>();
   if (resources.length === 0) return minima;

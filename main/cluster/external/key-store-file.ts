@@ -3,11 +3,11 @@
 
 import { createPrivateKey } from 'node:crypto';
 import { pemOfFile } from '../../serde/client-config/pem.ts';
-import { openKeyStore, pemOf, trustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
+import { openKeyStore, encodePem, trustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError } from '../../wire/net/tls/key-stores/stored.ts';
 import { ClusterError } from '../cluster-error.ts';
 
-export type OpenedStore = {
+export type KeyStorePem = {
   /** Each field is null if the store does not contain that part. */
   readonly trusted: string | null;
   readonly chain: string | null;
@@ -17,18 +17,18 @@ export type OpenedStore = {
 export type StorePasswords = { readonly password: string | null; readonly keyPassword: string | null };
 
 /** `key` is a separate key file, for a PEM file that does not include the key. Throws ClusterError. */
-export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwords: StorePasswords): OpenedStore {
+export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwords: StorePasswords): KeyStorePem {
   const pem = pemOfFile(bytes);
   if (pem !== null) return openPem(pem + (key === null ? '' : (pemOfFile(key) ?? '')), passwords);
   const { password, keyPassword } = passwords;
   try {
     const store = openKeyStore(bytes, password);
     const [own] = store.keys;
-    const trusted = trustedCertificates(store).map((each) => pemOf('CERTIFICATE', each));
+    const trusted = trustedCertificates(store).map((each) => encodePem('CERTIFICATE', each));
     return {
       trusted: trusted.join('') || null,
-      chain: own?.chain.map((each) => pemOf('CERTIFICATE', each)).join('') || null,
-      privateKey: own === undefined ? null : pemOf('PRIVATE KEY', own.privateKey(keyPassword ?? password ?? '')),
+      chain: own?.chain.map((each) => encodePem('CERTIFICATE', each)).join('') || null,
+      privateKey: own === undefined ? null : encodePem('PRIVATE KEY', own.privateKey(keyPassword ?? password ?? '')),
     };
   } catch (error) {
     if (!(error instanceof KeyStoreError)) throw error;
@@ -37,7 +37,7 @@ export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwor
   }
 }
 
-function openPem(pem: string, { password, keyPassword }: StorePasswords): OpenedStore {
+function openPem(pem: string, { password, keyPassword }: StorePasswords): KeyStorePem {
   const blocks = pem.match(/-----BEGIN [A-Z0-9 ]+-----[\s\S]*?-----END [A-Z0-9 ]+-----\n/g) ?? [];
   const isKey = (each: string): boolean => /^-----BEGIN [A-Z0-9 ]*PRIVATE KEY-----/.test(each);
   const certificates = blocks.filter((each) => !isKey(each)).join('') || null;

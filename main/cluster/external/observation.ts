@@ -2,10 +2,10 @@
 
 import type { QuorumView } from '../../contract/views.ts';
 import type { TopicReport } from '../../broker/contract.ts';
-import type { SeenGroup } from '../view/cluster-report.ts';
-import type { Gaps } from './gaps.ts';
+import type { ObservedGroup } from '../view/cluster-report.ts';
+import type { MissingPollData } from './gaps.ts';
 
-export type SeenBroker = {
+export type ObservedBroker = {
   readonly id: number;
   readonly host: string;
   readonly port: number;
@@ -15,24 +15,24 @@ export type SeenBroker = {
 };
 
 /** The log start offset and the high watermark. */
-export type PartitionEnds = { readonly start: number | null; readonly end: number };
+export type PartitionOffsetRange = { readonly start: number | null; readonly end: number };
 
-export type Observation = {
+export type ClusterObservation = {
   readonly clusterId: string;
-  readonly brokers: ReadonlyMap<number, SeenBroker>;
+  readonly brokers: ReadonlyMap<number, ObservedBroker>;
   readonly topics: ReadonlyMap<string, TopicReport>;
   /** Topics that this user may no longer describe. They are not in `topics`. */
   readonly hiddenTopics: ReadonlySet<string>;
   /** Keyed by `topic-partition`. Partitions whose leader did not report offsets are omitted. */
-  readonly ends: ReadonlyMap<string, PartitionEnds>;
+  readonly ends: ReadonlyMap<string, PartitionOffsetRange>;
   /** `min.insync.replicas` of each under-replicated topic whose config could be read. */
   readonly inSyncMinima: ReadonlyMap<string, number>;
   /** Size on disk in bytes, by broker and `topic-partition`. */
   readonly sizes: ReadonlyMap<number, ReadonlyMap<string, number>>;
-  readonly groups: ReadonlyMap<string, { readonly coordinator: number; readonly report: SeenGroup }>;
+  readonly groups: ReadonlyMap<string, { readonly coordinator: number; readonly report: ObservedGroup }>;
   readonly quorum: QuorumView;
   /** True if brokers respond but none can reach a controller. */
   readonly isControllerSilent: boolean;
   /** The data that could not be fetched, with reasons. */
-  readonly gaps: Gaps;
+  readonly gaps: MissingPollData;
 };

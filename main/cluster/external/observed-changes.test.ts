@@ -1,10 +1,10 @@
 // Checks the journal events and view reports derived from two consecutive polls.
 
 import { expect, test } from 'vitest';
-import { changesBetween } from './observed-changes.ts';
-import { reportsOf } from './observed-reports.ts';
-import { Gaps } from './gaps.ts';
-import type { Observation } from './observation.ts';
+import { eventsBetweenPolls } from './observed-changes.ts';
+import { buildBrokerReports } from './observed-reports.ts';
+import { MissingPollData } from './gaps.ts';
+import type { ClusterObservation } from './observation.ts';
 
 type Seen = {
   alive?: readonly number[];
@@ -22,7 +22,7 @@ function look({
   end = 10,
   topicId = 'a',
   members = [],
-}: Seen = {}): Observation {
+}: Seen = {}): ClusterObservation {
   const partition = {
     partition: 0,
     leader,
@@ -50,29 +50,29 @@ function look({
     quorum: { leaderId: 3000, epoch: 7, highWatermark: 99, nodes: [] },
     isControllerSilent: false,
     hiddenTopics: new Set(),
-    gaps: new Gaps(),
+    gaps: new MissingPollData(),
   };
 }
 
 test('a broker leaving and returning produces fencing, leader and ISR events', () => {
   const after = look({ alive: [2, 3], leader: 2, inSyncReplicas: [2, 3] });
-  expect(changesBetween(look(), after)).toMatchObject([
+  expect(eventsBetweenPolls(look(), after)).toMatchObject([
     { kind: 'broker.fenced', brokerId: 1 },
     { kind: 'partition.leaderElected', topic: 'orders', partition: 0, leader: 2, previousLeader: 1 },
     { kind: 'partition.isrShrunk', changed: [1], inSyncReplicas: [2, 3] },
   ]);
-  expect(changesBetween(after, look({ leader: 2 }))).toMatchObject([
+  expect(eventsBetweenPolls(after, look({ leader: 2 }))).toMatchObject([
     { kind: 'broker.unfenced', brokerId: 1 },
     { kind: 'partition.isrExpanded', changed: [1] },
   ]);
 });
 
 test('writing records produces no events', () => {
-  expect(changesBetween(look(), look({ end: 500 }))).toEqual([]);
+  expect(eventsBetweenPolls(look(), look({ end: 500 }))).toEqual([]);
 });
 
 test('a topic recreated between two polls produces a deletion and a creation', () => {
-  expect(changesBetween(look(), look({ topicId: 'b' })).map(({ kind }) => kind)).toEqual([
+  expect(eventsBetweenPolls(look(), look({ topicId: 'b' })).map(({ kind }) => kind)).toEqual([
     'topic.deleted',
     'topic.created',
   ]);
@@ -80,16 +80,16 @@ test('a topic recreated between two polls produces a deletion and a creation', (
 
 test('a temporarily hidden topic is reported as neither deleted nor created', () => {
   const hidden = { ...look(), topics: new Map(), hiddenTopics: new Set(['orders']) };
-  expect(changesBetween(look(), hidden)).toEqual([]);
-  expect(changesBetween(hidden, look())).toEqual([]);
+  expect(eventsBetweenPolls(look(), hidden)).toEqual([]);
+  expect(eventsBetweenPolls(hidden, look())).toEqual([]);
 });
 
 test('members joining and leaving produce events', () => {
-  expect(changesBetween(look({ members: ['m-1'] }), look({ members: ['m-2'] }))).toMatchObject([
+  expect(eventsBetweenPolls(look({ members: ['m-1'] }), look({ members: ['m-2'] }))).toMatchObject([
     { kind: 'group.memberRemoved', memberId: 'm-1' },
     { kind: 'group.memberJoined', memberId: 'm-2', clientId: 'app' },
   ]);
-  expect(changesBetween(look({ members: ['m-1'] }), look()).at(-1)).toMatchObject({
+  expect(eventsBetweenPolls(look({ members: ['m-1'] }), look()).at(-1)).toMatchObject({
     kind: 'group.empty',
     groupId: 'billing',
   });
@@ -97,14 +97,14 @@ test('members joining and leaving produce events', () => {
 
 test('the first reports contain every replica, and later ones only the changed leader', () => {
   const counted = new Map<number, number>();
-  const first = reportsOf(null, look(), counted, 1000);
+  const first = buildBrokerReports(null, look(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([
     [1, 1],
     [2, 1],
     [3, 1],
   ]);
   expect(first.get(2)?.replicas[0]).toMatchObject({ role: 'follower', logEndOffset: null, sizeBytes: null });
-  const second = reportsOf(look(), look({ end: 25 }), counted, 2000);
+  const second = buildBrokerReports(look(), look({ end: 25 }), counted, 2000);
   expect(
     [...second].map(([id, { replicas, topics, counters }]) => [
       id,

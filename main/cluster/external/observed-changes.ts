@@ -2,13 +2,13 @@
 // undetected. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
-import type { SeenGroup } from '../view/cluster-report.ts';
+import type { ObservedGroup } from '../view/cluster-report.ts';
 import type { JournalEntry } from '../../core/journal.ts';
-import type { Observation } from './observation.ts';
+import type { ClusterObservation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];
 
-export function changesBetween(before: Observation, after: Observation): readonly JournalEntry[] {
+export function eventsBetweenPolls(before: ClusterObservation, after: ClusterObservation): readonly JournalEntry[] {
   return [
     ...quorumChanges(before, after),
     ...brokerChanges(before, after),
@@ -17,7 +17,10 @@ export function changesBetween(before: Observation, after: Observation): readonl
   ];
 }
 
-function* quorumChanges({ quorum: before }: Observation, { quorum: after }: Observation): Iterable<JournalEntry> {
+function* quorumChanges(
+  { quorum: before }: ClusterObservation,
+  { quorum: after }: ClusterObservation,
+): Iterable<JournalEntry> {
   const { leaderId: leader, epoch } = after;
   if (
     leader !== null &&
@@ -29,7 +32,10 @@ function* quorumChanges({ quorum: before }: Observation, { quorum: after }: Obse
   }
 }
 
-function* brokerChanges({ brokers: before }: Observation, { brokers: after }: Observation): Iterable<JournalEntry> {
+function* brokerChanges(
+  { brokers: before }: ClusterObservation,
+  { brokers: after }: ClusterObservation,
+): Iterable<JournalEntry> {
   for (const [brokerId, { fenced }] of before) {
     const now = after.get(brokerId);
     if (fenced || now?.fenced === false) continue;
@@ -40,7 +46,7 @@ function* brokerChanges({ brokers: before }: Observation, { brokers: after }: Ob
   }
 }
 
-function* topicChanges(earlier: Observation, later: Observation): Iterable<JournalEntry> {
+function* topicChanges(earlier: ClusterObservation, later: ClusterObservation): Iterable<JournalEntry> {
   const [before, after] = [earlier.topics, later.topics];
   for (const [topic, { topicId }] of before) {
     if (after.get(topic)?.topicId !== topicId && !later.hiddenTopics.has(topic)) yield { kind: 'topic.deleted', topic };
@@ -75,14 +81,17 @@ function* partitionChanges(topic: string, before: Partition, after: Partition): 
   if (joined.length > 0) yield { kind: 'partition.isrExpanded', changed: joined, ...place };
 }
 
-function* groupChanges({ groups: before }: Observation, { groups: after }: Observation): Iterable<JournalEntry> {
+function* groupChanges(
+  { groups: before }: ClusterObservation,
+  { groups: after }: ClusterObservation,
+): Iterable<JournalEntry> {
   for (const [groupId, { report }] of after) {
     const known = before.get(groupId)?.report;
     if (known !== undefined) yield* memberChanges(groupId, known, report);
   }
 }
 
-function* memberChanges(groupId: string, before: SeenGroup, after: SeenGroup): Iterable<JournalEntry> {
+function* memberChanges(groupId: string, before: ObservedGroup, after: ObservedGroup): Iterable<JournalEntry> {
   const [had, has] = [before, after].map(({ members }) => new Set(members.map(({ memberId }) => memberId)));
   for (const { memberId } of before.members) {
     if (has?.has(memberId) === false) {

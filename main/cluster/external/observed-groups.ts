@@ -2,21 +2,21 @@
 
 import type { GroupDetail } from '../../contract/group-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import type { SeenGroup } from '../view/cluster-report.ts';
+import type { ObservedGroup } from '../view/cluster-report.ts';
 import {
-  committedOf,
+  extractCommittedOffsets,
   offsetFetchRequest,
   firstMultiGroupVersion,
   type GroupOffsets,
 } from '../groups/committed-offsets.ts';
-import { classicMember } from '../groups/group-description.ts';
-import { describeNewerGroups, newerTypes } from '../groups/newer-groups.ts';
+import { classicMemberDetail } from '../groups/group-description.ts';
+import { describeNonClassicGroups, nonClassicGroupTypes } from '../groups/newer-groups.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.ts';
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
-import type { Gaps } from './gaps.ts';
-import type { Observation } from './observation.ts';
+import type { MissingPollData } from './gaps.ts';
+import type { ClusterObservation } from './observation.ts';
 
 /** Groups beyond this limit are not polled, and the view reports that. */
 const groupsMax = 1000;
@@ -31,10 +31,10 @@ const orphanPollsMax = 15;
 
 /** Keeps the last known groups of unresponsive coordinators, so that they do not disappear when a broker goes down. */
 export class GroupObserver {
-  #last: Observation['groups'] = new Map();
+  #last: ClusterObservation['groups'] = new Map();
   readonly #orphanLooks = new Map<string, number>();
 
-  async poll(client: ClusterClient, gaps: Gaps): Promise<Observation['groups']> {
+  async poll(client: ClusterClient, gaps: MissingPollData): Promise<ClusterObservation['groups']> {
     const { groups, answered, loading } = await observeGroups(client, gaps);
     for (const [groupId, group] of this.#last) {
       const looks = (this.#orphanLooks.get(groupId) ?? 0) + 1;
@@ -52,7 +52,7 @@ export class GroupObserver {
   }
 }
 
-type SeenGroups = Map<string, { coordinator: number; report: SeenGroup }>;
+type SeenGroups = Map<string, { coordinator: number; report: ObservedGroup }>;
 type Seen = {
   readonly groups: SeenGroups;
   /** Coordinators that listed their groups. */
@@ -61,7 +61,7 @@ type Seen = {
   readonly loading: ReadonlySet<string>;
 };
 
-async function observeGroups(client: ClusterClient, gaps: Gaps): Promise<Seen> {
+async function observeGroups(client: ClusterClient, gaps: MissingPollData): Promise<Seen> {
   const nameOf = new Map(client.topics().map(({ topicId, name }) => [topicId, name]));
   const groups: SeenGroups = new Map();
   const answered = new Set<number>();
@@ -111,14 +111,14 @@ async function describe(client: ClusterClient, coordinator: number, groups: read
   if (classic.length > 0) {
     const answer = await client.send(coordinator, describeGroupsApi, { groups: classic });
     for (const { groupId, errorCode, groupState: state, protocolType, members: each } of answer.groups) {
-      const members = each.map((member) => classicMember(member, protocolType));
+      const members = each.map((member) => classicMemberDetail(member, protocolType));
       described.set(groupId, { errorCode, detail: { protocolType, state, members } });
     }
   }
-  for (const type of newerTypes) {
+  for (const type of nonClassicGroupTypes) {
     const groupIds = idsOf(type);
     if (groupIds.length === 0) continue;
-    for (const each of await describeNewerGroups(client, coordinator, type, groupIds)) {
+    for (const each of await describeNonClassicGroups(client, coordinator, type, groupIds)) {
       described.set(each.detail.groupId, each);
     }
   }
@@ -154,11 +154,12 @@ function report(
   answer: { readonly errorCode: number; readonly detail: Described } | null,
   offsets: GroupOffsets | null,
   nameOf: ReadonlyMap<string, string>,
-  gaps: Gaps,
-): SeenGroup | null {
+  gaps: MissingPollData,
+): ObservedGroup | null {
   if (answer !== null && isTransient(answer.errorCode)) return null;
   const described = answer?.errorCode === ErrorCode.NONE ? answer.detail : null;
-  const committed = offsets === null ? null : committedOf(offsets, (topicId) => nameOf.get(topicId) ?? null);
+  const committed =
+    offsets === null ? null : extractCommittedOffsets(offsets, (topicId) => nameOf.get(topicId) ?? null);
   if (committed !== null && committed.errorCode !== ErrorCode.NONE) {
     if (isTransient(committed.errorCode)) return null;
     gaps.set(`offsets of group ${groupId}`, errorName(committed.errorCode));

@@ -8,7 +8,7 @@ import { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { alterReassignments } from '../topics/reassignments.ts';
 import { topicView } from '../view/topic-view.ts';
-import { Observer } from './observer.ts';
+import { ClusterObserver } from './observer.ts';
 
 /** Creates a partition on brokers 1 and 2. Broker 4 is down, so a reassignment to it stays in progress. */
 async function observed() {
@@ -21,7 +21,7 @@ async function observed() {
   await cluster.world.runFor(5000);
   const runtime = cluster.world.runtimeFor(200);
   const client = new ClusterClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'watch' });
-  const observer = new Observer(client, client);
+  const observer = new ClusterObserver(client, client);
   const settle = <Result>(work: Promise<Result>) => cluster.world.settle(work, 30_000);
   return {
     cluster,

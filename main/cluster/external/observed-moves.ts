@@ -6,15 +6,15 @@ import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listReassignments } from '../topics/reassignments.ts';
-import type { Gaps } from './gaps.ts';
-import type { Observation } from './observation.ts';
+import type { MissingPollData } from './gaps.ts';
+import type { ClusterObservation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];
 type Move = NonNullable<Partition['move']> & Pick<Partition, 'replicas'>;
 /** Keyed by `topic-partition`. */
 type Moves = ReadonlyMap<string, Move>;
 
-export class MoveObserver {
+export class ReassignmentObserver {
   readonly #client: ClusterClient;
   /** The reassignments that the controller last reported. */
   #last: Moves = new Map();
@@ -28,7 +28,7 @@ export class MoveObserver {
   }
 
   /** Lists the reassignments in progress, or returns null if the request fails. */
-  async poll(gaps: Gaps): Promise<Moves | null> {
+  async poll(gaps: MissingPollData): Promise<Moves | null> {
     try {
       const topics = await listReassignments(this.#client, null);
       return new Map(
@@ -49,7 +49,7 @@ export class MoveObserver {
    * Attaches reassignments to the topics' partitions. `reported` is the list fetched from the controller in the same
    * poll.
    */
-  join(topics: Observation['topics'], reported: Moves | null): Observation['topics'] {
+  join(topics: ClusterObservation['topics'], reported: Moves | null): ClusterObservation['topics'] {
     const earlier = this.#last;
     this.#last = reported ?? earlier;
     if (earlier.size === 0 && this.#last.size === 0) return topics;

@@ -2,23 +2,23 @@
 // the previous poll. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
-import type { ClusterReport, SeenReplica } from '../view/cluster-report.ts';
+import type { ClusterReport, ObservedReplica } from '../view/cluster-report.ts';
 import { partitionName } from '../../core/ids.ts';
-import type { Observation } from './observation.ts';
+import type { ClusterObservation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];
 
 /** Records received by each broker since the first poll, measured as the growth of the partitions that it leads. */
-export type MessagesIn = Map<number, number>;
+export type MessagesInByBroker = Map<number, number>;
 
 /** Builds one report per broker, and adds the new records to `messagesIn`. */
-export function reportsOf(
-  before: Observation | null,
-  after: Observation,
-  messagesIn: MessagesIn,
+export function buildBrokerReports(
+  before: ClusterObservation | null,
+  after: ClusterObservation,
+  messagesIn: MessagesInByBroker,
   monotonicMs: number,
 ): ReadonlyMap<number, ClusterReport> {
-  const replicas = new Map<number, SeenReplica[]>();
+  const replicas = new Map<number, ObservedReplica[]>();
   const removed = new Map<number, string[]>();
   const [leading, telling] = [new Set<number>(), new Set<number>()];
   for (const topic of after.topics.values()) {
@@ -68,7 +68,12 @@ export function reportsOf(
   );
 }
 
-function count(messagesIn: MessagesIn, leader: number, before: number | undefined, after: number | undefined): void {
+function count(
+  messagesIn: MessagesInByBroker,
+  leader: number,
+  before: number | undefined,
+  after: number | undefined,
+): void {
   if (before === undefined || after === undefined) return;
   messagesIn.set(leader, (messagesIn.get(leader) ?? 0) + Math.max(0, after - before));
 }
@@ -88,8 +93,8 @@ type Compared = {
 };
 
 function isSame(
-  before: Observation | null,
-  after: Observation,
+  before: ClusterObservation | null,
+  after: ClusterObservation,
   { topic, name, was, is }: Compared,
   brokerId: number,
 ): boolean {
@@ -103,12 +108,12 @@ function isSame(
 
 /** Followers get null offsets, because Kafka does not report them to clients. */
 function replicaOf(
-  { ends, inSyncMinima, sizes }: Observation,
+  { ends, inSyncMinima, sizes }: ClusterObservation,
   { topic, topicId }: TopicReport,
   { partition, leader, leaderEpoch, replicas, inSyncReplicas }: Partition,
   brokerId: number,
   name: string,
-): SeenReplica {
+): ObservedReplica {
   const isLeader = leader === brokerId;
   const known = isLeader ? ends.get(name) : undefined;
   const inSyncMin = isLeader ? inSyncMinima.get(topic) : undefined;
@@ -127,14 +132,14 @@ function replicaOf(
   };
 }
 
-function changedTopics(before: Observation | null, after: Observation): readonly TopicReport[] {
+function changedTopics(before: ClusterObservation | null, after: ClusterObservation): readonly TopicReport[] {
   return [...after.topics.values()].filter((topic) => {
     const known = before?.topics.get(topic.topic);
     return known === undefined || JSON.stringify(known) !== JSON.stringify(topic);
   });
 }
 
-function changedGroups(before: Observation | null, after: Observation, coordinator: number) {
+function changedGroups(before: ClusterObservation | null, after: ClusterObservation, coordinator: number) {
   return [...after.groups.values()].flatMap((group) => {
     if (group.coordinator !== coordinator) return [];
     const known = before?.groups.get(group.report.groupId);

@@ -18,12 +18,12 @@ import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list-partition-reassignments.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
-import { Gaps } from './gaps.ts';
+import { MissingPollData } from './gaps.ts';
 import { HiddenTopics } from './hidden-topics.ts';
-import { inSyncMinima } from './in-sync-minima.ts';
+import { fetchMinInSyncReplicas } from './in-sync-minima.ts';
 import { GroupObserver } from './observed-groups.ts';
-import { MoveObserver } from './observed-moves.ts';
-import type { Observation, PartitionEnds, SeenBroker } from './observation.ts';
+import { ReassignmentObserver } from './observed-moves.ts';
+import type { ClusterObservation, PartitionOffsetRange, ObservedBroker } from './observation.ts';
 
 const latest = -1;
 const sizesOnDisk = 'sizes on disk';
@@ -37,15 +37,15 @@ const timeoutMs = 30_000;
 /** Kafka does not report the partition epoch to clients. */
 const unknownEpoch = -1;
 
-export class Observer {
+export class ClusterObserver {
   readonly #client: ClusterClient;
   readonly #controllerClient: ClusterClient;
   readonly #groups = new GroupObserver();
   readonly #hidden: HiddenTopics;
-  readonly #moves: MoveObserver;
+  readonly #moves: ReassignmentObserver;
   #rounds = 0;
   #topics: ReadonlySet<string> = new Set();
-  #sizes: Observation['sizes'] = new Map();
+  #sizes: ClusterObservation['sizes'] = new Map();
   #sizesGap: string | null = null;
   /** True if an otherwise responsive broker failed to report its sizes, so that the next poll retries. */
   #areSizesMissing = false;
@@ -57,7 +57,7 @@ export class Observer {
     this.#client = client;
     this.#controllerClient = controllerClient;
     this.#hidden = new HiddenTopics(client);
-    this.#moves = new MoveObserver(controllerClient);
+    this.#moves = new ReassignmentObserver(controllerClient);
   }
 
   /** Makes the next poll also fetch the slowly changing data. */
@@ -66,9 +66,9 @@ export class Observer {
   }
 
   /** Polls the cluster once. Throws ClusterError if no broker responds or the login fails. */
-  async poll(): Promise<Observation> {
+  async poll(): Promise<ClusterObservation> {
     const metadata = await this.#client.metadata(timeoutMs);
-    const gaps = new Gaps();
+    const gaps = new MissingPollData();
     const topics = new Map(metadata.topics.flatMap((topic) => topicReport(topic)));
     const hasNewTopic = [...topics.keys()].some((name) => !this.#topics.has(name));
     this.#topics = new Set(topics.keys());
@@ -78,7 +78,7 @@ export class Observer {
     const [brokers, ends, minima, groups, { isControllerSilent, ...view }, moves, hiddenTopics] = await Promise.all([
       this.#brokers(metadata),
       this.#ends(topics, isSlowRound, gaps),
-      inSyncMinima(this.#client, topics, gaps),
+      fetchMinInSyncReplicas(this.#client, topics, gaps),
       this.#groups.poll(this.#client, gaps),
       quorum,
       // Reassignments also come from the controller, so skip them if the quorum request already timed out.
@@ -112,7 +112,7 @@ export class Observer {
     return this.#lastEnds.get(endKey(topicId, partition)) ?? null;
   }
 
-  #rememberEnds(topics: Observation['topics'], ends: Observation['ends']): void {
+  #rememberEnds(topics: ClusterObservation['topics'], ends: ClusterObservation['ends']): void {
     const remembered = new Map<string, number>();
     for (const { topic, topicId, partitions } of topics.values()) {
       for (const { partition } of partitions) {
@@ -124,7 +124,7 @@ export class Observer {
   }
 
   /** Metadata lists only live brokers. DescribeCluster adds the fenced ones, if the cluster supports that. */
-  async #brokers(metadata: MetadataResponse): Promise<ReadonlyMap<number, SeenBroker>> {
+  async #brokers(metadata: MetadataResponse): Promise<ReadonlyMap<number, ObservedBroker>> {
     const alive = metadata.brokers.map(({ nodeId, host, port, rack }) => ({
       id: nodeId,
       host,
@@ -132,7 +132,7 @@ export class Observer {
       rack,
       fenced: false,
     }));
-    const seen = new Map<number, SeenBroker>(alive.map((broker) => [broker.id, broker]));
+    const seen = new Map<number, ObservedBroker>(alive.map((broker) => [broker.id, broker]));
     if (!this.#client.serves(describeClusterApi as Api)) return seen;
     const answer = await this.#client
       .sendToAny(describeClusterApi, (version) => (version < fencedFrom ? {} : { includeFencedBrokers: true }))
@@ -143,7 +143,11 @@ export class Observer {
     return seen;
   }
 
-  async #ends(topics: Observation['topics'], isSlowRound: boolean, gaps: Gaps): Promise<Observation['ends']> {
+  async #ends(
+    topics: ClusterObservation['topics'],
+    isSlowRound: boolean,
+    gaps: MissingPollData,
+  ): Promise<ClusterObservation['ends']> {
     const all = [...topics.values()].flatMap(({ topic, partitions }) =>
       partitions.filter(({ leader }) => leader >= 0).map(({ partition, leader }) => ({ topic, partition, leader })),
     );
@@ -153,7 +157,7 @@ export class Observer {
       : all.filter((each) => !this.#starts.has(partitionName(each.topic, each.partition)));
     const starts = await this.#offsets(unknown, earliest, gaps);
     this.#starts = new Map([...(isSlowRound ? [] : this.#starts), ...starts]);
-    return new Map<string, PartitionEnds>(
+    return new Map<string, PartitionOffsetRange>(
       [...ends].map(([name, end]) => [name, { start: this.#starts.get(name) ?? null, end }]),
     );
   }
@@ -162,7 +166,7 @@ export class Observer {
   async #offsets(
     partitions: readonly { readonly topic: string; readonly partition: number; readonly leader: number }[],
     timestamp: number,
-    gaps: Gaps,
+    gaps: MissingPollData,
   ): Promise<ReadonlyMap<string, number>> {
     const offsets = new Map<string, number>();
     const byLeader = groupBy(partitions, ({ leader }) => leader);
@@ -189,7 +193,7 @@ export class Observer {
     return offsets;
   }
 
-  async #fetchSizes(gaps: Gaps): Promise<void> {
+  async #fetchSizes(gaps: MissingPollData): Promise<void> {
     this.#sizesGap = null;
     this.#areSizesMissing = false;
     const sizes = await Promise.all(
@@ -218,7 +222,7 @@ export class Observer {
     this.#sizes = new Map(sizes);
   }
 
-  async #quorum(metadata: MetadataResponse, gaps: Gaps): Promise<SeenQuorum> {
+  async #quorum(metadata: MetadataResponse, gaps: MissingPollData): Promise<SeenQuorum> {
     const nobody = { epoch: 0, highWatermark: null, nodes: [], isControllerSilent: false };
     // Before KRaft, the controller is the broker that Metadata names.
     if (!this.#client.serves(describeQuorumApi as Api)) return { ...nobody, leaderId: named(metadata.controllerId) };
@@ -244,7 +248,7 @@ export class Observer {
 /** Converts Kafka's −1 ("no node") to null. */
 const named = (nodeId: number): number | null => (nodeId < 0 ? null : nodeId);
 
-type SeenQuorum = QuorumView & Pick<Observation, 'isControllerSilent'>;
+type SeenQuorum = QuorumView & Pick<ClusterObservation, 'isControllerSilent'>;
 
 const endKey = (topicId: string, partition: number): string => `${topicId} ${partition}`;
 

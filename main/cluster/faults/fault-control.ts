@@ -9,7 +9,7 @@ import type { EventId, JournalEntry } from '../../core/journal.ts';
 import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ActiveFaults } from './active-faults.ts';
-import { heldMessageTree, subjectOfHeld, type HeldReport } from './held-message.ts';
+import { heldMessageTree, heldMessageSubject, type HeldMessageReport } from './held-message.ts';
 
 export type FaultControlOptions = {
   readonly clock: Clock;
@@ -39,7 +39,7 @@ export class FaultControl {
   readonly #waiting = new Set<Waiting>();
   /** Expiry timers of `hold` faults, by fault id. */
   readonly #limits = new Map<string, Timer>();
-  readonly #messages = new Map<string, HeldReport>();
+  readonly #messages = new Map<string, HeldMessageReport>();
   #number = 0;
 
   constructor(options: FaultControlOptions) {
@@ -109,13 +109,13 @@ export class FaultControl {
   }
 
   /** Handles a broker's report that a `hold` fault has caught a message. */
-  held(report: HeldReport): void {
+  held(report: HeldMessageReport): void {
     const { faultId, from, clientId, apiVersion, bytes } = report;
     const fault = this.#active.find(faultId)?.fault;
     // The fault has already ended, and the update sent to the broker then releases the message.
     if (fault?.kind !== 'hold') return;
     const { clock, topicNames } = this.#options;
-    const subject = subjectOfHeld(heldMessageTree(fault, report, topicNames()));
+    const subject = heldMessageSubject(heldMessageTree(fault, report, topicNames()));
     const since = { sinceWallMs: clock.wallMs(), sinceMonotonicMs: clock.monotonicMs() };
     const held: HeldMessage = { ...since, from, clientId, apiVersion, bytes, subject, givenUpAfterMs: null };
     this.#messages.set(faultId, report);

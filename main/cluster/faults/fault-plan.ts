@@ -3,13 +3,13 @@
 import { faultParameterProblem } from '../../core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
 import {
-  clearLink,
+  faultFreeLink,
   isNetworkFault,
   linkCondition,
   type NetworkFault,
   peerIncludes,
 } from '../../core/link-conditions.ts';
-import { nearest } from '../../core/nearest.ts';
+import { closestName } from '../../core/nearest.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { noFaults, type BrokerFaults, type DiskFaults, type LinkFaults } from '../../runtime/faulty/broker-faults.ts';
@@ -33,14 +33,14 @@ export function affectedBrokers(fault: Fault, brokerIds: readonly number[]): num
 
 /** Validates a fault independently of any cluster. Returns the problem, or null if it is valid. */
 export function faultProblem(fault: Fault): string | null {
-  if (fault.kind !== 'hold' || apiNamed(fault.api) !== null) return faultParameterProblem(fault);
+  if (fault.kind !== 'hold' || findApiByName(fault.api) !== null) return faultParameterProblem(fault);
   const names = apis.map(({ name }) => name);
-  const near = nearest(fault.api, names);
+  const near = closestName(fault.api, names);
   return `Kafka has no request ${fault.api}${near === null ? '' : `; did you mean ${near}?`}`;
 }
 
 /** Returns null if Kafka has no API with this name. */
-export function apiNamed(name: string): Api | null {
+export function findApiByName(name: string): Api | null {
   return apis.find((api) => api.name === name) ?? null;
 }
 
@@ -52,7 +52,7 @@ function linksOf(brokerId: number, faults: readonly ActiveFault[], brokerIds: re
       out: linkCondition(faults, brokerId, peer),
       in: linkCondition(faults, peer, brokerId),
     }))
-    .filter((link) => link.out !== clearLink || link.in !== clearLink);
+    .filter((link) => link.out !== faultFreeLink || link.in !== faultFreeLink);
 }
 
 type OwnFault = Exclude<Fault, NetworkFault>;
@@ -66,7 +66,7 @@ type Effect<K extends OwnKind> = (
 /** How each kind of fault changes a broker's own faults. Network faults are handled in link-conditions.ts. */
 const effects: { readonly [K in OwnKind]: Effect<K> } = {
   hold: (faults, { peer, clientId, message, api }, { id }) => {
-    const apiKey = apiNamed(api)?.key;
+    const apiKey = findApiByName(api)?.key;
     return apiKey === undefined
       ? faults
       : { ...faults, holds: [...faults.holds, { holdId: id, peer, clientId, message, apiKey }] };

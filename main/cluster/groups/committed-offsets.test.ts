@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { committedOf } from './committed-offsets.ts';
+import { extractCommittedOffsets } from './committed-offsets.ts';
 
 test('a pending transactional offset commit is reported as an error, not as a missing offset', () => {
   const partition = { committedLeaderEpoch: -1, metadata: '', errorCode: ErrorCode.NONE };
@@ -13,10 +13,10 @@ test('a pending transactional offset commit is reported as an error, not as a mi
     errorCode: ErrorCode.NONE,
     topics: [{ name: 'orders', topicId: '', partitions }],
   };
-  expect(committedOf(group, () => null)).toEqual({
+  expect(extractCommittedOffsets(group, () => null)).toEqual({
     errorCode: ErrorCode.UNSTABLE_OFFSET_COMMIT,
     offsets: [{ topic: 'orders', partition: 0, committedOffset: 7, committedLeaderEpoch: -1, metadata: '' }],
   });
   const stable = { ...group, topics: [{ name: 'orders', topicId: '', partitions: partitions.slice(0, 1) }] };
-  expect(committedOf(stable, () => null).errorCode).toBe(ErrorCode.NONE);
+  expect(extractCommittedOffsets(stable, () => null).errorCode).toBe(ErrorCode.NONE);
 });

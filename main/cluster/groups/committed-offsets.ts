@@ -40,7 +40,7 @@ export type GroupOffsets = OffsetFetchResponse | OffsetFetchResponse['groups'][n
  * Extracts the committed offsets, resolving topic ids and omitting partitions without a commit. `errorCode` also
  * reports partition-level errors, so that a pending transactional commit is not mistaken for no commit.
  */
-export function committedOf(
+export function extractCommittedOffsets(
   group: GroupOffsets,
   nameOf: (topicId: string) => string | null,
 ): { readonly errorCode: number; readonly offsets: readonly CommittedOffset[] } {

@@ -10,7 +10,7 @@ import { deleteGroupsApi } from '../../wire/protocol/messages/delete-groups.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { GroupCoordinator, requireGroupOk, type CommittedOffsets } from './group-coordinator.ts';
+import { GroupCoordinatorClient, requireGroupOk, type CommittedOffsets } from './group-coordinator.ts';
 import { describeGroup } from './group-description.ts';
 import { planOffsetReset, type PartitionOffsets } from './offset-reset.ts';
 import { OffsetUndo, type OffsetChangeStore } from './offset-undo.ts';
@@ -33,13 +33,13 @@ const latest = -1;
 export class GroupAdmin {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #coordinator: GroupCoordinator;
+  readonly #coordinator: GroupCoordinatorClient;
   readonly #undo: OffsetUndo;
 
   constructor(client: ClusterClient, clock: Clock, memory: OffsetChangeStore) {
     this.#client = client;
     this.#clock = clock;
-    this.#coordinator = new GroupCoordinator(client, clock);
+    this.#coordinator = new GroupCoordinatorClient(client, clock);
     this.#undo = new OffsetUndo({
       client,
       clock,

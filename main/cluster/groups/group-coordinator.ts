@@ -12,8 +12,8 @@ import { groupBy } from '../../core/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
 import { topicInResponse } from '../client/topic-in-response.ts';
-import { ClusterError, isDenied, requireOk } from '../cluster-error.ts';
-import { committedOf, offsetFetchRequest, type CommittedOffset } from './committed-offsets.ts';
+import { ClusterError, isAuthorizationError, requireOk } from '../cluster-error.ts';
+import { extractCommittedOffsets, offsetFetchRequest, type CommittedOffset } from './committed-offsets.ts';
 
 const tries = 8;
 const retryMs = 150;
@@ -23,7 +23,7 @@ const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
 /** Keyed by topic and then by partition. */
 export type CommittedOffsets = ReadonlyMap<string, ReadonlyMap<number, CommittedOffset>>;
 
-export class GroupCoordinator {
+export class GroupCoordinatorClient {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
 
@@ -50,7 +50,7 @@ export class GroupCoordinator {
           `the coordinator of ${groupId} is not ready: ${errorName(errorCode)}`,
         );
       } catch (error) {
-        if (error instanceof ClusterError && isDenied(error.code)) throw error;
+        if (error instanceof ClusterError && isAuthorizationError(error.code)) throw error;
         last = error;
       }
       this.#client.forgetCoordinator(groupId);
@@ -70,7 +70,10 @@ export class GroupCoordinator {
     const answer = await this.ask(groupId, offsetFetchApi, question, (each) => each.groups[0] ?? each);
     await this.#client.refresh(null);
     const nameOf = new Map(this.#client.topics().map(({ topicId, name }) => [topicId, name]));
-    const { errorCode, offsets } = committedOf(answer.groups[0] ?? answer, (topicId) => nameOf.get(topicId) ?? null);
+    const { errorCode, offsets } = extractCommittedOffsets(
+      answer.groups[0] ?? answer,
+      (topicId) => nameOf.get(topicId) ?? null,
+    );
     requireGroupOk(errorCode);
     const committed = new Map<string, Map<number, CommittedOffset>>();
     for (const offset of offsets) {

@@ -9,13 +9,13 @@ import {
 } from '../../wire/protocol/messages/embedded-messages.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { requireGroupOk, type GroupCoordinator } from './group-coordinator.ts';
-import { describeNewerGroup } from './newer-groups.ts';
+import { requireGroupOk, type GroupCoordinatorClient } from './group-coordinator.ts';
+import { describeNonClassicGroup } from './newer-groups.ts';
 
 /** Throws ClusterError on failure, including when the group does not exist. */
 export async function describeGroup(
   client: ClusterClient,
-  coordinator: GroupCoordinator,
+  coordinator: GroupCoordinatorClient,
   groupId: string,
 ): Promise<GroupDetail> {
   const body = { groups: [groupId] };
@@ -23,7 +23,7 @@ export async function describeGroup(
   const group = answer.groups[0];
   // DescribeGroups reports groups of the newer protocols as "Dead".
   if (group?.errorCode !== ErrorCode.NONE || group.groupState === 'Dead') {
-    const modern = await describeNewerGroup(client, groupId);
+    const modern = await describeNonClassicGroup(client, groupId);
     if (modern !== null) return modern;
   }
   requireGroupOk(group?.errorCode, group?.errorMessage);
@@ -34,11 +34,11 @@ export async function describeGroup(
     protocolType: group?.protocolType ?? '',
     protocol: group?.protocolData ?? '',
     coordinator: await client.coordinatorOf(groupId),
-    members: (group?.members ?? []).map((member) => classicMember(member, group?.protocolType ?? '')),
+    members: (group?.members ?? []).map((member) => classicMemberDetail(member, group?.protocolType ?? '')),
   };
 }
 
-export function classicMember(
+export function classicMemberDetail(
   member: DescribeGroupsResponse['groups'][number]['members'][number],
   protocolType: string,
 ): GroupMemberDetail {

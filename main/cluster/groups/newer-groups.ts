@@ -11,13 +11,13 @@ import {
 } from '../../wire/protocol/messages/streams-group-describe.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
-export const newerTypes = ['consumer', 'share', 'streams'] as const;
-export type NewerType = (typeof newerTypes)[number];
+export const nonClassicGroupTypes = ['consumer', 'share', 'streams'] as const;
+export type NonClassicGroupType = (typeof nonClassicGroupTypes)[number];
 
 type Described = { readonly errorCode: number; readonly detail: GroupDetail };
 type Describe = (client: ClusterClient, coordinator: number, groupIds: string[]) => Promise<readonly Described[]>;
 
-const describers: Readonly<Record<NewerType, Describe>> = {
+const describers: Readonly<Record<NonClassicGroupType, Describe>> = {
   async consumer(client, coordinator, groupIds) {
     const { groups } = await client.send(coordinator, consumerGroupDescribeApi, { groupIds });
     return groups.map(({ errorCode, groupId, groupState: state, assignorName: protocol, members: each }) => {
@@ -46,20 +46,20 @@ const describers: Readonly<Record<NewerType, Describe>> = {
 };
 
 /** Describes groups of one type on their coordinator. Throws if the coordinator does not respond. */
-export function describeNewerGroups(
+export function describeNonClassicGroups(
   client: ClusterClient,
   coordinator: number,
-  type: NewerType,
+  type: NonClassicGroupType,
   groupIds: readonly string[],
 ): Promise<readonly Described[]> {
   return describers[type](client, coordinator, [...groupIds]);
 }
 
 /** Returns null if the group exists under none of these protocols, or the cluster does not support them. */
-export async function describeNewerGroup(client: ClusterClient, groupId: string): Promise<GroupDetail | null> {
+export async function describeNonClassicGroup(client: ClusterClient, groupId: string): Promise<GroupDetail | null> {
   const coordinator = await client.coordinatorOf(groupId);
-  for (const type of newerTypes) {
-    const [found] = await describeNewerGroups(client, coordinator, type, [groupId]).catch(() => []);
+  for (const type of nonClassicGroupTypes) {
+    const [found] = await describeNonClassicGroups(client, coordinator, type, [groupId]).catch(() => []);
     if (found?.errorCode === ErrorCode.NONE) return found.detail;
   }
   return null;

@@ -36,7 +36,7 @@ const changesMax = 100;
 const offsetsMax = 20_000;
 
 /** Appends a change and drops the oldest ones beyond the limits. The newest change is kept whatever its size. */
-export function withChange(changes: readonly OffsetChange[], change: OffsetChange): readonly OffsetChange[] {
+export function appendOffsetChange(changes: readonly OffsetChange[], change: OffsetChange): readonly OffsetChange[] {
   const kept = [change];
   let offsets = change.offsets.length;
   for (const each of changes.toReversed()) {

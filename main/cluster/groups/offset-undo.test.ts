@@ -7,13 +7,13 @@ import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer
 import { ClusterClient } from '../client/cluster-client.ts';
 import type { CommittedOffset } from './committed-offsets.ts';
 import { GroupAdmin } from './group-admin.ts';
-import { GroupCoordinator } from './group-coordinator.ts';
+import { GroupCoordinatorClient } from './group-coordinator.ts';
 import type { OffsetChange } from './offset-changes.ts';
 
 const groupId = 'billing';
 let cluster: SimulatedCluster;
 let client: ClusterClient;
-let coordinator: GroupCoordinator;
+let coordinator: GroupCoordinatorClient;
 let stored: readonly OffsetChange[];
 let isDiskFull = false;
 let admin: ReturnType<GroupAdmin['handlers']>;
@@ -24,7 +24,7 @@ function open(): void {
   const runtime = cluster.world.runtimeFor(101);
   const bootstrap = cluster.ids.map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   client = new ClusterClient({ runtime, bootstrap, clientId: 'admin' });
-  coordinator = new GroupCoordinator(client, runtime.clock);
+  coordinator = new GroupCoordinatorClient(client, runtime.clock);
   const write = (changes: readonly OffsetChange[]): void => {
     if (isDiskFull) throw new DiskError('no-space', 'offsets.json', 'no space left');
     stored = changes;

@@ -8,8 +8,8 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
 import { ClusterError } from '../cluster-error.ts';
-import type { CommittedOffsets, GroupCoordinator } from './group-coordinator.ts';
-import { planUndo, withChange, type ChangedOffset, type OffsetChange } from './offset-changes.ts';
+import type { CommittedOffsets, GroupCoordinatorClient } from './group-coordinator.ts';
+import { planUndo, appendOffsetChange, type ChangedOffset, type OffsetChange } from './offset-changes.ts';
 
 /** Persists the changes across restarts. */
 export type OffsetChangeStore = {
@@ -20,7 +20,7 @@ export type OffsetChangeStore = {
 type OffsetUndoOptions = {
   readonly client: ClusterClient;
   readonly clock: Clock;
-  readonly coordinator: GroupCoordinator;
+  readonly coordinator: GroupCoordinatorClient;
   readonly memory: OffsetChangeStore;
   membersOf(groupId: string): Promise<number>;
 };
@@ -61,7 +61,7 @@ export class OffsetUndo {
     const number = Math.max((changes.at(-1)?.number ?? 0) + 1, clock.wallMs());
     const { clusterId } = client;
     if (offsets.length > 0) {
-      this.#write(withChange(changes, { number, clusterId, groupId, wallMs: clock.wallMs(), kind, offsets }));
+      this.#write(appendOffsetChange(changes, { number, clusterId, groupId, wallMs: clock.wallMs(), kind, offsets }));
     }
     return number;
   }

@@ -107,7 +107,7 @@ export function recordFields(
     if (length < 0) return;
     if (at + length > bytes.length) throw new RangeError(`${name} extends past the end of the batch`);
     at += length;
-    add(name, from, preview(bytes.subarray(from, at)), `${length} bytes`);
+    add(name, from, previewBytesAsText(bytes.subarray(from, at)), `${length} bytes`);
   };
   let from = at;
   const length = varint();
@@ -158,7 +158,7 @@ function readVarint(bytes: Buffer, start: number): { readonly value: bigint; rea
 }
 
 /** Formats bytes as text if they are printable, otherwise as hex. A truncated preview ends with the total size. */
-export function preview(bytes: Buffer): string {
+export function previewBytesAsText(bytes: Buffer): string {
   const cut = bytes.subarray(0, textShownMax);
   const text = cut.toString('utf8');
   const more = bytes.length > cut.length ? `… (${bytes.length} bytes)` : '';

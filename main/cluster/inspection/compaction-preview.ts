@@ -5,7 +5,7 @@ import type { SegmentOutputs } from '../../contract/endpoints/segments.ts';
 import { type RecordBatch, batchesIn } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
-import { preview } from './batch-fields.ts';
+import { previewBytesAsText } from './batch-fields.ts';
 import type { AbortedTransaction, PartitionFiles } from './partition-files.ts';
 
 /** At most this many bytes are scanned. For a longer log the counts are marked as partial. */
@@ -135,7 +135,7 @@ function fateOf(
   const facts = {
     offset: cursor.offset,
     timestamp: cursor.timestamp,
-    key: key === null ? null : preview(key),
+    key: key === null ? null : previewBytesAsText(key),
     valueBytes: cursor.valueLength < 0 ? null : cursor.valueLength,
     deleteHorizonMs: batch.hasDeleteHorizon ? batch.deleteHorizonMs : null,
   };

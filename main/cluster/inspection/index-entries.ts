@@ -49,7 +49,7 @@ export function readTimeIndex(
 }
 
 /** Finds the last entry at or before an offset, as a broker does. The index is -1 if there is none. */
-export function lookUp(
+export function findIndexEntry(
   disk: Disk,
   path: string,
   baseOffset: number,

@@ -11,7 +11,7 @@ import type { Api, Message } from '../../wire/protocol/schema.ts';
 import { includesVersion, parseVersions } from '../../wire/protocol/versions.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
-import { preview } from './batch-fields.ts';
+import { previewBytesAsText } from './batch-fields.ts';
 import { nameOfCompression } from './segment-batches.ts';
 
 /** Decoding of a message stops after this many fields. */
@@ -80,7 +80,7 @@ class TreeReader {
       const size = this.#reader.unsignedVarint();
       const known = tagged.find(([, field]) => field.tag === tag);
       if (known !== undefined) this.#field(into, known[0], known[1], version, flexible, true);
-      else this.#leaf(into, `tag ${tag}`, () => preview(this.#reader.raw(size)));
+      else this.#leaf(into, `tag ${tag}`, () => previewBytesAsText(this.#reader.raw(size)));
     }
   }
 

@@ -32,7 +32,7 @@ export function readBatches(disk: Disk, path: string, position: number, limit: n
       const size = header.sizeInBytes;
       checkedBytes += size;
       const whole = checkedBytes <= checkedBytesMax ? new RecordBatch(readBytes(file, at, size)) : null;
-      batches.push(viewOf(whole ?? header, at, whole === null ? null : whole.isValid));
+      batches.push(toBatchView(whole ?? header, at, whole === null ? null : whole.isValid));
       at += size;
     }
     return { batches, nextPosition: at < fileBytes ? at : null, problem: null };
@@ -70,7 +70,7 @@ export function readBatch(disk: Disk, path: string, position: number): RecordBat
   });
 }
 
-export function viewOf(batch: RecordBatch, position: number, crcHolds: boolean | null): BatchView {
+export function toBatchView(batch: RecordBatch, position: number, crcHolds: boolean | null): BatchView {
   return {
     position,
     bytes: batch.sizeInBytes,

@@ -13,11 +13,11 @@ import { RecordCursor } from '../../wire/records/record.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { present } from '../../core/assert.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { batchFields, preview, recordFields } from './batch-fields.ts';
+import { batchFields, previewBytesAsText, recordFields } from './batch-fields.ts';
 import { previewCompaction } from './compaction-preview.ts';
-import { lookUp, readOffsetIndex, readTimeIndex } from './index-entries.ts';
+import { findIndexEntry, readOffsetIndex, readTimeIndex } from './index-entries.ts';
 import { PartitionFiles } from './partition-files.ts';
-import { readBatch, readBatches, scanForOffset, viewOf } from './segment-batches.ts';
+import { readBatch, readBatches, scanForOffset, toBatchView } from './segment-batches.ts';
 
 export type ReplicaLocation = { readonly topic: string; readonly partition: number; readonly brokerId: number };
 type SegmentPlace = ReplicaLocation & { readonly baseOffset: number };
@@ -101,7 +101,7 @@ export class SegmentInspector {
       if (baseOffset === undefined) {
         throw new InspectionError('NO_SEGMENT', 'this replica has no segment yet', null);
       }
-      const { index, entry } = lookUp(this.#disk, files.path(baseOffset, 'index'), baseOffset, offset);
+      const { index, entry } = findIndexEntry(this.#disk, files.path(baseOffset, 'index'), baseOffset, offset);
       const found = scanForOffset(this.#disk, files.path(baseOffset, 'log'), entry?.position ?? 0, offset);
       return { baseOffset, entry, entryIndex: index, ...found };
     });
@@ -112,7 +112,7 @@ export class SegmentInspector {
     const size = batch.sizeInBytes;
     const listed = listRecords(batch);
     return {
-      batch: viewOf(batch, place.position, batch.isValid),
+      batch: toBatchView(batch, place.position, batch.isValid),
       bytes: batch.bytes.subarray(0, batchBytesShownMax).toString('base64'),
       fields: batchFields(batch),
       records: batch.isCompressed ? listed.bytes.subarray(0, batchBytesShownMax).toString('base64') : null,
@@ -203,8 +203,8 @@ function listRecords(batch: RecordBatch): {
         timestamp: cursor.timestamp,
         from: cursor.position,
         to: cursor.endPosition,
-        key: key === null ? null : preview(key),
-        value: value === null ? null : preview(value),
+        key: key === null ? null : previewBytesAsText(key),
+        value: value === null ? null : previewBytesAsText(value),
         keyBytes: key?.length ?? null,
         valueBytes: value?.length ?? null,
         headerCount: cursor.headerCount,

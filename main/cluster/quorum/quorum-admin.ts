@@ -54,7 +54,7 @@ export async function describeQuorum(client: ClusterClient): Promise<QuorumDescr
 }
 
 /** Detects a dynamic quorum by its voters' directory ids, which exist only from kraft.version 1. */
-export function isDynamic({ replicas }: QuorumDescription): boolean {
+export function isDynamicQuorum({ replicas }: QuorumDescription): boolean {
   return replicas.some(({ isVoter, directoryId }) => isVoter && directoryId !== null);
 }
 
@@ -93,7 +93,7 @@ export async function removeController(client: ClusterClient, id: number): Promi
 }
 
 /** Upgrades kraft.version from 0 to 1, which allows voter changes. This cannot be undone. Throws ClusterError. */
-export async function makeDynamic(client: ClusterClient): Promise<void> {
+export async function upgradeToDynamicQuorum(client: ClusterClient): Promise<void> {
   const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel: 1, upgradeType }];
   const body = { timeoutMs: changeTimeoutMs, featureUpdates, validateOnly: false };
   ensureDone(await client.sendToAny(updateFeaturesApi, body, changeTimeoutMs));
@@ -103,7 +103,7 @@ async function dynamicQuorum(client: ClusterClient): Promise<QuorumDescription> 
   // Fetch metadata first, because voter changes need the cluster id.
   await client.refresh([]);
   const quorum = await describeQuorum(client);
-  if (isDynamic(quorum)) return quorum;
+  if (isDynamicQuorum(quorum)) return quorum;
   throw new ClusterError(
     'UNSUPPORTED_VERSION',
     'the voters of this cluster are those of its configuration (kraft.version 0)',

@@ -14,13 +14,13 @@ type Totals = {
   throttledMs: number;
 };
 
-export type ClientFacts = Pick<
+export type ClientIdentity = Pick<
   ClientView,
   'key' | 'clientId' | 'software' | 'address' | 'principal' | 'listener' | 'kind'
 >;
 
 type Client = {
-  readonly facts: ClientFacts;
+  readonly facts: ClientIdentity;
   readonly totals: Totals;
   readonly rates: CounterRates;
   readonly open: Map<string, number>;
@@ -56,7 +56,7 @@ export class ClientTraffic {
   }
 
   /** Returns the client of an open connection, or null if the connection is unknown. */
-  clientAt(brokerId: number, connection: string): ClientFacts | null {
+  clientAt(brokerId: number, connection: string): ClientIdentity | null {
     return this.#connections.get(placeOf(brokerId, connection))?.client.facts ?? null;
   }
 

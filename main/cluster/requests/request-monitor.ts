@@ -11,10 +11,10 @@ import { errorName, invalidatesMetadata, isRetriable } from '../../wire/protocol
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ClientTraffic } from './client-traffic.ts';
-import { batchesOf, subjectOf } from './request-subject.ts';
+import { batchFingerprints, summarizeRequestTarget } from './request-subject.ts';
 import { RetryLinks } from './retry-links.ts';
 
-export type Audience = {
+export type RequestSubscriptions = {
   /** Whether client requests and inter-broker requests have subscribers. */
   readonly clients: boolean;
   readonly brokers: boolean;
@@ -22,11 +22,11 @@ export type Audience = {
 
 export type RequestMonitorOptions = {
   readonly clock: Clock;
-  readonly audience: () => Audience;
+  readonly audience: () => RequestSubscriptions;
   /** Makes all brokers report requests for the next `forMs`. 0 stops reporting. */
   readonly watch: (forMs: number, brokers: boolean) => void;
   readonly topicNames: () => ReadonlyMap<string, string>;
-  readonly push: (to: keyof Audience, payload: RequestsPush) => void;
+  readonly push: (to: keyof RequestSubscriptions, payload: RequestsPush) => void;
 };
 
 const pushIntervalMs = 200;
@@ -58,7 +58,7 @@ export class RequestMonitor {
   #kept = 0;
   #lastId = 0;
   #pushes = 0;
-  #audience: Audience = { clients: false, brokers: false };
+  #audience: RequestSubscriptions = { clients: false, brokers: false };
   #timer: Timer | null = null;
 
   constructor(options: RequestMonitorOptions) {
@@ -138,8 +138,8 @@ export class RequestMonitor {
     const { clock } = this.#options;
     const { apiKey, apiVersion, correlationId, request } = report;
     const fields = request === null ? [] : requestTree(api, apiVersion, request, this.#explain).fields;
-    const subject = subjectOf(fields);
-    const batches = apiKey === ApiKey.Produce ? batchesOf(fields) : [];
+    const subject = summarizeRequestTarget(fields);
+    const batches = apiKey === ApiKey.Produce ? batchFingerprints(fields) : [];
     const asked = (batches.length === 0 ? [subject] : batches).map((each) => `${api.name} ${each}`);
     const id = ++this.#lastId;
     const wallMs = clock.wallMs() - (clock.monotonicMs() - report.receivedMs);
@@ -227,7 +227,7 @@ export class RequestMonitor {
     });
   }
 
-  #push(to: keyof Audience, changed: readonly RequestView[], withClients: boolean): void {
+  #push(to: keyof RequestSubscriptions, changed: readonly RequestView[], withClients: boolean): void {
     const isFor = (kind: ClientView['kind']): boolean => (kind === 'broker') === (to === 'brokers');
     const requests = changed.filter(({ kind }) => isFor(kind));
     if (requests.length === 0 && !withClients) return;

@@ -8,7 +8,7 @@ const listsOfPartitions = ['partitions', 'partitionData', 'partitionIndexes'];
 /** Fields that name a request's group or transactional id. The first one present is used. */
 const owners = ['groupId', 'transactionalId', 'key', 'coordinatorKeys', 'groups', 'groupsNames'];
 
-export function subjectOf(fields: readonly MessageField[]): string {
+export function summarizeRequestTarget(fields: readonly MessageField[]): string {
   const topics = fields.find(({ name }) => listsOfTopics.includes(name));
   const parts = topics?.fields.flatMap(partsOf) ?? [];
   const owner = owners.flatMap((name) => ownerOf(fields.find((field) => field.name === name)));
@@ -21,7 +21,7 @@ export function subjectOf(fields: readonly MessageField[]): string {
 }
 
 /** Returns a fingerprint for each batch of a Produce request. A resent batch has the same fingerprint. */
-export function batchesOf(fields: readonly MessageField[]): readonly string[] {
+export function batchFingerprints(fields: readonly MessageField[]): readonly string[] {
   const topics = fields.find(({ name }) => name === 'topicData')?.fields ?? [];
   return topics.flatMap((topic) =>
     (topic.fields.find(({ name }) => name === 'partitionData')?.fields ?? []).flatMap(({ fields: own }) => {

@@ -26,14 +26,14 @@ export type Certificate = {
   readonly privateKey: string;
 };
 
-export type Validity = { readonly startsMs: number; readonly endsMs: number };
+export type ValidityPeriod = { readonly startsMs: number; readonly endsMs: number };
 
 /** ECDSA P-256 is supported by every TLS client, and has fast key generation and cheap handshakes. */
 const keyAlgorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 const serialBytes = 16;
 
 /** Creates a CA that can sign broker and client certificates, but not intermediate CAs. */
-export async function createAuthority(subject: string, validity: Validity): Promise<Certificate> {
+export async function createAuthority(subject: string, validity: ValidityPeriod): Promise<Certificate> {
   const keys = await newKeys();
   const { notBefore, notAfter } = dates(validity);
   const certificate = await X509CertificateGenerator.createSelfSigned({
@@ -52,7 +52,7 @@ export async function createAuthority(subject: string, validity: Validity): Prom
   return pemOf(certificate, keys);
 }
 
-export type CertificateRequest = Validity & {
+export type CertificateRequest = ValidityPeriod & {
   /** An RFC 2253 name, such as `CN=alice,O=Acme`. */
   readonly subject: string;
   /** The broker's host names and IP addresses. Empty for a client certificate. */
@@ -89,10 +89,10 @@ export async function issueCertificate(authority: Certificate, request: Certific
   return pemOf(certificate, keys);
 }
 
-export type CertificateFacts = { readonly endsMs: number; readonly hosts: readonly string[] };
+export type CertificateDetails = { readonly endsMs: number; readonly hosts: readonly string[] };
 
 /** Reads the first certificate in a PEM text. Throws if there is none. */
-export function readCertificate(pem: string): CertificateFacts {
+export function readCertificate(pem: string): CertificateDetails {
   const [found] = PemConverter.decodeWithHeaders(pem).filter(({ type }) => type === PemConverter.CertificateTag);
   if (found === undefined) throw new Error('there is no certificate in it');
   const certificate = new X509Certificate(found.rawData);
@@ -132,6 +132,6 @@ function serialNumber(): string {
 }
 
 /** Certificate dates have a precision of one second. */
-function dates({ startsMs, endsMs }: Validity): { notBefore: Date; notAfter: Date } {
+function dates({ startsMs, endsMs }: ValidityPeriod): { notBefore: Date; notAfter: Date } {
   return { notBefore: new Date(startsMs), notAfter: new Date(endsMs) };
 }

@@ -1,7 +1,7 @@
 // Configures the secured listener (PLAIN or SCRAM, TLS, or both): its protocol and its broker properties. The app keeps
 // using the plaintext listener, and so do the brokers unless inter-node security is enabled.
 
-import type { SecuredView } from '../../contract/views.ts';
+import type { SecuredListenerView } from '../../contract/views.ts';
 
 export type ClientAuth = 'none' | 'requested' | 'required';
 
@@ -26,16 +26,16 @@ const loginModules = 'org.apache.kafka.common.security';
 /** The user that nodes authenticate as when they connect to each other. */
 const nodeUser = 'highwater-node';
 /** The subject of the brokers' certificate. */
-export const brokerSubject = 'CN=highwater-broker';
+export const brokerCertificateSubject = 'CN=highwater-broker';
 
 /** Returns the security protocol, which is also the listener's name. */
-export function securedProtocol({ users, tls }: SecuredAccess): SecuredView['protocol'] {
+export function securedProtocol({ users, tls }: SecuredAccess): SecuredListenerView['protocol'] {
   if (tls === undefined) return 'SASL_PLAINTEXT';
   return users === undefined ? 'SSL' : 'SASL_SSL';
 }
 
 /** Merges requested options into the stored ones. New users are added, and other options persist unless overridden. */
-export function mergedAccess(
+export function mergeSecuredAccess(
   known: SecuredAccess | undefined,
   asked: SecuredAccess | undefined,
 ): SecuredAccess | undefined {
@@ -59,7 +59,7 @@ export type TlsFiles = { readonly brokerFile: string; readonly authorityFile: st
  * Returns default security properties, which --config can override. `configs` are the user's properties, and `others`
  * names further listeners with the same protocol.
  */
-export function securedDefaults(
+export function securedListenerDefaults(
   secured: SecuredAccess | undefined,
   files: TlsFiles,
   configs: Readonly<Record<string, string>>,
@@ -124,7 +124,7 @@ function controllerDefaults({ users }: SecuredAccess, password: string | undefin
 
 /** Returns the default `super.users`: the app, which is anonymous on the plaintext listener, and the nodes. */
 export function defaultSuperUsers(secured: SecuredAccess | undefined): string {
-  const nodes = secured?.users === undefined ? brokerSubject : nodeUser;
+  const nodes = secured?.users === undefined ? brokerCertificateSubject : nodeUser;
   return secured?.betweenNodes === undefined ? 'User:ANONYMOUS' : `User:ANONYMOUS;User:${nodes}`;
 }
 

@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { addClients, conflictingFiles, createCertificates, ensureCertificates, TlsDirectory } from './tls-material.ts';
+import {
+  issueClientCertificates,
+  conflictingFiles,
+  createCertificates,
+  ensureCertificates,
+  TlsDirectory,
+} from './tls-material.ts';
 
 test('a client key is not overwritten by a client whose name differs only in case', async () => {
   const world = new SimulatedWorld({ seed: 1 });
@@ -13,10 +19,10 @@ test('a client key is not overwritten by a client whose name differs only in cas
   await expect(createCertificates({ ...options, clients: ['alice'] })).rejects.toThrow(
     'the certificate of "alice" would overwrite client-Alice.pem',
   );
-  await expect(addClients({ ...options, clients: ['alice'] })).rejects.toThrow('ignores letter case');
+  await expect(issueClientCertificates({ ...options, clients: ['alice'] })).rejects.toThrow('ignores letter case');
   expect(disk.readFile('/tls/client-Alice.pem')).toEqual(own);
   world.disk(1).ignoresCase = false;
-  expect(await addClients({ ...options, clients: ['alice'] })).toEqual(['alice']);
+  expect(await issueClientCertificates({ ...options, clients: ['alice'] })).toEqual(['alice']);
 });
 
 test('a CA whose key was moved away is kept, and signing fails with a clear error', async () => {

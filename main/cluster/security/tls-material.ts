@@ -5,8 +5,8 @@
 import { errorMessage } from '../../core/error-message.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { brokerSubject } from './secured-access.ts';
-import type { Certificate, CertificateFacts, Validity } from './certificates.ts';
+import { brokerCertificateSubject } from './secured-access.ts';
+import type { Certificate, CertificateDetails, ValidityPeriod } from './certificates.ts';
 
 /** The TLS files in `DIR/highwater/tls`, or in the directory given to `highwater certs`. */
 export class TlsDirectory {
@@ -40,7 +40,7 @@ export class TlsDirectory {
 }
 
 /** The client certificate that is always generated. */
-export const defaultClient = 'client';
+export const defaultCertificateClient = 'client';
 export const defaultHosts: readonly string[] = ['localhost', '127.0.0.1', '::1'];
 
 const dayMs = 86_400_000;
@@ -52,7 +52,7 @@ export const renewalDays = 30;
 /** Certificates are backdated because client clocks may be behind. */
 const backdatedMs = 3_600_000;
 
-export type MaterialOptions = {
+export type CertificateSetupOptions = {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly directory: TlsDirectory;
@@ -61,7 +61,7 @@ export type MaterialOptions = {
   readonly clients?: readonly string[];
 };
 
-export type Material = {
+export type CertificateSetupResult = {
   /** `kept` means that all certificates existed and none was about to expire. */
   readonly outcome: 'made' | 'renewed' | 'kept';
   readonly brokerEndsMs: number;
@@ -71,7 +71,7 @@ export type Material = {
  * Creates missing certificates and renews expiring ones. The CA is reused unless it is expiring too, so clients keep
  * trusting it.
  */
-export async function ensureCertificates(options: MaterialOptions): Promise<Material> {
+export async function ensureCertificates(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
   const { disk, clock, directory } = options;
   // Check only for the CA certificate. Users may store its key elsewhere, and it is needed only for signing.
   if (!disk.exists(directory.authorityFile)) return await createCertificates(options);
@@ -83,7 +83,7 @@ export async function ensureCertificates(options: MaterialOptions): Promise<Mate
   const broker = disk.exists(directory.brokerFile)
     ? factsOf(disk, directory.brokerFile, certificates.readCertificate)
     : null;
-  const files = [directory.brokerFile, directory.clientFile(defaultClient)];
+  const files = [directory.brokerFile, directory.clientFile(defaultCertificateClient)];
   const mustRenew = files.some(
     (file) => !disk.exists(file) || factsOf(disk, file, certificates.readCertificate).endsMs < soonMs,
   );
@@ -95,7 +95,7 @@ export async function ensureCertificates(options: MaterialOptions): Promise<Mate
 }
 
 /** Issues certificates from the existing CA for the clients that have none, and returns their names. */
-export async function addClients(options: MaterialOptions): Promise<string[]> {
+export async function issueClientCertificates(options: CertificateSetupOptions): Promise<string[]> {
   const { disk, clock, directory, clients = [] } = options;
   for (const name of clients) rejectCaseCollision(disk, directory, name);
   const missing = clients.filter((name) => !disk.exists(directory.clientFile(name)));
@@ -119,15 +119,19 @@ function authorityOf(disk: Disk, directory: TlsDirectory): Certificate {
 }
 
 /** Returns the existing files that `createCertificates` would overwrite. */
-export function conflictingFiles({ disk, directory, clients = [] }: Omit<MaterialOptions, 'clock'>): readonly string[] {
-  const names = new Set([defaultClient, ...clients]);
+export function conflictingFiles({
+  disk,
+  directory,
+  clients = [],
+}: Omit<CertificateSetupOptions, 'clock'>): readonly string[] {
+  const names = new Set([defaultCertificateClient, ...clients]);
   const { authorityFile, authorityKeyFile, brokerFile } = directory;
   const made = [authorityFile, authorityKeyFile, brokerFile, ...[...names].map((name) => directory.clientFile(name))];
   return made.filter((file) => disk.exists(file));
 }
 
 /** Creates a new CA and all certificates, overwriting existing files. Clients must then trust the new CA. */
-export async function createCertificates(options: MaterialOptions): Promise<Material> {
+export async function createCertificates(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
   const { disk, clock, directory } = options;
   const { createAuthority } = await import('./certificates.ts');
   disk.makeDirectory(directory.path);
@@ -137,22 +141,23 @@ export async function createCertificates(options: MaterialOptions): Promise<Mate
   return { outcome: 'made', brokerEndsMs: await issueAll(options, authority) };
 }
 
-async function issueAll(options: MaterialOptions, authority: Certificate): Promise<number> {
+async function issueAll(options: CertificateSetupOptions, authority: Certificate): Promise<number> {
   const { disk, clock, directory, hosts = [], clients = [] } = options;
   const { issueCertificate } = await import('./certificates.ts');
   const valid = validity(clock, certificateDays);
   const all = [...new Set([...defaultHosts, ...hosts].map((host) => host.toLowerCase()))];
-  const broker = await issueCertificate(authority, { subject: brokerSubject, hosts: all, ...valid });
+  const broker = await issueCertificate(authority, { subject: brokerCertificateSubject, hosts: all, ...valid });
   write(disk, directory.brokerFile, broker.privateKey + broker.certificate + authority.certificate);
-  for (const name of new Set([defaultClient, ...clients])) await issueClient(options, authority, name, valid);
+  for (const name of new Set([defaultCertificateClient, ...clients]))
+    await issueClient(options, authority, name, valid);
   return valid.endsMs;
 }
 
 async function issueClient(
-  { disk, directory }: MaterialOptions,
+  { disk, directory }: CertificateSetupOptions,
   authority: Certificate,
   name: string,
-  valid: Validity,
+  valid: ValidityPeriod,
 ): Promise<void> {
   const { issueCertificate } = await import('./certificates.ts');
   rejectCaseCollision(disk, directory, name);
@@ -175,12 +180,12 @@ function rejectCaseCollision(disk: Disk, directory: TlsDirectory, name: string):
   );
 }
 
-function validity(clock: Clock, days: number): Validity {
+function validity(clock: Clock, days: number): ValidityPeriod {
   const nowMs = clock.wallMs();
   return { startsMs: nowMs - backdatedMs, endsMs: nowMs + days * dayMs };
 }
 
-function factsOf(disk: Disk, file: string, read: (pem: string) => CertificateFacts): CertificateFacts {
+function factsOf(disk: Disk, file: string, read: (pem: string) => CertificateDetails): CertificateDetails {
   try {
     return read(readText(disk, file));
   } catch (error) {

@@ -9,7 +9,13 @@ import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { offsetChangesSchema, type OffsetChange } from '../groups/offset-changes.ts';
-import { readMarker, removeEphemeral, removeMarker, planEphemeralMarker, writeMarker } from './ephemeral-marker.ts';
+import {
+  readMarker,
+  removeEphemeralCluster,
+  removeMarker,
+  planEphemeralMarker,
+  writeMarker,
+} from './ephemeral-marker.ts';
 import { brokerLogs, logDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
 import type { CordonRecord } from './fleet/leaving-cordon.ts';
 import type { ThrottleRecord } from '../topics/move-throttle.ts';
@@ -307,7 +313,7 @@ export class ClusterDirectory {
     this.#disk.remove(this.file('running.json'));
     this.#lock.release();
     this.#lock = null;
-    if (marker !== null) removeEphemeral(this.#disk, this.path, marker);
+    if (marker !== null) removeEphemeralCluster(this.#disk, this.path, marker);
   }
 
   /**

@@ -4,7 +4,7 @@ import { ContractClient } from '../../contract/client.ts';
 import type { Bridge, HostMessage } from '../../contract/contract.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { ClusterError, errorOfRefusal } from '../cluster-error.ts';
+import { ClusterError, refusalToClusterError } from '../cluster-error.ts';
 import { controlProtocol, readLines, writeLine, type Hello, type HelloReply } from './control-protocol.ts';
 
 /** Requests have no deadline, because a replica move may take minutes. They fail when the connection closes. */
@@ -35,7 +35,7 @@ export async function connectControl(
   const client = new ContractClient((message) => {
     if (failure === null) writeLine(connection, message);
     else if (message.type === 'request') throw failure;
-  }, errorOfRefusal);
+  }, refusalToClusterError);
   const deadline = clock.at(clock.monotonicMs() + helloTimeoutMs, () =>
     fail(noAnswer(`no reply within ${helloTimeoutMs / 1000} s`, 'check whether its process is suspended')),
   );
@@ -49,7 +49,7 @@ export async function connectControl(
           deadline.cancel();
           const reply = value as HelloReply | null;
           if (reply?.protocol === undefined) return fail(olderVersion(dataDir));
-          if (!reply.ok) return fail(errorOfRefusal(reply));
+          if (!reply.ok) return fail(refusalToClusterError(reply));
           isOpen = true;
           resolve({ request: client.request, subscribe: client.subscribe, closed, close: () => connection.destroy() });
         },

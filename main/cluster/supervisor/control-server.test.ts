@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { EndpointHandlers } from '../../contract/host.ts';
-import { Pushes } from '../../contract/pushes.ts';
+import { PushDispatcher } from '../../contract/pushes.ts';
 import type { ClusterSample } from '../../contract/sample-views.ts';
 import type { Connection } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -13,7 +13,7 @@ const token = 'a-token-of-the-owner';
 async function served() {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
-  const pushes = new Pushes();
+  const pushes = new PushDispatcher();
   const killed: number[] = [];
   const handlers: Partial<EndpointHandlers> = {
     'broker.kill': ({ brokerId }) => (killed.push(brokerId), null),

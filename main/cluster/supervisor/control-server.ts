@@ -3,7 +3,7 @@
 
 import { timingSafeEqual } from 'node:crypto';
 import { clientMessageBytesMax, type Refusal } from '../../contract/contract.ts';
-import { openSession, singleCluster, type EngineApi, type HostSession } from '../../contract/host.ts';
+import { openSession, singleClusterAppApi, type EngineApi, type HostSession } from '../../contract/host.ts';
 import type { Connection, Listener, Runtime } from '../../runtime/runtime.ts';
 import { controlProtocol, readLines, writeLine, type Hello } from './control-protocol.ts';
 
@@ -29,7 +29,7 @@ export async function serveControl({ network, clock }: Runtime, token: string, a
         writeLine(connection, { protocol: controlProtocol, ok: refusal === null, ...refusal });
         if (refusal !== null) return connection.end();
         deadline.cancel();
-        session = openSession(singleCluster(api), (message) =>
+        session = openSession(singleClusterAppApi(api), (message) =>
           connection.bufferedBytes > unreadBytesMax ? connection.destroy() : writeLine(connection, message),
         );
       },

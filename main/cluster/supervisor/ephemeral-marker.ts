@@ -11,7 +11,7 @@ import {
   highwaterFiles,
   isFormatted,
   logDirectories,
-  namedAsLogDirectories,
+  candidateLogDirectories,
   removeHighwaterFolder,
   removeIfEmpty,
 } from './own-files.ts';
@@ -57,7 +57,7 @@ export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker |
   const marker = readMarker(disk, path);
   if (marker !== null) return marker;
   if (!disk.isDirectory(path)) return ownDirectory;
-  const named = namedAsLogDirectories(disk, path);
+  const named = candidateLogDirectories(disk, path);
   const isCluster = named.some((name) => isFormatted(disk, `${path}/${name}`));
   if (isCluster || disk.exists(`${path}/highwater/cluster.json`)) return null;
   const found = Object.fromEntries(named.map((name) => [name, disk.list(`${path}/${name}`)]));
@@ -75,7 +75,11 @@ export function removeMarker(disk: Disk, path: string): void {
 }
 
 /** Deletes an ephemeral cluster, but keeps files that existed before it or that are not Highwater's. */
-export function removeEphemeral(disk: Disk, path: string, { isDirectoryOwn, found, files }: EphemeralMarker): void {
+export function removeEphemeralCluster(
+  disk: Disk,
+  path: string,
+  { isDirectoryOwn, found, files }: EphemeralMarker,
+): void {
   for (const name of logDirectories(disk, path)) {
     const before = found[name];
     if (before === undefined) disk.removeTree(`${path}/${name}`);

@@ -7,10 +7,10 @@ import type { Random, Runtime } from '../../runtime/runtime.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { ProfileName } from './profiles.ts';
-import { mergedAccess, usesGeneratedCertificates, type SecuredAccess } from '../security/secured-access.ts';
+import { mergeSecuredAccess, usesGeneratedCertificates, type SecuredAccess } from '../security/secured-access.ts';
 import { rejectManagedSettings } from './managed-settings.ts';
-import { sweepLeftovers } from './leftovers.ts';
-import { Supervisor, type BrokerEnd } from './supervisor.ts';
+import { removeAbandonedClusters } from './leftovers.ts';
+import { Supervisor, type UnexpectedBrokerExit } from './supervisor.ts';
 import { ensureCertificates } from '../security/tls-material.ts';
 import { FreePorts } from './free-ports.ts';
 import {
@@ -47,7 +47,7 @@ export type LaunchOptions = {
   /** Defaults to 60 s. */
   readonly startTimeoutMs?: number;
   /** Called when a broker exits unexpectedly. */
-  readonly onBrokerEnd?: (end: BrokerEnd) => void;
+  readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
   /** Deletes the cluster when it stops. A persistent cluster that was already in the directory is kept. */
   readonly ephemeral?: boolean;
   /** Directory for the sockets that replace ports restricted to this user account. It is created only if needed. */
@@ -64,7 +64,7 @@ export async function prepareCluster(
   processes: Processes,
   options: LaunchOptions,
 ): Promise<{ supervisor: Supervisor; directory: ClusterDirectory }> {
-  if (options.ephemeral === true) await sweepLeftovers(runtime, processes);
+  if (options.ephemeral === true) await removeAbandonedClusters(runtime, processes);
   const directory = new ClusterDirectory(options.dataDir, runtime.disk);
   await directory.take(processes, runtime.clock, { ephemeral: options.ephemeral === true });
   const freePorts = new FreePorts(runtime);
@@ -179,8 +179,8 @@ function decideAccess(
   stored: Topology | null,
   asked: SecuredAccess | undefined,
 ): SecuredAccess | undefined {
-  const secured = mergedAccess(stored?.secured, asked);
-  if (secured?.isOnlyWay === true) requireWayIn(secured);
+  const secured = mergeSecuredAccess(stored?.secured, asked);
+  if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
   // The only option is that the plaintext port stays open, so no secured listener is needed.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
   if (secured?.betweenNodes === undefined) return secured;
@@ -196,7 +196,7 @@ function decideAccess(
 }
 
 /** Requires SASL or client certificates, because other TLS clients are as anonymous as on the plaintext port. */
-function requireWayIn({ users, tls }: SecuredAccess): void {
+function requireAuthenticatedListener({ users, tls }: SecuredAccess): void {
   if (users !== undefined || tls?.clientAuth === 'required') return;
   throw new ClusterError(
     'BAD_OPTION',

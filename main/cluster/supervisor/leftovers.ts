@@ -12,7 +12,7 @@ import { readMarker } from './ephemeral-marker.ts';
 /** Matches the names created by `makeTemporaryDirectory`. */
 const temporaryName = /^highwater-(?:[a-z]+-)?[A-Za-z0-9]{6}$/;
 
-export async function sweepLeftovers({ disk, clock }: Runtime, processes: Processes): Promise<void> {
+export async function removeAbandonedClusters({ disk, clock }: Runtime, processes: Processes): Promise<void> {
   for (const name of readdirSync(tmpdir()).filter((each) => temporaryName.test(each))) {
     const path = join(tmpdir(), name);
     try {

@@ -21,14 +21,14 @@ const ownNames = [
 ] as const;
 
 /** Lists the directories named like log directories, regardless of their contents. */
-export function namedAsLogDirectories(disk: Disk, path: string): string[] {
+export function candidateLogDirectories(disk: Disk, path: string): string[] {
   if (!disk.isDirectory(path)) return [];
   return disk.list(path).filter((name) => logDirectoryName.test(name) && disk.isDirectory(`${path}/${name}`));
 }
 
 /** Lists the names of all log directories in `path`, including those of removed brokers. */
 export function logDirectories(disk: Disk, path: string): string[] {
-  return namedAsLogDirectories(disk, path).filter((name) => isLogDirectory(disk, `${path}/${name}`));
+  return candidateLogDirectories(disk, path).filter((name) => isLogDirectory(disk, `${path}/${name}`));
 }
 
 export const isFormatted = (disk: Disk, path: string): boolean => disk.exists(`${path}/meta.properties`);

@@ -7,7 +7,7 @@ import {
   brokersMax,
   controllerPortOffset,
   defaultPort,
-  externalHost,
+  externalBindAddress,
   externalPortOffset,
   metricsPortOffset,
   schemaRegistryPortOffset,
@@ -156,7 +156,7 @@ export async function assignExternalPorts(
     externalPort: taken[index] ?? place.externalPort ?? place.port + externalPortOffset,
   }));
   for (const { id, externalPort } of external) {
-    await requireFree(network, externalPort, `port of broker ${id} for other machines`, externalHost(advertise));
+    await requireFree(network, externalPort, `port of broker ${id} for other machines`, externalBindAddress(advertise));
   }
   return external;
 }

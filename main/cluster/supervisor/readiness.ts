@@ -11,7 +11,7 @@ const probeTimeoutMs = 1000;
 const pollMs = 10;
 
 /** Resolves when every broker lists all brokers. Throws ClusterError if one does not by the deadline. */
-export async function brokersSeeEachOther(
+export async function waitUntilBrokersListEachOther(
   { clock, network }: Pick<Runtime, 'clock' | 'network'>,
   { host, brokers }: Pick<Topology, 'host' | 'brokers'>,
   deadlineMs: number,

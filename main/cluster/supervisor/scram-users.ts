@@ -13,7 +13,7 @@ import type { Topology } from './topology.ts';
 const requestTimeoutMs = 10_000;
 
 /** `renewed` lists the users whose password may have changed. Other users keep their existing credentials. */
-export async function provideScramUsers(
+export async function ensureScramUsers(
   { network, clock, random }: Runtime,
   { host, brokers, secured }: Topology,
   renewed: Iterable<string>,

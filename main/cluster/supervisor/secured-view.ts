@@ -1,20 +1,20 @@
 // Describes the secured listener for the screens and CLI commands.
 
-import type { SecuredView } from '../../contract/views.ts';
+import type { SecuredListenerView } from '../../contract/views.ts';
 import { securedProtocol, usesGeneratedCertificates } from '../security/secured-access.ts';
-import { defaultClient, type TlsDirectory } from '../security/tls-material.ts';
-import { securedBootstrapOf, type Topology } from './topology.ts';
+import { defaultCertificateClient, type TlsDirectory } from '../security/tls-material.ts';
+import { securedBootstrapServers, type Topology } from './topology.ts';
 
 /** Returns null if there is no secured listener. `certificateEndsMs` is the expiry of the generated certificates. */
 export function securedView(
   topology: Topology,
   tlsDirectory: TlsDirectory,
   certificateEndsMs: number | null,
-): SecuredView | null {
+): SecuredListenerView | null {
   const { secured, configs } = topology;
-  const bootstrap = securedBootstrapOf(topology);
+  const bootstrap = securedBootstrapServers(topology);
   if (secured === undefined || bootstrap === null) return null;
-  const files = { authority: tlsDirectory.authorityFile, client: tlsDirectory.clientFile(defaultClient) };
+  const files = { authority: tlsDirectory.authorityFile, client: tlsDirectory.clientFile(defaultCertificateClient) };
   const { users = {}, tls, betweenNodes } = secured;
   return {
     bootstrap,

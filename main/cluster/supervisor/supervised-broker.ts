@@ -15,7 +15,7 @@ type AboutItself = 'listening' | 'phase' | 'failed' | 'powerLost';
 export type ForwardedReport = Exclude<BrokerReport, { type: AboutItself }>;
 export type BrokerFailure = { readonly message: string; readonly advice: string };
 
-export type BrokerSupervisor = {
+export type SupervisorCallbacks = {
   /** Records a journal event. The broker's status may have changed too. */
   note(entry: JournalEntry, cause: string | null): void;
   /** Called when the broker's status has changed. */
@@ -38,7 +38,7 @@ export type SupervisedBrokerOptions = {
   readonly logFile: string;
   /** Time allowed for the broker to start serving. */
   readonly startTimeoutMs: number;
-  readonly supervisor: BrokerSupervisor;
+  readonly supervisor: SupervisorCallbacks;
 };
 
 const stopTimeoutMs = 30_000;

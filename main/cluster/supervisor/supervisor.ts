@@ -15,18 +15,18 @@ import type { ClusterControl } from './cluster-control.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
-import { brokersSeeEachOther } from './readiness.ts';
+import { waitUntilBrokersListEachOther } from './readiness.ts';
 import { SupervisedBroker, type ForwardedReport } from './supervised-broker.ts';
 import { securedView } from './secured-view.ts';
 import type { FreePorts } from './free-ports.ts';
 import { assignAddedBrokerPorts } from './port-assignment.ts';
 import {
   brokerProperties,
-  clientBootstrapOf,
-  neighboursOf,
+  clientBootstrapServers,
+  otherBrokerPorts,
   schemaRegistryUrlOf,
   securedSchemaRegistryUrlOf,
-  votersOf,
+  initialVoters,
   type TopologyBroker,
   type Topology,
 } from './topology.ts';
@@ -50,10 +50,10 @@ export type SupervisorOptions = {
   /** Called after every change to the view. Coalesce the calls before sending anything. */
   readonly onChange?: () => void;
   /** Called when a broker exits unexpectedly. */
-  readonly onBrokerEnd?: (end: BrokerEnd) => void;
+  readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
 };
 
-export type BrokerEnd = { readonly brokerId: number; readonly message: string; readonly advice: string };
+export type UnexpectedBrokerExit = { readonly brokerId: number; readonly message: string; readonly advice: string };
 
 /** Receives the brokers' reports of client requests. */
 export type RequestListener = {
@@ -81,7 +81,7 @@ export class Supervisor implements ClusterControl {
     this.#brokers = new Map(options.topology.brokers.map((place) => [place.id, this.#supervised(place)]));
     this.view = new ClusterViewState({
       clusterId: options.topology.clusterId,
-      bootstrap: clientBootstrapOf(options.topology),
+      bootstrap: clientBootstrapServers(options.topology),
       secured: securedView(options.topology, options.directory.tls, options.certificateEndsMs),
       schemaRegistryUrl: schemaRegistryUrlOf(options.topology),
       securedSchemaRegistryUrl: securedSchemaRegistryUrlOf(options.topology),
@@ -159,7 +159,7 @@ export class Supervisor implements ClusterControl {
 
   /** Once the quorum has lost its majority, signals the remaining brokers to stop waiting for a controller. */
   #hurryTheRest(): void {
-    const voters = votersOf(this.#topology).map(({ id }) => this.#brokers.get(id));
+    const voters = initialVoters(this.#topology).map(({ id }) => this.#brokers.get(id));
     if (voters.filter((voter) => voter?.isAlive === true).length * 2 > voters.length) return;
     for (const broker of this.#brokers.values()) broker.quorumGone();
   }
@@ -215,9 +215,9 @@ export class Supervisor implements ClusterControl {
   #changeTopology(brokers: readonly TopologyBroker[]): void {
     this.#topology = { ...this.#topology, brokers };
     this.#options.directory.writeTopology(this.#topology);
-    this.view.setFacts({ bootstrap: clientBootstrapOf(this.#topology) });
+    this.view.setFacts({ bootstrap: clientBootstrapServers(this.#topology) });
     for (const broker of this.#brokers.values()) {
-      broker.send({ type: 'neighbours', neighbours: neighboursOf(this.#topology, broker.place.id) });
+      broker.send({ type: 'neighbours', neighbours: otherBrokerPorts(this.#topology, broker.place.id) });
     }
     void this.#faults.brokersChanged();
   }
@@ -376,7 +376,7 @@ export class Supervisor implements ClusterControl {
       ...(topology.secured?.isOnlyWay === true
         ? { privateSockets: { directory: socketDirectory, ports: [place.port, place.controllerPort] } }
         : {}),
-      neighbours: neighboursOf(topology, place.id),
+      neighbours: otherBrokerPorts(topology, place.id),
       faults: this.#faults.of(place.id),
     };
     broker.start(directory.writeBrokerConfig(place.id, config), cause);
@@ -399,7 +399,7 @@ export class Supervisor implements ClusterControl {
   }
 
   #allVisible(deadlineMs: number): Promise<void> {
-    return brokersSeeEachOther(this.#options.runtime, this.#topology, deadlineMs);
+    return waitUntilBrokersListEachOther(this.#options.runtime, this.#topology, deadlineMs);
   }
 
   /** A broker started during shutdown would never be stopped, and would keep using a released directory. */

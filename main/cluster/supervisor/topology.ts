@@ -3,7 +3,7 @@
 import type { NeighbourPorts } from '../../runtime/faulty/broker-faults.ts';
 import {
   defaultSuperUsers,
-  securedDefaults,
+  securedListenerDefaults,
   securedProtocol,
   type SecuredAccess,
   type TlsFiles,
@@ -70,7 +70,7 @@ export function brokerProperties(
   logDirs: readonly string[],
   tlsFiles: TlsFiles,
 ): Record<string, string> {
-  const founders = votersOf(topology);
+  const founders = initialVoters(topology);
   const count = founders.length;
   // Clamp the replication defaults for clusters with fewer than three brokers. `status` and the UI report this.
   const replicationFactor = String(Math.min(3, count));
@@ -93,7 +93,7 @@ export function brokerProperties(
     // With an authorizer, the app and the nodes must be super users. A --config override must include them, which
     // main/broker/listeners/access-startup.ts enforces.
     ...('authorizer.class.name' in topology.configs ? { 'super.users': defaultSuperUsers(topology.secured) } : {}),
-    ...securedDefaults(topology.secured, tlsFiles, topology.configs, external === null ? [] : [external.name]),
+    ...securedListenerDefaults(topology.secured, tlsFiles, topology.configs, external === null ? [] : [external.name]),
     ...topology.configs,
     'process.roles': 'broker,controller',
     'node.id': String(broker.id),
@@ -109,12 +109,12 @@ export function brokerProperties(
 }
 
 /** Returns the initial quorum voters: the brokers that the cluster was created with. */
-export function votersOf({ brokers }: Topology): readonly TopologyBroker[] {
+export function initialVoters({ brokers }: Topology): readonly TopologyBroker[] {
   return brokers.filter((each) => each.isObserver !== true);
 }
 
 /** Returns the other brokers' ports, which a broker uses to identify the peer of a connection. */
-export function neighboursOf({ brokers }: Topology, brokerId: number): NeighbourPorts {
+export function otherBrokerPorts({ brokers }: Topology, brokerId: number): NeighbourPorts {
   return brokers
     .filter(({ id }) => id !== brokerId)
     .map(({ id, port, controllerPort, securedPort }) => ({
@@ -126,7 +126,7 @@ export function neighboursOf({ brokers }: Topology, brokerId: number): Neighbour
 /**
  * Returns the plaintext bootstrap servers. The app always uses them, and other clients can unless the port is closed.
  */
-export function bootstrapOf(topology: Topology): string {
+export function plaintextBootstrapServers(topology: Topology): string {
   return topology.brokers.map((broker) => `${topology.host}:${broker.port}`).join(',');
 }
 
@@ -138,10 +138,10 @@ export function schemaRegistryUrlOf(topology: Topology): string | null {
 }
 
 /** Returns the bootstrap servers for clients: the secured ones if the plaintext port is closed. */
-export function clientBootstrapOf(topology: Topology): string {
+export function clientBootstrapServers(topology: Topology): string {
   return topology.secured?.isOnlyWay === true
-    ? (securedBootstrapOf(topology) ?? bootstrapOf(topology))
-    : bootstrapOf(topology);
+    ? (securedBootstrapServers(topology) ?? plaintextBootstrapServers(topology))
+    : plaintextBootstrapServers(topology);
 }
 
 /** Returns the secured registry URL, or null. It uses HTTPS if the brokers' secured listener uses TLS. */
@@ -160,7 +160,7 @@ function securedListener(
 }
 
 /** Returns the bootstrap servers of the secured listener, or null if there is none. */
-export function securedBootstrapOf(topology: Topology): string | null {
+export function securedBootstrapServers(topology: Topology): string | null {
   const addresses = topology.brokers.flatMap((each) => securedListener(topology, each)?.address ?? []);
   return addresses.length === 0 ? null : addresses.join(',');
 }
@@ -174,7 +174,7 @@ function externalListener(
   const name = 'EXTERNAL';
   return {
     name,
-    listener: `,${name}://${hostText(externalHost(advertise))}:${externalPort}`,
+    listener: `,${name}://${hostText(externalBindAddress(advertise))}:${externalPort}`,
     advertised: `,${name}://${hostText(advertise)}:${externalPort}`,
     // If the cluster has authentication or TLS, the listener exposed to the network must use it too.
     protocol: `,${name}:${secured === undefined ? 'PLAINTEXT' : securedProtocol(secured)}`,
@@ -182,12 +182,12 @@ function externalListener(
 }
 
 /** Returns the bind address of the remote clients' listener, which covers all network interfaces. */
-export const externalHost = (advertise: string): string => (advertise.includes(':') ? '::' : '0.0.0.0');
+export const externalBindAddress = (advertise: string): string => (advertise.includes(':') ? '::' : '0.0.0.0');
 
 const hostText = (host: string): string => (host.includes(':') ? `[${host}]` : host);
 
 /** Returns the bootstrap servers for containers and other machines, or null if there are none. */
-export function externalBootstrapOf({ advertise, brokers }: Topology): string | null {
+export function externalBootstrapServers({ advertise, brokers }: Topology): string | null {
   if (advertise === undefined) return null;
   return brokers.map(({ externalPort }) => `${hostText(advertise)}:${externalPort}`).join(',');
 }

@@ -17,7 +17,7 @@ const timeoutMs = 5000;
 export type LastHighWatermarkLookup = (topic: string, partition: number) => number | null;
 
 /** Returns an estimate for each leaderless partition of the topic. Throws ClusterError. */
-export async function electionLosses(
+export async function estimateUncleanElectionLosses(
   client: ClusterClient,
   topic: string,
   lastEndOf: LastHighWatermarkLookup,

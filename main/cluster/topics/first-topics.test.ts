@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { present } from '../../core/assert.ts';
-import { createFirstTopics } from './first-topics.ts';
+import { createStartupTopics } from './first-topics.ts';
 
 /** `late` is a broker that is neither the controller nor the bootstrap server. */
 async function started() {
@@ -17,7 +17,8 @@ async function started() {
       cluster.ids.find((id) => id !== controllerId),
       'another broker',
     ),
-    create: () => cluster.world.settle(createFirstTopics(cluster.world.runtimeFor(200), bootstrap, { topics }), 10_000),
+    create: () =>
+      cluster.world.settle(createStartupTopics(cluster.world.runtimeFor(200), bootstrap, { topics }), 10_000),
   };
 }
 

@@ -9,7 +9,7 @@ import { pollUntil } from '../client/poll-until.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { FirstTopic } from './first-topic.ts';
 
-export type FirstTopics = {
+export type StartupTopics = {
   readonly topics?: readonly FirstTopic[];
   /** Also creates `__consumer_offsets`, so that the first group consumer does not have to wait for it. */
   readonly offsetsTopic?: boolean;
@@ -25,10 +25,10 @@ const anyGroup = 'highwater';
  * Resolves when every partition has a leader and every broker knows the topics. Throws ClusterError with Kafka's reason
  * when a topic can't be created.
  */
-export async function createFirstTopics(
+export async function createStartupTopics(
   runtime: Runtime,
   bootstrap: Bootstrap,
-  { topics = [], offsetsTopic = false }: FirstTopics,
+  { topics = [], offsetsTopic = false }: StartupTopics,
 ): Promise<void> {
   if (topics.length === 0 && !offsetsTopic) return;
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });

@@ -8,7 +8,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { resourceType } from '../admin/config-views.ts';
+import { configResourceType } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 
@@ -31,12 +31,12 @@ type Values = Readonly<Record<string, string | null>>;
 
 const timeoutMs = 10_000;
 const operation = { set: 0, delete: 1 } as const;
-const ownSource: Readonly<Record<number, number>> = { [resourceType.topic]: 1, [resourceType.broker]: 2 };
+const ownSource: Readonly<Record<number, number>> = { [configResourceType.topic]: 1, [configResourceType.broker]: 2 };
 const replicasOfTopic = ['leader.replication.throttled.replicas', 'follower.replication.throttled.replicas'] as const;
 const ratesOfBroker = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'] as const;
 const every = '*';
 
-export class MoveThrottle {
+export class ReassignmentThrottle {
   readonly #client: ClusterClient;
   readonly #memory: ThrottleStore;
   #record: ThrottleRecord;
@@ -125,7 +125,7 @@ export class MoveThrottle {
   async #values({ type, name }: Resource, names: readonly string[]): Promise<Values> {
     const resources = [{ resourceType: type, resourceName: name, configurationKeys: [...names] }];
     const body = { resources, includeSynonyms: false };
-    const answer = await (type === resourceType.broker
+    const answer = await (type === configResourceType.broker
       ? this.#client.send(Number(name), describeConfigsApi, body, { timeoutMs })
       : this.#client.sendToAny(describeConfigsApi, body, timeoutMs));
     const result = answer.results[0];
@@ -145,7 +145,7 @@ export class MoveThrottle {
     }));
     if (configs.length === 0) return;
     const body = { resources: [{ resourceType: type, resourceName: name, configs }], validateOnly: false };
-    const answer = await (type === resourceType.broker
+    const answer = await (type === configResourceType.broker
       ? this.#client.send(Number(name), incrementalAlterConfigsApi, body, { timeoutMs })
       : this.#client.sendToAny(incrementalAlterConfigsApi, body, timeoutMs));
     for (const { errorCode, errorMessage } of answer.responses) {
@@ -154,8 +154,8 @@ export class MoveThrottle {
   }
 }
 
-const brokerOf = (id: number): Resource => ({ type: resourceType.broker, name: String(id) });
-const topicOf = (name: string): Resource => ({ type: resourceType.topic, name });
+const brokerOf = (id: number): Resource => ({ type: configResourceType.broker, name: String(id) });
+const topicOf = (name: string): Resource => ({ type: configResourceType.topic, name });
 
 function all(names: readonly string[], value: string | null): Values {
   return Object.fromEntries(names.map((name) => [name, value]));

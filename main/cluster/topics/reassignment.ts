@@ -6,19 +6,19 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { MoveThrottle, type ThrottleStore } from './move-throttle.ts';
+import { ReassignmentThrottle, type ThrottleStore } from './move-throttle.ts';
 import { alterReassignments, listReassignments, type ReassignmentTarget } from './reassignments.ts';
-import { ThrottleRelease } from './throttle-release.ts';
+import { ThrottleRemover } from './throttle-release.ts';
 
-export class Reassignment {
+export class ReassignmentHandlers {
   readonly #client: ClusterClient;
-  readonly #throttle: MoveThrottle;
-  readonly #release: ThrottleRelease;
+  readonly #throttle: ReassignmentThrottle;
+  readonly #release: ThrottleRemover;
 
   constructor(client: ClusterClient, clock: Clock, memory: ThrottleStore) {
     this.#client = client;
-    this.#throttle = new MoveThrottle(client, memory);
-    this.#release = new ThrottleRelease({
+    this.#throttle = new ReassignmentThrottle(client, memory);
+    this.#release = new ThrottleRemover({
       clock,
       remembered: this.#throttle.topics,
       underWay: async () => new Set((await listReassignments(client, null)).map(({ name }) => name)),

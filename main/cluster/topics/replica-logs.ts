@@ -8,7 +8,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeProducersApi } from '../../wire/protocol/messages/describe-producers.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
-export class ReplicaLogs {
+export class ReplicaLogHandlers {
   readonly #client: ClusterClient;
   readonly #inspector: SegmentInspector;
   readonly #replicasOf: (topic: string, partition: number) => readonly number[];
@@ -42,7 +42,11 @@ export class ReplicaLogs {
       this.#inspector.replica({ topic, partition, brokerId }),
     );
     try {
-      return { replicas, producers: await producersOf(this.#client, topic, partition), producersProblem: null };
+      return {
+        replicas,
+        producers: await fetchActiveProducers(this.#client, topic, partition),
+        producersProblem: null,
+      };
     } catch (error) {
       // The files can be shown even if the leader is unavailable.
       const producersProblem = errorMessage(error);
@@ -52,7 +56,7 @@ export class ReplicaLogs {
 }
 
 /** Fetches a partition's active producers from its leader. Throws if the leader does not report them. */
-export async function producersOf(
+export async function fetchActiveProducers(
   client: ClusterClient,
   topic: string,
   partition: number,

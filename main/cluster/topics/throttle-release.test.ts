@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { ThrottleRelease } from './throttle-release.ts';
+import { ThrottleRemover } from './throttle-release.ts';
 
 function start(remembered: readonly string[] = []) {
   const world = new SimulatedWorld({ seed: 1 });
@@ -10,7 +10,7 @@ function start(remembered: readonly string[] = []) {
     isReachable: true,
     onRelease: (): void => undefined,
   };
-  const release = new ThrottleRelease({
+  const release = new ThrottleRemover({
     clock: world.runtimeFor(1).clock,
     remembered,
     underWay: () => (state.isReachable ? Promise.resolve(state.moving) : Promise.reject(new Error('nobody answers'))),

@@ -3,7 +3,7 @@
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
-export type ThrottleReleaseOptions = {
+export type ThrottleRemoverOptions = {
   readonly clock: Clock;
   /** Topics that an earlier run of the engine throttled. */
   readonly remembered: readonly string[];
@@ -19,13 +19,13 @@ const moveWithinMs = 30_000;
 
 type Throttle = { sinceMs: number; isAsked: boolean };
 
-export class ThrottleRelease {
-  readonly #options: ThrottleReleaseOptions;
+export class ThrottleRemover {
+  readonly #options: ThrottleRemoverOptions;
   readonly #throttles = new Map<string, Throttle>();
   #timer: Timer | null = null;
   #isClosed = false;
 
-  constructor(options: ThrottleReleaseOptions) {
+  constructor(options: ThrottleRemoverOptions) {
     this.#options = options;
     for (const topic of options.remembered) this.#throttles.set(topic, { sinceMs: -Infinity, isAsked: true });
     this.#schedulePoll();

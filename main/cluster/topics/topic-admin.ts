@@ -14,12 +14,12 @@ import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/increme
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
-import { allConfigsOf, configView, resourceType } from '../admin/config-views.ts';
+import { describeAllConfigsRequest, configView, configResourceType } from '../admin/config-views.ts';
 import { brokerFailureText } from '../client/open-producers.ts';
 import { sendToLeaders, listOffsets, partitionsOf } from '../client/partition-leaders.ts';
-import { electionLosses, type LastHighWatermarkLookup } from './election-losses.ts';
+import { estimateUncleanElectionLosses, type LastHighWatermarkLookup } from './election-losses.ts';
 import type { ThrottleStore } from './move-throttle.ts';
-import { Reassignment } from './reassignment.ts';
+import { ReassignmentHandlers } from './reassignment.ts';
 import { pollUntil } from '../client/poll-until.ts';
 
 const timeoutMs = 10_000;
@@ -49,13 +49,13 @@ export class TopicAdmin {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #lastEndOf: LastHighWatermarkLookup;
-  readonly #reassignment: Reassignment;
+  readonly #reassignment: ReassignmentHandlers;
 
   constructor({ client, clock, throttles, lastEndOf }: TopicAdminOptions) {
     this.#client = client;
     this.#clock = clock;
     this.#lastEndOf = lastEndOf;
-    this.#reassignment = new Reassignment(client, clock, throttles);
+    this.#reassignment = new ReassignmentHandlers(client, clock, throttles);
   }
 
   close(): void {
@@ -72,7 +72,7 @@ export class TopicAdmin {
       'topic.addPartitions': (input) => this.#addPartitions(input),
       'topic.electLeaders': (input) => this.#electLeaders(input),
       'topic.electionLosses': async ({ topic }) => ({
-        losses: await electionLosses(this.#client, topic, this.#lastEndOf),
+        losses: await estimateUncleanElectionLosses(this.#client, topic, this.#lastEndOf),
       }),
       'topic.offsetsAt': ({ topic, wallMs }) => this.#offsetsAt(topic, wallMs),
       'topic.deleteRecords': ({ topic, before }) => this.#deleteRecords(topic, before),
@@ -98,7 +98,11 @@ export class TopicAdmin {
   }
 
   async #configs(topic: string): Promise<TopicOutputs['topic.configs']> {
-    const answer = await this.#client.sendToAny(describeConfigsApi, allConfigsOf(resourceType.topic, topic), timeoutMs);
+    const answer = await this.#client.sendToAny(
+      describeConfigsApi,
+      describeAllConfigsRequest(configResourceType.topic, topic),
+      timeoutMs,
+    );
     const result = answer.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);
     return { configs: (result?.configs ?? []).map(configView) };
@@ -133,7 +137,7 @@ export class TopicAdmin {
     const answer = await this.#client.sendToAny(
       incrementalAlterConfigsApi,
       {
-        resources: [{ resourceType: resourceType.topic, resourceName: input.topic, configs }],
+        resources: [{ resourceType: configResourceType.topic, resourceName: input.topic, configs }],
         validateOnly: input.validateOnly,
       },
       timeoutMs,

@@ -6,13 +6,16 @@ import type { BrokerCounters, BrokerReport, GroupReport, ReplicaReport } from '.
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type Registration = NonNullable<Telemetry['controllerBrokers']>[number];
 /** `T` with the given fields made nullable. */
-type Partly<T, Names extends keyof T> = Omit<T, Names> & { readonly [Name in Names]: T[Name] | null };
+type WithNullable<T, Names extends keyof T> = Omit<T, Names> & { readonly [Name in Names]: T[Name] | null };
 
-export type SeenReplica = Partly<ReplicaReport, 'logStartOffset' | 'logEndOffset' | 'highWatermark' | 'sizeBytes'>;
-export type SeenGroup = Partly<GroupReport, 'generation'>;
+export type ObservedReplica = WithNullable<
+  ReplicaReport,
+  'logStartOffset' | 'logEndOffset' | 'highWatermark' | 'sizeBytes'
+>;
+export type ObservedGroup = WithNullable<GroupReport, 'generation'>;
 export type ClusterReport = Omit<Telemetry, 'type' | 'counters' | 'replicas' | 'groups' | 'controllerBrokers'> & {
   readonly counters: Readonly<Partial<BrokerCounters>>;
-  readonly replicas: readonly SeenReplica[];
-  readonly groups: readonly SeenGroup[];
-  readonly controllerBrokers: readonly Partly<Registration, 'brokerEpoch'>[] | null;
+  readonly replicas: readonly ObservedReplica[];
+  readonly groups: readonly ObservedGroup[];
+  readonly controllerBrokers: readonly WithNullable<Registration, 'brokerEpoch'>[] | null;
 };

@@ -10,21 +10,21 @@ import type {
   ClusterView,
   GroupView,
   JournalEvent,
-  PartitionFigures,
+  PackedPartitionMetrics,
   QuorumView,
-  TopicFigures,
+  PackedTopicMetrics,
   WorkloadView,
 } from '../../contract/views.ts';
-import type { WorkspaceFigures } from '../../contract/workspace-views.ts';
-import { figuresOf } from '../../contract/partition-figures.ts';
+import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
+import { packPartitionMetrics } from '../../contract/partition-figures.ts';
 import { partitionName } from '../../core/ids.ts';
 import { groupView } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
-import type { ClusterReport, SeenGroup, SeenReplica } from './cluster-report.ts';
+import type { ClusterReport, ObservedGroup, ObservedReplica } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import { EventBuffer, type RareEventCategory } from './event-buffer.ts';
-import { KnownBroker, type BrokerFacts, type BrokerStatus } from './known-broker.ts';
-import { lastKnownEndOf, partitionView, readableEndOf, type KnownPartition } from './partition-view.ts';
+import { KnownBroker, type BrokerIdentity, type BrokerStatus } from './known-broker.ts';
+import { lastKnownHighWatermark, partitionView, leaderHighWatermark, type KnownPartition } from './partition-view.ts';
 import { activeControllerOf, quorumView } from './quorum-view.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
 import { topicView } from './topic-view.ts';
@@ -34,7 +34,7 @@ type ClusterFacts = Omit<
   'brokers' | 'topics' | 'partitions' | 'groups' | 'events' | 'quorum' | 'monotonicMs' | 'wallMs'
 >;
 /** `partitions` holds the keys with a committed offset, to find the groups affected when a log grows. */
-type KnownGroup = { report: SeenGroup; coordinator: number; partitions: ReadonlySet<string> };
+type KnownGroup = { report: ObservedGroup; coordinator: number; partitions: ReadonlySet<string> };
 
 /** Rate limit for partition figure updates. With 10,000 active partitions, they are sent every two seconds. */
 const figuresPerSecondMax = 5000;
@@ -98,7 +98,7 @@ export class ClusterViewState {
   }
 
   /** Returns the topic count and message rate, excluding internal topics as the Topics screen does. */
-  userFigures(): Pick<WorkspaceFigures, 'topicCount' | 'isRatePartial'> & { readonly messagesInPerSecond: number } {
+  userFigures(): Pick<WorkspaceMetrics, 'topicCount' | 'isRatePartial'> & { readonly messagesInPerSecond: number } {
     let messagesInPerSecond = 0;
     for (const key of this.#flowing) {
       const partition = this.#partitions.get(key);
@@ -131,7 +131,7 @@ export class ClusterViewState {
     return this.#events.rare(family);
   }
 
-  brokerFacts(brokerId: number): BrokerFacts | null {
+  brokerFacts(brokerId: number): BrokerIdentity | null {
     return this.#brokers.get(brokerId)?.facts ?? null;
   }
 
@@ -140,7 +140,7 @@ export class ClusterViewState {
     this.#factsChanged = true;
   }
 
-  setProcess(facts: BrokerFacts, status: BrokerStatus): void {
+  setProcess(facts: BrokerIdentity, status: BrokerStatus): void {
     const { id } = facts;
     const broker = this.#brokers.get(id);
     if (broker === undefined) this.#brokers.set(id, new KnownBroker(facts, status));
@@ -219,7 +219,7 @@ export class ClusterViewState {
     }
   }
 
-  #applyReplica(broker: KnownBroker, replica: SeenReplica, monotonicMs: number): void {
+  #applyReplica(broker: KnownBroker, replica: ObservedReplica, monotonicMs: number): void {
     const key = partitionName(replica.topic, replica.partition);
     if (broker.replicas.get(key)?.inSyncMin !== replica.inSyncMin) this.#changes.partitions.touch(key);
     broker.replicas.set(key, replica);
@@ -307,7 +307,7 @@ export class ClusterViewState {
   /** Returns a partition's last known high watermark, even if it has no leader now, or null if none is known. */
   lastEndOf(topic: string, partition: number): number | null {
     const known = this.#partitions.get(partitionName(topic, partition));
-    return known === undefined ? null : lastKnownEndOf(known, this.#brokers);
+    return known === undefined ? null : lastKnownHighWatermark(known, this.#brokers);
   }
 
   /** Returns the brokers assigned to a partition, or an empty list if the partition is unknown. */
@@ -363,18 +363,18 @@ export class ClusterViewState {
   }
 
   /** Returns the pending figure updates, or nothing while the rate limit delays them. */
-  #takeFigures(): readonly TopicFigures[] {
+  #takeFigures(): readonly PackedTopicMetrics[] {
     for (const key of this.#changes.partitions.changed) this.#movedPartitions.delete(key);
     const sinceMs = this.#monotonicMs - this.#figuresToldMs;
     if (this.#movedPartitions.size > (sinceMs * figuresPerSecondMax) / 1000) return [];
     this.#figuresToldMs = this.#monotonicMs;
-    const byTopic = new Map<string, (readonly [number, PartitionFigures])[]>();
+    const byTopic = new Map<string, (readonly [number, PackedPartitionMetrics])[]>();
     for (const key of this.#movedPartitions) {
       const partition = this.#partitions.get(key);
       if (partition === undefined) continue;
       const rows = byTopic.get(partition.topic.topic) ?? [];
       byTopic.set(partition.topic.topic, rows);
-      rows.push([partition.report.partition, figuresOf(partitionView(partition, this.#brokers))]);
+      rows.push([partition.report.partition, packPartitionMetrics(partitionView(partition, this.#brokers))]);
     }
     this.#movedPartitions.clear();
     return [...byTopic].map(([topic, partitions]) => ({ topic, partitions }));
@@ -399,7 +399,7 @@ export class ClusterViewState {
       const partition = this.#partitions.get(key);
       if (partition === undefined) return null;
       // A leaderless partition receives no writes, so its last known end still gives the right lag.
-      return readableEndOf(partition, this.#brokers) ?? lastKnownEndOf(partition, this.#brokers);
+      return leaderHighWatermark(partition, this.#brokers) ?? lastKnownHighWatermark(partition, this.#brokers);
     });
   }
 }

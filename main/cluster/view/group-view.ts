@@ -2,11 +2,11 @@
 
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
-import type { SeenGroup } from './cluster-report.ts';
+import type { ObservedGroup } from './cluster-report.ts';
 
 /** `endOf` returns the high watermark of a `topic-partition`, or null if it is unknown. */
 export function groupView(
-  report: SeenGroup,
+  report: ObservedGroup,
   coordinator: number,
   endOf: (partition: string) => number | null,
 ): GroupView {

@@ -3,11 +3,11 @@
 
 import type { QuorumReport } from '../../broker/contract.ts';
 import type { BrokerView } from '../../contract/views.ts';
-import type { ClusterReport, SeenReplica } from './cluster-report.ts';
+import type { ClusterReport, ObservedReplica } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
 import type { ReplicaCounts } from './replica-counts.ts';
 
-export type BrokerFacts = Pick<
+export type BrokerIdentity = Pick<
   BrokerView,
   'id' | 'host' | 'port' | 'controllerPort' | 'metricsPort' | 'logDir' | 'rack' | 'isAdded' | 'lastSeenWallMs'
 >;
@@ -17,8 +17,8 @@ type Registration = NonNullable<ClusterReport['controllerBrokers']>[number];
 
 export class KnownBroker {
   /** The last reported state of each replica, keyed by `topic-partition`. */
-  readonly replicas = new Map<string, SeenReplica>();
-  #facts: BrokerFacts;
+  readonly replicas = new Map<string, ObservedReplica>();
+  #facts: BrokerIdentity;
   #status: BrokerStatus;
   #registration: BrokerView['registration'] = null;
   #brokerEpoch: number | null = null;
@@ -27,12 +27,12 @@ export class KnownBroker {
   #longestPauseMs: number | null = null;
   #rates = new CounterRates();
 
-  constructor(facts: BrokerFacts, status: BrokerStatus) {
+  constructor(facts: BrokerIdentity, status: BrokerStatus) {
     this.#facts = facts;
     this.#status = status;
   }
 
-  get facts(): BrokerFacts {
+  get facts(): BrokerIdentity {
     return this.#facts;
   }
 
@@ -62,12 +62,12 @@ export class KnownBroker {
   }
 
   /** Checks the topic id, because a stale report may belong to a deleted topic with the same name. */
-  replica(partition: string, topicId: string): SeenReplica | undefined {
+  replica(partition: string, topicId: string): ObservedReplica | undefined {
     const replica = this.replicas.get(partition);
     return replica?.topicId === topicId ? replica : undefined;
   }
 
-  setProcess(facts: BrokerFacts, status: BrokerStatus): void {
+  setProcess(facts: BrokerIdentity, status: BrokerStatus): void {
     if (status.pid !== this.#status.pid) this.#rates = new CounterRates();
     this.#facts = facts;
     this.#status = status;

@@ -59,12 +59,15 @@ function replicaState(id: number, report: KnownPartition['report'], brokers: Bro
 }
 
 /** Returns the leader's high watermark, or null if it is unknown. */
-export function readableEndOf({ key, topic, report }: KnownPartition, brokers: Brokers): number | null {
+export function leaderHighWatermark({ key, topic, report }: KnownPartition, brokers: Brokers): number | null {
   return brokers.get(report.leader)?.replica(key, topic.topicId)?.highWatermark ?? null;
 }
 
 /** Returns the highest high watermark reported for the partition, even by a broker that is now down, or null. */
-export function lastKnownEndOf({ key, topic, report, lastEnd }: KnownPartition, brokers: Brokers): number | null {
+export function lastKnownHighWatermark(
+  { key, topic, report, lastEnd }: KnownPartition,
+  brokers: Brokers,
+): number | null {
   const told = report.replicas.map((id) => brokers.get(id)?.replica(key, topic.topicId)?.highWatermark ?? null);
   const ends = [lastEnd, ...told].filter((end) => end !== null);
   return ends.length === 0 ? null : Math.max(...ends);

@@ -8,7 +8,7 @@ const brokerInput = v.object({ brokerId: v.pipe(v.number(), v.integer(), v.minVa
 const waitsForMoves = v.optional(v.boolean());
 const nothing = v.object({});
 /** Maximum number of topics in one delete request. */
-export const topicsDeletedMax = 1000;
+export const topicsPerDeleteMax = 1000;
 
 export const clusterInputs = {
   'cluster.snapshot': nothing,
@@ -43,7 +43,7 @@ export const clusterInputs = {
     configs: v.optional(v.record(v.string(), v.string())),
   }),
   'topics.delete': v.object({
-    topics: v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(topicsDeletedMax)),
+    topics: v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(topicsPerDeleteMax)),
   }),
   'partition.electPreferred': v.object({
     topic: v.string(),

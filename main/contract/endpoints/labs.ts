@@ -1,7 +1,7 @@
 // Endpoints of the Labs screen: the key-skew lab's run and the retention lab's check.
 
 import * as v from 'valibot';
-import type { KeyLabRunView, KeyLabSetup, Layout } from '../lab-views.ts';
+import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../lab-views.ts';
 
 const whole = (least: number, most: number) => v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
 const keyCount = whole(0, 50_000);
@@ -39,7 +39,7 @@ const layout = v.object({
     v.object({ kind: v.literal('composite'), suffixes: whole(1, 100) }),
     v.object({ kind: v.literal('none') }),
   ]),
-}) satisfies v.GenericSchema<Layout>;
+}) satisfies v.GenericSchema<KeyLabLayout>;
 
 const setup = v.object({
   stream,

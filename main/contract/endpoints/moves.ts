@@ -6,7 +6,7 @@ import * as v from 'valibot';
 const brokerId = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 /** Maximum number of moves per request. Kafka's controller accepts this many records in one batch. */
-export const movesMax = 10_000;
+export const reassignmentsPerRequestMax = 10_000;
 
 export const moveInputs = {
   /** Sends AlterPartitionReassignments. Null `replicas` cancels that partition's reassignment. */
@@ -20,7 +20,7 @@ export const moveInputs = {
         }),
       ),
       v.minLength(1),
-      v.maxLength(movesMax),
+      v.maxLength(reassignmentsPerRequestMax),
     ),
     /** Replication throttle per broker, or null for none. The throttle is removed when the moves finish. */
     bytesPerSecond: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),

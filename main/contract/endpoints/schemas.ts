@@ -59,7 +59,7 @@ export type SchemaReferenceView = v.InferOutput<typeof reference>;
 export type SubjectView = {
   readonly subject: string;
   /** Null until it is fetched with `schemas.rows`. */
-  readonly latest: LatestView | null;
+  readonly latest: LatestVersionView | null;
   /**
    * The subject's own compatibility level, or null if it has none. Absent if unknown or not yet fetched with
    * `schemas.rows`.
@@ -72,7 +72,7 @@ export type SubjectView = {
   readonly builtInLevel?: string;
 };
 
-export type LatestView = {
+export type LatestVersionView = {
   readonly kind: SchemaKind;
   readonly id: number;
   readonly version: number;

@@ -39,7 +39,7 @@ export type TransactionView = {
 };
 
 /** Whether the transaction is still incomplete, in which case it may hold back read_committed consumers. */
-export function isOpenState(state: TransactionView['state']): boolean {
+export function isOpenTransactionState(state: TransactionView['state']): boolean {
   return state === 'Ongoing' || state.startsWith('Prepare');
 }
 
@@ -80,7 +80,7 @@ export type HangingTransaction = {
   readonly doubt: string | null;
 };
 
-export type HangingSearch = {
+export type HangingTransactionSearchResult = {
   readonly found: readonly HangingTransaction[];
   /** Number of partitions that could not be checked, by reason. */
   readonly unseen: readonly { readonly reason: string; readonly partitions: number }[];
@@ -90,6 +90,6 @@ export type TransactionOutputs = {
   'transactions.list': TransactionList;
   'transactions.partitions': readonly TransactionPartition[];
   'transactions.fence': null;
-  'transactions.hanging': HangingSearch;
+  'transactions.hanging': HangingTransactionSearchResult;
   'transactions.abortHanging': null;
 };

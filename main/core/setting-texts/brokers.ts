@@ -1,6 +1,6 @@
 // Descriptions of general broker settings. The broker defaults for topic and group settings are described with those.
 
-export const brokerTexts: Readonly<Record<string, string>> = {
+export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'add.partitions.to.txn.retry.backoff.max.ms':
     'How long a broker tries to add a partition to a transaction. Does not apply to verifying that a partition belongs to one.',
   'add.partitions.to.txn.retry.backoff.ms':
@@ -244,5 +244,5 @@ export const brokerTexts: Readonly<Record<string, string>> = {
  * Matches settings that Highwater accepts and describes but ignores, such as thread counts, plug-in classes and JVM
  * options.
  */
-export const unused: RegExp =
+export const ignoredSettingsPattern: RegExp =
   /threads|^num\.replica\.fetchers|^remote\.|purgatory|\.policy\.class|^sasl\.(kerberos|login|client)|^sasl\.oauthbearer\.(assertion|client|jwt|scope|token)|^ssl\.(provider|engine|keymanager|trustmanager|secure)|^(security|config)\.providers|^principal\.builder|^client\.quota\.callback|reporters$|^metrics\.|^kafka\.metrics|^socket\.(connection|listen|receive|send)|^replica\.socket\.receive|^controlled\.shutdown\.enable|^early\.start|^queued\.max\.requests$|^local\.retention|^log\.local\.retention|append\.linger|cached\.buffer|^follower\.fetch\.last\.tiered|two\.phase|^log\.cleaner\.(io\.buffer|dedupe)|rebalance\.protocols$/;

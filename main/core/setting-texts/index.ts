@@ -1,16 +1,20 @@
 // Descriptions of all settings by resource type, for DescribeConfigs (KIP-569) and the screens. This folder imports
 // nothing else, so that a broker can load it on demand.
 
-import { brokerTexts, unused } from './brokers.ts';
-import { securityTexts } from './security.ts';
-import { clientMetricsTexts, groupTexts, topicTexts } from './topics-and-groups.ts';
+import { brokerSettingDescriptions, ignoredSettingsPattern } from './brokers.ts';
+import { securitySettingDescriptions } from './security.ts';
+import {
+  clientMetricsSettingDescriptions,
+  groupSettingDescriptions,
+  topicSettingDescriptions,
+} from './topics-and-groups.ts';
 
 export const texts = {
-  topic: topicTexts,
-  group: groupTexts,
-  clientMetrics: clientMetricsTexts,
-  broker: { ...brokerTexts, ...securityTexts },
-  unused,
+  topic: topicSettingDescriptions,
+  group: groupSettingDescriptions,
+  clientMetrics: clientMetricsSettingDescriptions,
+  broker: { ...brokerSettingDescriptions, ...securitySettingDescriptions },
+  unused: ignoredSettingsPattern,
 };
 
 export type SettingTexts = typeof texts;

@@ -1,6 +1,6 @@
 // Descriptions of the broker's security settings: SASL, TLS and authorization.
 
-export const securityTexts: Readonly<Record<string, string>> = {
+export const securitySettingDescriptions: Readonly<Record<string, string>> = {
   'authorizer.class.name':
     'The class that decides what clients may do. Empty: everybody may do everything. org.apache.kafka.metadata.authorizer.StandardAuthorizer uses access control lists.',
   'connection.failed.authentication.delay.ms':

@@ -1,6 +1,6 @@
 // Descriptions of the settings of topics, groups and client metrics subscriptions.
 
-export const topicTexts: Readonly<Record<string, string>> = {
+export const topicSettingDescriptions: Readonly<Record<string, string>> = {
   'cleanup.policy':
     'What happens to old segments. delete: removed after retention.ms or retention.bytes. compact: only the newest record of each key is kept. Both: compacted, and removed later. Empty: everything is kept.',
   'compression.gzip.level':
@@ -62,7 +62,7 @@ export const topicTexts: Readonly<Record<string, string>> = {
     'Allow a replica that was not in sync to become leader when no other is left. The partition becomes available again, and acknowledged records are lost.',
 };
 
-export const groupTexts: Readonly<Record<string, string>> = {
+export const groupSettingDescriptions: Readonly<Record<string, string>> = {
   'consumer.assignment.interval.ms':
     'The shortest time between two assignments of a consumer group, so that several joins and leaves cause one move.',
   'consumer.heartbeat.interval.ms':
@@ -90,7 +90,7 @@ export const groupTexts: Readonly<Record<string, string>> = {
     'How long a member of a streams group may send no heartbeat before its tasks are reassigned.',
 };
 
-export const clientMetricsTexts: Readonly<Record<string, string>> = {
+export const clientMetricsSettingDescriptions: Readonly<Record<string, string>> = {
   'interval.ms': 'How often matching clients send their metrics.',
   match:
     'Which clients send metrics: client_id, client_instance_id, client_software_name, client_software_version, client_source_address and client_source_port, each with a regular expression. Empty: all.',

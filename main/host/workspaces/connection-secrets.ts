@@ -5,12 +5,12 @@ import * as v from 'valibot';
 import {
   usesTls,
   disablesTls,
-  leadsToSameAddresses,
+  canReuseSavedSecrets,
   usesSasl,
   type ConnectionSecrets,
   type ExternalSettings,
 } from '../../contract/connection-views.ts';
-import { leadsToSameRegistry, type RegistrySettings } from '../../contract/registry-settings.ts';
+import { canReuseRegistrySecrets, type RegistrySettings } from '../../contract/registry-settings.ts';
 import { secretsSchema } from '../../contract/endpoints/workspaces.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -52,7 +52,7 @@ export type SavedRegistry = { readonly settings: RegistrySettings; readonly secr
  * same. Throws ClusterError if a secret must be entered again, or if TLS would be turned off without the user's
  * consent.
  */
-export function secretsFor(
+export function resolveConnectionSecrets(
   now: ExternalSettings,
   given: Changed<ConnectionSecrets>,
   { kept, registry }: { readonly kept: SavedConnection | null; readonly registry: SavedRegistry | null },
@@ -65,7 +65,7 @@ export function secretsFor(
     const message = `${now.protocol} does not encrypt, and this connection did`;
     throw new ClusterError('ENDS_ENCRYPTION', message, `choose ${before.protocol}, or agree to go on without TLS`);
   }
-  if (leadsToSameAddresses(before, now)) return { ...secrets, ...defined(given), ...ofRegistry };
+  if (canReuseSavedSecrets(before, now)) return { ...secrets, ...defined(given), ...ofRegistry };
   const isMissing = (name: keyof ConnectionSecrets) => given[name] === undefined && secrets[name] !== null;
   const isEnteredHere = (now.loginFrom?.from ?? 'form') === 'form';
   if (usesSasl(now.protocol) && isEnteredHere && isMissing('password')) throw savedForOthers('password', before);
@@ -79,7 +79,7 @@ function registrySecrets(
   given: Changed<ConnectionSecrets>,
   kept: SavedRegistry | null,
 ): Partial<ConnectionSecrets> {
-  const isSame = registry && kept && leadsToSameRegistry(kept.settings, registry);
+  const isSame = registry && kept && canReuseRegistrySecrets(kept.settings, registry);
   const use = (name: 'registryPassword' | 'registryKey', what: string, isUsed: boolean): string | null => {
     const saved = kept?.secrets[name] ?? null;
     if (!isUsed) return null;
@@ -107,7 +107,7 @@ function defined(secrets: Changed<ConnectionSecrets>): Partial<ConnectionSecrets
   return Object.fromEntries(names.flatMap((name) => (secrets[name] === undefined ? [] : [[name, secrets[name]]])));
 }
 
-export function registrySecretsOf({ registryPassword, registryKey }: Partial<ConnectionSecrets>) {
+export function pickRegistrySecrets({ registryPassword, registryKey }: Partial<ConnectionSecrets>) {
   return { registryPassword: registryPassword ?? null, registryKey: registryKey ?? null };
 }
 

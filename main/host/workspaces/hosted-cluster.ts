@@ -1,7 +1,7 @@
 // The interface that local and external clusters offer to the app.
 
 import type { EngineApi } from '../../contract/host.ts';
-import type { WorkspaceFigures } from '../../contract/workspace-views.ts';
+import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
 
 export type HostedCluster = {
   /** Resolves when the cluster is ready for use. */
@@ -9,7 +9,7 @@ export type HostedCluster = {
   /** Stops or disconnects from the cluster, and releases its resources. */
   stop(): Promise<void>;
   api(): EngineApi;
-  figures(): WorkspaceFigures;
+  figures(): WorkspaceMetrics;
   /** Publishes the page's URL for `highwater status`. */
   setUiUrl(url: string): void;
 };

@@ -9,7 +9,7 @@ const rangeStep = 2 * controllerPortOffset;
 const lastPort = 65_535;
 
 /** All ports of a cluster whose first client port is `first`. */
-export function portsOf(first: number, brokers: number): number[] {
+export function portsInClusterRange(first: number, brokers: number): number[] {
   const clients = Array.from({ length: brokers }, (_, index) => first + index);
   return [
     ...clients,
@@ -20,7 +20,7 @@ export function portsOf(first: number, brokers: number): number[] {
 
 export async function freePortRange(network: Network, brokers: number, taken: ReadonlySet<number>): Promise<number> {
   for (let first = defaultPort; first + metricsPortOffset + brokers <= lastPort; first += rangeStep) {
-    const ports = portsOf(first, brokers);
+    const ports = portsInClusterRange(first, brokers);
     if (ports.some((port) => taken.has(port))) continue;
     const free = await Promise.all(ports.map((port) => isFree(network, port)));
     if (free.every(Boolean)) return first;

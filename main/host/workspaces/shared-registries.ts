@@ -3,7 +3,7 @@
 
 import type { ConnectionSecrets, ExternalSettings } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { registrySecretsOf, type SavedRegistry } from './connection-secrets.ts';
+import { pickRegistrySecrets, type SavedRegistry } from './connection-secrets.ts';
 import type { WorkspaceFile } from './workspace-file.ts';
 import type { WorkspaceStore } from './workspace-store.ts';
 
@@ -41,7 +41,7 @@ export class SharedRegistries {
   async follow(id: string): Promise<void> {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry?.name === undefined) return;
-    const ofRegistry = registrySecretsOf(this.#store.secretsOf(id));
+    const ofRegistry = pickRegistrySecrets(this.#store.secretsOf(id));
     for (const sharer of this.#sharers(settings.registry.name, id)) {
       const secrets: ConnectionSecrets = { ...this.#store.secretsOf(sharer.id), ...ofRegistry };
       const changed = { ...sharer.settings, kind: 'external', registry: settings.registry } as const;
@@ -59,8 +59,8 @@ export class SharedRegistries {
     const [other] = this.#sharers(registry.name, null);
     if (other === undefined) return file;
     const kept = this.#keptBy(other.id);
-    const given = registrySecretsOf(file.secrets ?? {});
-    const joins = isSame(kept?.settings, registry) && isSame(registrySecretsOf(kept?.secrets ?? {}), given);
+    const given = pickRegistrySecrets(file.secrets ?? {});
+    const joins = isSame(kept?.settings, registry) && isSame(pickRegistrySecrets(kept?.secrets ?? {}), given);
     return joins ? file : { ...file, settings: { ...file.settings, registry: { ...registry, name: undefined } } };
   }
 

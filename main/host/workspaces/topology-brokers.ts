@@ -13,7 +13,7 @@ import {
  * `known` is the existing topology, or null for a new cluster. Existing brokers keep their ids and quorum roles,
  * because their data depends on them. They also keep their ports unless the first port has changed.
  */
-export function topologyBrokersFrom(
+export function buildTopologyBrokers(
   first: number,
   { brokers, racks }: Pick<LocalSettings, 'brokers' | 'racks'>,
   known: Topology | null,

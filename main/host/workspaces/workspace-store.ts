@@ -21,10 +21,10 @@ import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { workspacesMax } from '../../contract/workspace-views.ts';
-import { topologyBrokersFrom } from './topology-brokers.ts';
+import { buildTopologyBrokers } from './topology-brokers.ts';
 import { readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
 import { copyTree, treeBytes } from './copy-tree.ts';
-import { freePortRange, portsOf } from './port-ranges.ts';
+import { freePortRange, portsInClusterRange } from './port-ranges.ts';
 import { preferencesFileName } from './preference-files.ts';
 import { readWorkspaceFile, workspaceId, writeWorkspaceFile, type WorkspaceFile } from './workspace-file.ts';
 
@@ -325,7 +325,7 @@ export class WorkspaceStore {
     const others = this.list().workspaces.filter((each) => each.id !== id);
     const taken = new Set(others.flatMap(({ settings: each }) => rememberedPorts(each)));
     const { port, brokers, racks, profile, configs, schemaRegistry, advertise } = settings;
-    const clash = port === null ? undefined : portsOf(port, brokers).find((each) => taken.has(each));
+    const clash = port === null ? undefined : portsInClusterRange(port, brokers).find((each) => taken.has(each));
     if (clash !== undefined) {
       const holder = others.find(({ settings: each }) => rememberedPorts(each).includes(clash));
       throw new ClusterError(
@@ -351,7 +351,7 @@ export class WorkspaceStore {
       ...(schemaRegistry === true && securedRegistryPort !== undefined
         ? { securedSchemaRegistryPort: securedRegistryPort }
         : {}),
-      brokers: topologyBrokersFrom(first, { brokers, racks }, known),
+      brokers: buildTopologyBrokers(first, { brokers, racks }, known),
     };
   }
 
@@ -413,7 +413,9 @@ function likeOrigin(copy: Topology, { logDirs, secured, brokers }: Topology, wit
 }
 
 function rememberedPorts(settings: WorkspaceSettings): number[] {
-  return settings.kind === 'external' || settings.port === null ? [] : portsOf(settings.port, settings.brokers);
+  return settings.kind === 'external' || settings.port === null
+    ? []
+    : portsInClusterRange(settings.port, settings.brokers);
 }
 
 function settingsOf(topology: Topology): LocalWorkspace {

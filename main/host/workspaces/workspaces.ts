@@ -5,19 +5,19 @@ import type { Channel, ClusterChannel, PushPayloads } from '../../contract/contr
 import type { ConnectionSecrets, ConnectionStep, ExternalSettings } from '../../contract/connection-views.ts';
 import type { PreferenceScope } from '../../contract/endpoints/preferences.ts';
 import type { AppApi, AppHandlers, EngineApi } from '../../contract/host.ts';
-import { Pushes } from '../../contract/pushes.ts';
+import { PushDispatcher } from '../../contract/pushes.ts';
 import type { WorkspaceList, WorkspaceSettings, WorkspaceView } from '../../contract/workspace-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { nextBeat } from '../../core/beat.ts';
-import { withHiddenValues, withKnownValues, withoutSecrets } from '../../core/secret-settings.ts';
-import { connectionOf } from '../../cluster/external/connection-settings.ts';
+import { nextAlignedTickMs } from '../../core/beat.ts';
+import { hideSecretValues, restoreHiddenSecrets, withoutSecrets } from '../../core/secret-settings.ts';
+import { resolveConnectionSettings } from '../../cluster/external/connection-settings.ts';
 import { ConnectionTests } from '../../cluster/external/connection-tests.ts';
 import { registryAddresses } from '../../registry/client/registry-endpoint.ts';
-import { testRegistry } from '../../registry/client/test-registry.ts';
+import { testRegistryConnection } from '../../registry/client/test-registry.ts';
 import { openStoreFile } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
-import { secretsFor } from './connection-secrets.ts';
+import { resolveConnectionSecrets } from './connection-secrets.ts';
 import type { HostedCluster } from './hosted-cluster.ts';
 import { HostedWorkspace } from './hosted-workspace.ts';
 import { PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
@@ -62,7 +62,7 @@ export class Workspaces implements AppApi {
   readonly #preferences: PreferenceFiles;
   readonly #tests: ConnectionTests;
   readonly #hosted = new Map<string, HostedWorkspace>();
-  readonly #pushes = new Pushes();
+  readonly #pushes = new PushDispatcher();
   #uiUrl: string | null = null;
   #timer: Timer | null = null;
   #soon: Timer | null = null;
@@ -197,11 +197,11 @@ export class Workspaces implements AppApi {
       'workspaces.dataSize': ({ id }) => ({ bytes: store.dataBytes(id) }),
       'workspaces.testConnection': ({ id, settings, secrets: given = {}, withoutTls = false }) => {
         const secrets = this.#secretsFor(id, settings, given, withoutTls);
-        const connection = connectionOf(settings, secrets);
+        const connection = resolveConnectionSettings(settings, secrets);
         const { registry } = settings;
         const { clock } = this.#options.runtime;
         const access = registry && { settings: registry, secrets, clusterTls: connection.tls, clock };
-        const last = access && ((onStep: (step: ConnectionStep) => void) => testRegistry(access, onStep));
+        const last = access && ((onStep: (step: ConnectionStep) => void) => testRegistryConnection(access, onStep));
         return { testId: this.#tests.begin(connection, last) };
       },
       'workspaces.openKeyStore': ({ store, key, ...passwords }) => {
@@ -248,14 +248,14 @@ export class Workspaces implements AppApi {
   #secretsFor(
     id: string | null,
     settings: ExternalSettings,
-    given: Parameters<typeof secretsFor>[1],
+    given: Parameters<typeof resolveConnectionSecrets>[1],
     isWithoutTlsAgreed: boolean,
   ): ConnectionSecrets {
     const before = id === null ? null : this.#store.get(id).settings;
     const kept =
       id !== null && before?.kind === 'external' ? { settings: before, secrets: this.#store.secretsOf(id) } : null;
     const registry = this.#registries.keptFor(id, settings);
-    return secretsFor(settings, given, { kept, registry }, isWithoutTlsAgreed);
+    return resolveConnectionSecrets(settings, given, { kept, registry }, isWithoutTlsAgreed);
   }
 
   async #start(id: string): Promise<void> {
@@ -300,7 +300,7 @@ export class Workspaces implements AppApi {
     return {
       id,
       name,
-      settings: settings.kind === 'external' ? settings : { ...settings, configs: withHiddenValues(settings.configs) },
+      settings: settings.kind === 'external' ? settings : { ...settings, configs: hideSecretValues(settings.configs) },
       secrets,
       ...(this.#hosted.get(id)?.view ?? notHosted),
       isHome,
@@ -342,7 +342,7 @@ export class Workspaces implements AppApi {
   /** Publishes the list once per second while a cluster is running and there are subscribers. */
   #tick(): void {
     const { clock } = this.#options.runtime;
-    this.#timer = clock.at(nextBeat(clock.monotonicMs(), figuresIntervalMs), () => {
+    this.#timer = clock.at(nextAlignedTickMs(clock.monotonicMs(), figuresIntervalMs), () => {
       if ([...this.#hosted.values()].some(({ cluster }) => cluster !== null)) this.#publishList();
       this.#tick();
     });
@@ -368,7 +368,7 @@ export class Workspaces implements AppApi {
 function withValues(settings: WorkspaceSettings, before: WorkspaceSettings | null): WorkspaceSettings {
   if (settings.kind === 'external') return settings;
   const known = before?.kind === 'local' ? before.configs : {};
-  const configs = withKnownValues(settings.configs, known, (name) => {
+  const configs = restoreHiddenSecrets(settings.configs, known, (name) => {
     throw new ClusterError('HIDDEN_VALUE', `${name} has no value that is known here`, 'enter its value');
   });
   return { ...settings, configs };

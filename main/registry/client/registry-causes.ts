@@ -5,14 +5,14 @@ import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { HttpTls } from '../../runtime/node/node-http.ts';
 import { platformAuthorities } from '../../runtime/node/system-authorities.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { certificateRefused, type Cause } from '../../cluster/external/causes.ts';
+import { certificateFailure, type FailureExplanation } from '../../cluster/external/causes.ts';
 import { tlsHandshake } from '../../cluster/external/tls-handshake.ts';
 
-export type { Cause } from '../../cluster/external/causes.ts';
+export type { FailureExplanation } from '../../cluster/external/causes.ts';
 
 const timeoutMs = 4000;
 
-export async function explainUnreachable(url: URL, tls: HttpTls, error: unknown): Promise<Cause> {
+export async function explainUnreachable(url: URL, tls: HttpTls, error: unknown): Promise<FailureExplanation> {
   const message = errorMessage(error);
   if (/wrong version number|packet length too long/i.test(message)) {
     return { message: `${url.host} does not speak TLS`, advice: `write http://${url.host}` };
@@ -37,7 +37,7 @@ export async function explainUnreachable(url: URL, tls: HttpTls, error: unknown)
 }
 
 /** Repeats the TLS handshake to inspect the rejected certificate. No request is sent. */
-async function explainCertificate({ hostname, port }: URL, tls: HttpTls, message: string): Promise<Cause> {
+async function explainCertificate({ hostname, port }: URL, tls: HttpTls, message: string): Promise<FailureExplanation> {
   const host = hostname.replaceAll(/^\[|\]$/g, '');
   const trusted = [...platformAuthorities(), tls.trusted ?? ''].join('\n');
   try {
@@ -45,7 +45,7 @@ async function explainCertificate({ hostname, port }: URL, tls: HttpTls, message
     met.socket.on('error', () => undefined);
     met.socket.destroy();
     if (met.problem === null) return { message, advice: 'try again' };
-    const cause = certificateRefused(host, met.problem, met.certificate);
+    const cause = certificateFailure(host, met.problem, met.certificate);
     const isUnknown = !/^(CERT_|ERR_TLS)/.test(met.problem);
     return isUnknown ? { ...cause, advice: 'add that authority to the registry’s certificates' } : cause;
   } catch (error) {
@@ -54,7 +54,7 @@ async function explainCertificate({ hostname, port }: URL, tls: HttpTls, message
   }
 }
 
-export function explainAccessDenied(status: number, { login, user, cloud }: RegistrySettings): Cause {
+export function explainAccessDenied(status: number, { login, user, cloud }: RegistrySettings): FailureExplanation {
   if (status === 403) {
     const who = user === '' ? 'this login' : user;
     return { message: `${who} may not list subjects`, advice: 'give it access to subjects, or use another login' };
@@ -68,7 +68,7 @@ export function explainAccessDenied(status: number, { login, user, cloud }: Regi
   return { message: 'the registry refuses this login', advice: advice[login] };
 }
 
-export function explainNotARegistry({ host }: URL): Cause {
+export function explainNotARegistry({ host }: URL): FailureExplanation {
   return {
     message: `${host} answers, but not as a schema registry`,
     advice: 'check port and path: Apicurio has /apis/ccompat/v7, Confluent’s registry no path',

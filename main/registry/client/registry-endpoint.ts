@@ -5,7 +5,7 @@ import { registryUrls, type RegistrySettings } from '../../contract/registry-set
 import type { HttpTls } from '../../runtime/node/node-http.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { clientTls } from '../../cluster/external/connection-settings.ts';
+import { normalizeClientTls } from '../../cluster/external/connection-settings.ts';
 import { tokenSource } from '../../cluster/external/login/token-endpoint.ts';
 
 export type RegistryEndpoint = {
@@ -34,7 +34,7 @@ export function resolveEndpoint(access: RegistryAccess): RegistryEndpoint {
   const tls =
     settings.tls === undefined
       ? (clusterTls ?? { trusted: null, certificateChain: null, privateKey: null })
-      : clientTls({ ...settings.tls, privateKey: secrets.registryKey ?? null });
+      : normalizeClientTls({ ...settings.tls, privateKey: secrets.registryKey ?? null });
   const { logicalCluster = '', identityPool = '' } = settings.cloud ?? {};
   return {
     urls,

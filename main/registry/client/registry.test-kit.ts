@@ -59,7 +59,7 @@ export async function startRegistry({ unknown, secret, tls, logins = [basic, 'Be
   return { url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${server.port}`, asked, stop: server.close };
 }
 
-export function accessTo(
+export function testRegistryAccess(
   url: string,
   settings: Partial<RegistrySettings> = {},
   secrets: Partial<ConnectionSecrets> = {},

@@ -2,7 +2,7 @@
 // registry lacks an endpoint, the data is requested another way or omitted.
 
 import type {
-  LatestView,
+  LatestVersionView,
   SchemaForReading,
   SchemaOutputs,
   SchemaVersionView,
@@ -10,17 +10,17 @@ import type {
 } from '../../contract/endpoints/schemas.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import { changesBetween, fieldsOf } from '../formats/outline.ts';
+import { diffOutlines, listSchemaFields } from '../formats/outline.ts';
 import { InvalidSchema, type ParsedSchema, type ResolvedReference } from '../formats/parsed-schema.ts';
 import { parseSchema } from '../formats/parse-schema.ts';
 import { errorCodes } from '../registry-error.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { findIncompatibilities, reasonText } from '../formats/incompatibilities.ts';
-import { defaultContext, everyContext, joinSubject, resolveSubject, splitSubject } from '../subjects.ts';
+import { defaultContext, allContextsPrefix, joinSubject, resolveSubject, splitSubject } from '../subjects.ts';
 import { isObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
 import type { RegistryEndpoint } from './registry-endpoint.ts';
-import { bodyOf, findRemoteConflict, type SubmittedSchema } from './remote-verdict.ts';
-import { listOf, remoteSchema, type RemoteSchema } from './remote-schema.ts';
+import { schemaRequestBody, findRemoteConflict, type SubmittedSchema } from './remote-verdict.ts';
+import { arrayOrEmpty, parseRemoteSchema, type RemoteSchema } from './remote-schema.ts';
 
 /** The largest page that registries return. */
 const pageSize = 1000;
@@ -94,14 +94,14 @@ export class RemoteRegistry {
   /** Lists subjects with their latest versions, a thousand per request, if the registry supports `/schemas`. */
   async #subjects(): Promise<readonly SubjectView[]> {
     const found = new Map<string, RemoteSchema>();
-    const everywhere = (await this.#hasContexts()) ? `&subjectPrefix=${encodeURIComponent(everyContext)}` : '';
+    const everywhere = (await this.#hasContexts()) ? `&subjectPrefix=${encodeURIComponent(allContextsPrefix)}` : '';
     try {
       for (let page = 0; page < pagesMax; page++) {
         const query = `latestOnly=true&offset=${page * pageSize}&limit=${pageSize}${everywhere}`;
-        const answer = listOf(await this.#client.request('GET', `/schemas?${query}`));
+        const answer = arrayOrEmpty(await this.#client.request('GET', `/schemas?${query}`));
         const before = found.size;
         for (const each of answer) {
-          const schema = remoteSchema(each);
+          const schema = parseRemoteSchema(each);
           const known = found.get(schema?.subject ?? '');
           // Some registries ignore `latestOnly`, and some ignore paging and repeat the same page.
           if (schema?.subject && (known?.version ?? 0) < (schema.version ?? 0)) found.set(schema.subject, schema);
@@ -116,14 +116,14 @@ export class RemoteRegistry {
       if (!(error instanceof RemoteRegistryError) || ![404, 405, 501].includes(error.errorCode)) throw error;
     }
     // Fall back to names only. Details cost a request per subject, so the page loads them for visible rows.
-    const names = listOf(await this.#client.request('GET', '/subjects'));
+    const names = arrayOrEmpty(await this.#client.request('GET', '/subjects'));
     return names.flatMap((subject) => (typeof subject === 'string' ? [{ subject, latest: null }] : []));
   }
 
   /** The all-contexts prefix is safe only if the registry has contexts. Other registries would match it literally. */
   async #hasContexts(): Promise<boolean> {
     try {
-      return listOf(await this.#client.request('GET', '/contexts')).length > 1;
+      return arrayOrEmpty(await this.#client.request('GET', '/contexts')).length > 1;
     } catch (error) {
       if (error instanceof RemoteRegistryError) return false;
       throw error;
@@ -161,7 +161,7 @@ export class RemoteRegistry {
         usedBy,
         references: schema.references,
         registeredMs: schema.registeredMs,
-        changes: isSameKind && before && parsed ? changesBetween(before.outline(), parsed.outline()) : [],
+        changes: isSameKind && before && parsed ? diffOutlines(before.outline(), parsed.outline()) : [],
       });
       before = parsed;
     }
@@ -180,12 +180,12 @@ export class RemoteRegistry {
     const latest = await this.#version(sent.subject, 'latest').catch(unlessGone);
     if (latest === null) return { problem: null, known: null, conflict: null, changes: [] };
     const [known, conflict, old] = await Promise.all([
-      this.#client.request('POST', pathOf(sent.subject), bodyOf(sent)).then(remoteSchema, unlessGone),
+      this.#client.request('POST', pathOf(sent.subject), schemaRequestBody(sent)).then(parseRemoteSchema, unlessGone),
       this.#conflict(sent, parsed),
       this.#parsed(sent.subject, latest).catch(unlessInvalid),
     ]);
     const isSameKind = old !== null && old.type === parsed.type;
-    const changes = isSameKind ? changesBetween(old.outline(), parsed.outline()) : [];
+    const changes = isSameKind ? diffOutlines(old.outline(), parsed.outline()) : [];
     return { problem: null, known: known?.version ?? null, conflict, changes };
   }
 
@@ -205,17 +205,17 @@ export class RemoteRegistry {
 
   /** Returns version numbers in ascending order. */
   async #versions(subject: string): Promise<readonly number[]> {
-    return listOf(await this.#client.request('GET', `${pathOf(subject)}/versions`))
+    return arrayOrEmpty(await this.#client.request('GET', `${pathOf(subject)}/versions`))
       .filter((each) => typeof each === 'number')
       .toSorted((one, other) => one - other)
       .slice(-versionsMax);
   }
 
   async #register(sent: SubmittedSchema): Promise<SchemaOutputs['schemas.register']> {
-    const answer = await this.#client.request('POST', `${pathOf(sent.subject)}/versions`, bodyOf(sent));
+    const answer = await this.#client.request('POST', `${pathOf(sent.subject)}/versions`, schemaRequestBody(sent));
     const { id, version } = isObject(answer) ? answer : {};
     if (typeof id === 'number' && typeof version === 'number') return { id, version };
-    const found = remoteSchema(await this.#client.request('POST', pathOf(sent.subject), bodyOf(sent)));
+    const found = parseRemoteSchema(await this.#client.request('POST', pathOf(sent.subject), schemaRequestBody(sent)));
     return { id: typeof id === 'number' ? id : (found?.id ?? 0), version: found?.version ?? 0 };
   }
 
@@ -266,7 +266,7 @@ export class RemoteRegistry {
     const key = `${subject} ${version}`;
     const known = this.#byVersion.get(key);
     if (known !== undefined) return known;
-    const schema = remoteSchema(await this.#client.request('GET', `${pathOf(subject)}/versions/${version}`));
+    const schema = parseRemoteSchema(await this.#client.request('GET', `${pathOf(subject)}/versions/${version}`));
     if (schema === null) throw new RemoteRegistryError(500, `the registry did not return a schema for ${subject}`);
     if (version !== 'latest') keep(this.#byVersion, key, schema);
     return schema;
@@ -277,7 +277,7 @@ export class RemoteRegistry {
       .request('GET', `${pathOf(subject)}/versions/${version}/referencedby`)
       .catch(unlessGone);
     const users = await mapInBatches(
-      listOf(ids ?? []).filter((each) => typeof each === 'number'),
+      arrayOrEmpty(ids ?? []).filter((each) => typeof each === 'number'),
       (id) => this.#placesOf(id),
     );
     return users.flat().map((each) => `${each.subject} v${each.version}`);
@@ -285,7 +285,7 @@ export class RemoteRegistry {
 
   async #placesOf(id: number, query = ''): Promise<readonly { readonly subject: string; readonly version: number }[]> {
     const answer = await this.#client.request('GET', `/schemas/ids/${id}/versions${query}`).catch(unlessGone);
-    return listOf(answer ?? []).flatMap((each) => {
+    return arrayOrEmpty(answer ?? []).flatMap((each) => {
       const { subject, version } = isObject(each) ? each : {};
       return typeof subject === 'string' && typeof version === 'number' ? [{ subject, version }] : [];
     });
@@ -298,13 +298,13 @@ export class RemoteRegistry {
       throw new ClusterError('INVALID_SCHEMA', `the schema of ${subject} can’t be used: ${error.message}`, null, error);
     });
     const place = { subject, version: schema.version ?? 0, id: schema.id ?? 0, guid: schema.guid };
-    return { ...place, kind: schema.kind, text: parsed.standalone(), fields: fieldsOf(parsed) };
+    return { ...place, kind: schema.kind, text: parsed.standalone(), fields: listSchemaFields(parsed) };
   }
 
   /** Returns null if the GUID is unknown or GUIDs are not supported. */
   async #byGuid(guid: string): Promise<SchemaForReading | null> {
     const answer = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(unlessGone);
-    const places = listOf(answer ?? []).filter(isObject);
+    const places = arrayOrEmpty(answer ?? []).filter(isObject);
     const { id, context } = places.find((place) => place['context'] === defaultContext) ?? places[0] ?? {};
     if (typeof id !== 'number' || typeof context !== 'string') return null;
     return this.#forReading(id, joinSubject(context, ''));
@@ -318,7 +318,7 @@ export class RemoteRegistry {
     const query = subject === '' ? '' : `?subject=${encodeURIComponent(subject)}`;
     const known = this.#byId.get(`${id}${query}`);
     if (known !== undefined) return known;
-    const schema = await this.#client.request('GET', `/schemas/ids/${id}${query}`).then(remoteSchema, unlessGone);
+    const schema = await this.#client.request('GET', `/schemas/ids/${id}${query}`).then(parseRemoteSchema, unlessGone);
     if (schema === null) return null;
     let places = await this.#placesOf(id, query);
     if (places.length === 0 && schema.subject === null && query !== '') places = await this.#placesOf(id);
@@ -368,7 +368,7 @@ function readable({ kind, text }: RemoteSchema, parsed: ParsedSchema | null): st
   return kind === 'PROTOBUF' && !text.includes('{') ? (parsed?.canonical ?? text) : text;
 }
 
-function latestOf({ kind, id, version, registeredMs }: Omit<RemoteSchema, 'subject'>): LatestView | null {
+function latestOf({ kind, id, version, registeredMs }: Omit<RemoteSchema, 'subject'>): LatestVersionView | null {
   return id === null || version === null ? null : { kind, id, version, registeredMs };
 }
 

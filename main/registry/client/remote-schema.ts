@@ -18,7 +18,7 @@ export type RemoteSchema = {
 };
 
 /** Returns null if the value is not a schema response. */
-export function remoteSchema(value: Json): RemoteSchema | null {
+export function parseRemoteSchema(value: Json): RemoteSchema | null {
   if (!isObject(value) || typeof value['schema'] !== 'string') return null;
   const { subject, version, id, guid, schema: text, schemaType, references, ts } = value;
   const kind = schemaType === 'PROTOBUF' || schemaType === 'JSON' ? schemaType : 'AVRO';
@@ -29,7 +29,7 @@ export function remoteSchema(value: Json): RemoteSchema | null {
     version: numberOf(version),
     id: numberOf(id),
     guid: typeof guid === 'string' ? guid : null,
-    references: listOf(references).flatMap((each) => {
+    references: arrayOrEmpty(references).flatMap((each) => {
       if (!isObject(each)) return [];
       const { name, subject: referred, version: number } = each;
       if (typeof name !== 'string' || typeof referred !== 'string' || typeof number !== 'number') return [];
@@ -39,7 +39,7 @@ export function remoteSchema(value: Json): RemoteSchema | null {
   };
 }
 
-export function listOf(value: Json | undefined): readonly Json[] {
+export function arrayOrEmpty(value: Json | undefined): readonly Json[] {
   return Array.isArray(value) ? (value as readonly Json[]) : [];
 }
 

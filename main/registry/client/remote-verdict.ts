@@ -2,7 +2,7 @@
 
 import type { InputOf } from '../../contract/contract.ts';
 import { isObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';
-import { listOf } from './remote-schema.ts';
+import { arrayOrEmpty } from './remote-schema.ts';
 
 export type SubmittedSchema = Pick<InputOf<'schemas.check'>, 'subject' | 'kind' | 'text' | 'references'>;
 
@@ -16,13 +16,13 @@ export async function findRemoteConflict(
 ): Promise<RemoteConflict | null> {
   const path = `/compatibility/subjects/${encodeURIComponent(sent.subject)}/versions`;
   try {
-    return readConflict(await client.request('POST', `${path}?verbose=true`, bodyOf(sent)), 'latest');
+    return readConflict(await client.request('POST', `${path}?verbose=true`, schemaRequestBody(sent)), 'latest');
   } catch (error) {
     if (!(error instanceof RemoteRegistryError) || ![404, 405].includes(error.errorCode)) throw error;
   }
   // Karapace, Redpanda and Apicurio check against only one version per request.
   for (const version of await concerned()) {
-    const answer = await client.request('POST', `${path}/${version}?verbose=true`, bodyOf(sent));
+    const answer = await client.request('POST', `${path}/${version}?verbose=true`, schemaRequestBody(sent));
     const conflict = readConflict(answer, version);
     if (conflict !== null) return conflict;
   }
@@ -30,7 +30,7 @@ export async function findRemoteConflict(
 }
 
 /** Omits `schemaType` for Avro, because older registries support only Avro and do not know the field. */
-export function bodyOf({ kind, text, references }: SubmittedSchema): Json {
+export function schemaRequestBody({ kind, text, references }: SubmittedSchema): Json {
   return {
     schema: text,
     ...(kind === 'AVRO' ? {} : { schemaType: kind }),
@@ -41,7 +41,7 @@ export function bodyOf({ kind, text, references }: SubmittedSchema): Json {
 function readConflict(answer: Json, asked: number | 'latest'): RemoteConflict | null {
   const { is_compatible: isCompatible, messages } = isObject(answer) ? answer : {};
   if (isCompatible === true) return null;
-  const texts = listOf(messages).filter((each) => typeof each === 'string');
+  const texts = arrayOrEmpty(messages).filter((each) => typeof each === 'string');
   const version = texts.map((each) => /^\{oldSchemaVersion: (\d+)\}$/.exec(each)?.[1]).find((each) => each);
   // Keep only the descriptions. Confluent's registry also returns the whole old schema, the level and error type names.
   const reasons = texts

@@ -5,12 +5,17 @@ import type { ConnectionStage, ConnectionStep } from '../../contract/connection-
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { RegistryClient, RemoteRegistryError } from './registry-client.ts';
 import { resolveEndpoint, type RegistryAccess, type RegistryEndpoint } from './registry-endpoint.ts';
-import { explainAccessDenied, explainUnreachable, explainNotARegistry, type Cause } from './registry-causes.ts';
+import {
+  explainAccessDenied,
+  explainUnreachable,
+  explainNotARegistry,
+  type FailureExplanation,
+} from './registry-causes.ts';
 
 type StepListener = (step: ConnectionStep) => void;
 
 /** Reports registry failures as steps instead of throwing. */
-export async function testRegistry(access: RegistryAccess, onStep: StepListener): Promise<void> {
+export async function testRegistryConnection(access: RegistryAccess, onStep: StepListener): Promise<void> {
   const { settings, clock } = access;
   let startedMs = clock.monotonicMs();
   const report = (stage: ConnectionStage, target: string, message: string, advice: string | null = null): void => {
@@ -39,7 +44,7 @@ export async function testRegistry(access: RegistryAccess, onStep: StepListener)
   }
 }
 
-type Problem = Cause & { readonly stage: 'registry' | 'registry-login' };
+type Problem = FailureExplanation & { readonly stage: 'registry' | 'registry-login' };
 
 async function problemAt(place: RegistryEndpoint, settings: RegistryAccess['settings']): Promise<Problem | null> {
   const [url] = place.urls;
@@ -59,7 +64,10 @@ async function problemAt(place: RegistryEndpoint, settings: RegistryAccess['sett
   }
 }
 
-const refusalOf = ({ message }: RemoteRegistryError): Cause => ({ message, advice: 'look at the log of the registry' });
+const refusalOf = ({ message }: RemoteRegistryError): FailureExplanation => ({
+  message,
+  advice: 'look at the log of the registry',
+});
 
 function attempt<Value>(make: () => Value): Value | ClusterError {
   try {

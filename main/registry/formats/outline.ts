@@ -2,7 +2,7 @@
 // meaning of values, such as a decimal's scale or a time unit. Pure.
 
 /** One field or type in a flattened schema. */
-export type OutlinePart = {
+export type OutlineEntry = {
   /** Identifies the part across versions. For a Protobuf field it uses the number, which survives a rename. */
   readonly key: string;
   readonly name: string;
@@ -19,12 +19,12 @@ const expansionsMax = 2000;
  * Decides which types an outline expands. A type appears at every path that leads to it, and the number of paths can
  * grow exponentially. So after `expansionsMax` expansions, each remaining type is expanded only once.
  */
-export class OutlineWalk<Type> {
+export class OutlineExpansionLimiter<Type> {
   readonly #enclosing = new Set<Type>();
   readonly #expanded = new Set<Type>();
   #expansions = 0;
 
-  expand(type: Type, partsOf: () => readonly OutlinePart[]): readonly OutlinePart[] {
+  expand(type: Type, partsOf: () => readonly OutlineEntry[]): readonly OutlineEntry[] {
     if (this.#enclosing.has(type) || this.#enclosing.size >= depthMax) return [];
     if (this.#expansions++ >= expansionsMax && this.#expanded.has(type)) return [];
     this.#enclosing.add(type);
@@ -36,8 +36,8 @@ export class OutlineWalk<Type> {
 }
 
 /** Merges parts with the same key. They arise where several alternatives have a field of the same name. */
-export function distinctParts(parts: readonly OutlinePart[]): readonly OutlinePart[] {
-  const byKey = new Map<string, { readonly first: OutlinePart; readonly texts: Set<string> }>();
+export function mergeOutlineEntries(parts: readonly OutlineEntry[]): readonly OutlineEntry[] {
+  const byKey = new Map<string, { readonly first: OutlineEntry; readonly texts: Set<string> }>();
   for (const part of parts) {
     const known = byKey.get(part.key) ?? { first: part, texts: new Set<string>() };
     byKey.set(part.key, known);
@@ -47,8 +47,8 @@ export function distinctParts(parts: readonly OutlinePart[]): readonly OutlinePa
 }
 
 /** Lists a schema's fields for display in the produce form. */
-export function fieldsOf(schema: {
-  outline(): readonly OutlinePart[];
+export function listSchemaFields(schema: {
+  outline(): readonly OutlineEntry[];
 }): readonly { readonly name: string; readonly text: string }[] {
   return schema.outline().map(({ name, text }) => ({ name, text }));
 }
@@ -60,7 +60,7 @@ export type SchemaChange = {
   readonly warning: string | null;
 };
 
-export function changesBetween(old: readonly OutlinePart[], next: readonly OutlinePart[]): readonly SchemaChange[] {
+export function diffOutlines(old: readonly OutlineEntry[], next: readonly OutlineEntry[]): readonly SchemaChange[] {
   const was = new Map(old.map((part) => [part.key, part]));
   const is = new Set(next.map(({ key }) => key));
   return [
@@ -72,7 +72,7 @@ export function changesBetween(old: readonly OutlinePart[], next: readonly Outli
   ];
 }
 
-function changed(was: OutlinePart, is: OutlinePart): readonly SchemaChange[] {
+function changed(was: OutlineEntry, is: OutlineEntry): readonly SchemaChange[] {
   const renamed = was.name === is.name ? [] : [change('changed', `${was.name} is called ${is.name} now`)];
   if (was.text === is.text) return renamed;
   const isOtherUnit = was.unit !== is.unit && was.unit !== null && is.unit !== null;

@@ -1,6 +1,6 @@
 // The format-independent interface of a parsed schema. Pure.
 
-import type { OutlinePart } from './outline.ts';
+import type { OutlineEntry } from './outline.ts';
 
 export { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 
@@ -44,7 +44,7 @@ export type ParsedSchema = {
   /** Returns a text that includes all references, for decoding and encoding messages. */
   standalone(): string;
   /** Returns a flat list of the schema's fields. */
-  outline(): readonly OutlinePart[];
+  outline(): readonly OutlineEntry[];
   /** Returns the reasons why this schema cannot read data written with `writer`, which must have the same format. */
   incompatibilities(writer: ParsedSchema, isLenient: boolean): readonly Incompatibility[];
 };

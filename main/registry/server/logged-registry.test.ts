@@ -3,7 +3,7 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
-import { LoggedRegistry } from './logged-registry.ts';
+import { LogBackedRegistry } from './logged-registry.ts';
 import { RegistryError } from '../registry-error.ts';
 
 const options = { normalize: false, force: false };
@@ -19,10 +19,10 @@ const schemaOf = (number: number) => ({
 
 let nextNode = 200;
 
-async function openRegistry(cluster: SimulatedCluster): Promise<LoggedRegistry> {
+async function openRegistry(cluster: SimulatedCluster): Promise<LogBackedRegistry> {
   const runtime = cluster.world.runtimeFor(nextNode++);
   const bootstrap = cluster.ids.map((id) => ({ host: `node-${id}`, port: 19091 + id }));
-  const logged = new LoggedRegistry(
+  const logged = new LogBackedRegistry(
     new ClusterClient({ runtime, bootstrap, clientId: 'schema-registry' }),
     runtime.clock,
   );
@@ -30,7 +30,7 @@ async function openRegistry(cluster: SimulatedCluster): Promise<LoggedRegistry> 
   return logged;
 }
 
-const register = (logged: LoggedRegistry, subject: string, number: number) =>
+const register = (logged: LogBackedRegistry, subject: string, number: number) =>
   logged.write(() => logged.registry.registration.register(subject, schemaOf(number), options));
 
 test.each([1, 2, 3])('seed %i: keeps every acknowledged schema while brokers are killed', async (seed) => {
@@ -68,7 +68,7 @@ test.each([1, 2, 3])('seed %i: keeps every acknowledged schema while brokers are
     expect(anew.registry.withId(id, '')[0]?.schema, `id ${id}`).toBe(schemaOf(number).schema);
   }
   // The writer and a registry that replayed the log must have the same state.
-  const all = (each: LoggedRegistry) =>
+  const all = (each: LogBackedRegistry) =>
     each.registry.state.subjects('all').map((name) => each.registry.state.versions(name, 'all'));
   expect(all(anew)).toEqual(all(logged));
 });

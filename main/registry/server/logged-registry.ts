@@ -6,14 +6,14 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { SchemaLog, type LoggedRecord } from './log/schema-log.ts';
 import { RegistryError } from '../registry-error.ts';
 import { Registry } from './operations/registry.ts';
-import type { Decision } from './operations/settings.ts';
+import type { WriteDecision } from './operations/settings.ts';
 import { readRecord, writeRecord } from './state/records.ts';
 import { RegistryState } from './state/registry-state.ts';
 
 /** A write gets a response within this time. After a timeout, it may still be applied. */
 const answerWithinMs = 15_000;
 
-export class LoggedRegistry {
+export class LogBackedRegistry {
   readonly registry: Registry;
   readonly #clock: Clock;
   readonly #log: SchemaLog;
@@ -35,7 +35,7 @@ export class LoggedRegistry {
   }
 
   /** Throws RegistryError if the request is rejected or the cluster does not confirm the write in time. */
-  write<Answer>(decide: () => Decision<Answer>): Promise<Answer> {
+  write<Answer>(decide: () => WriteDecision<Answer>): Promise<Answer> {
     let isLate = false;
     const written = this.#last.then(async () => {
       // The caller has already received a timeout, so do not start the write this late.

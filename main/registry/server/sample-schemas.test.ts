@@ -6,7 +6,7 @@ import { printJson } from '../../serde/json/json-tree.ts';
 import { valueForm } from '../../serde/schemas/forms/value-form.ts';
 import { messageWriter, writeJson, type WritingSchema } from '../../serde/schemas/message-writer.ts';
 import { chainOfTypes, schemaFixture } from '../../serde/schemas/schema-fixtures.test-data.ts';
-import { fieldsOf } from '../formats/outline.ts';
+import { listSchemaFields } from '../formats/outline.ts';
 import { serveHttp } from './http/http-server.ts';
 import { dispatchRequest, registryRoutes } from './http/routes.ts';
 import { Registry } from './operations/registry.ts';
@@ -50,7 +50,7 @@ function latest(subject: string) {
   const schema = { kind: parsed.type, text: parsed.standalone() };
   return {
     schema,
-    fields: () => fieldsOf(parsed),
+    fields: () => listSchemaFields(parsed),
     write: (json: string) => hexOf(writeJson(messageWriter(schema).writing(null), json)),
     example: () => printJson(valueGenerator(schema, null)(seededRandom(subject))),
   };

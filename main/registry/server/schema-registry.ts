@@ -5,7 +5,7 @@ import type { ServerOptions } from 'node:https';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { LoggedRegistry } from './logged-registry.ts';
+import { LogBackedRegistry } from './logged-registry.ts';
 import { schemaHandlers } from './schema-screens.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { ClusterLogins, type ClusterLoginsOptions } from './http/cluster-logins.ts';
@@ -35,14 +35,14 @@ export class SchemaRegistry {
   readonly handlers: SchemaHandlers;
   readonly #options: SchemaRegistryOptions;
   readonly #client: ClusterClient;
-  readonly #logged: LoggedRegistry;
+  readonly #logged: LogBackedRegistry;
   readonly #servers: HttpServer[] = [];
 
   constructor(options: SchemaRegistryOptions) {
     const { runtime, bootstrap } = options;
     this.#options = options;
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'schema-registry' });
-    this.#logged = new LoggedRegistry(this.#client, runtime.clock);
+    this.#logged = new LogBackedRegistry(this.#client, runtime.clock);
     this.handlers = schemaHandlers(this.#logged);
   }
 

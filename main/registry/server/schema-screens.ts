@@ -9,21 +9,21 @@ import type {
 import type { InputOf } from '../../contract/contract.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { changesBetween, fieldsOf } from '../formats/outline.ts';
-import type { LoggedRegistry } from './logged-registry.ts';
-import { registryErrorOf } from '../registry-error.ts';
+import { diffOutlines, listSchemaFields } from '../formats/outline.ts';
+import type { LogBackedRegistry } from './logged-registry.ts';
+import { toRegistryError } from '../registry-error.ts';
 import { reasonText } from '../formats/incompatibilities.ts';
 import { deleteSubject } from './operations/deletion.ts';
 import type { SubmittedSchema } from './operations/registration.ts';
-import { configInScope, deleteLevel, updateConfig } from './operations/settings.ts';
+import { effectiveConfig, deleteCompatibilityLevel, updateConfig } from './operations/settings.ts';
 import type { SchemaVersion } from './state/registry-state.ts';
 
 const plain = { normalize: false, force: false };
 
-export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
+export function schemaHandlers(logged: LogBackedRegistry): SchemaHandlers {
   const { registry } = logged;
   const { state, registration } = registry;
-  const levelOf = (subject: string | null): string => configInScope(state, subject).compatibilityLevel;
+  const levelOf = (subject: string | null): string => effectiveConfig(state, subject).compatibilityLevel;
   return withClusterErrors({
     'schemas.list': () => ({ level: levelOf(null), subjects: state.subjects('live').flatMap(rowOf) }),
     'schemas.rows': ({ subjects }) => subjects.flatMap(rowOf),
@@ -54,7 +54,7 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
           changes: changesTo(live.at(-1), sentOf(input), input.subject),
         };
       } catch (error) {
-        const refused = registryErrorOf(error);
+        const refused = toRegistryError(error);
         if (refused === null) throw error;
         return { problem: refused.message, known: null, conflict: null, changes: [] };
       }
@@ -66,7 +66,7 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
     'schemas.setLevel': async ({ subject, level }) => {
       await logged.write(() =>
         level === null
-          ? deleteLevel(state, subject)
+          ? deleteCompatibilityLevel(state, subject)
           : updateConfig(state, subject, { changes: { compatibilityLevel: level }, cleared: [] }),
       );
       return null;
@@ -90,7 +90,7 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
     },
     'schemas.forWriting': ({ subject }) => {
       const latest = registry.versionOf(subject, -1, false);
-      return { ...readingView(latest), guid: latest.guid, fields: fieldsOf(registry.parsed(latest)) };
+      return { ...readingView(latest), guid: latest.guid, fields: listSchemaFields(registry.parsed(latest)) };
     },
   });
 
@@ -106,7 +106,7 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
 
   function changes(old: SchemaVersion | undefined, next: SchemaVersion): readonly SchemaChangeView[] {
     if (old === undefined || old.schemaType !== next.schemaType) return [];
-    return changesBetween(registry.parsed(old).outline(), registry.parsed(next).outline());
+    return diffOutlines(registry.parsed(old).outline(), registry.parsed(next).outline());
   }
 
   function changesTo(
@@ -115,7 +115,7 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
     subject: string,
   ): readonly SchemaChangeView[] {
     if (old === undefined || old.schemaType !== sent.schemaType) return [];
-    return changesBetween(registry.parsed(old).outline(), registry.parsed({ ...sent, subject }).outline());
+    return diffOutlines(registry.parsed(old).outline(), registry.parsed({ ...sent, subject }).outline());
   }
 
   function forReading(id: number): readonly SchemaForReading[] {
@@ -141,7 +141,7 @@ function withClusterErrors(handlers: SchemaHandlers): SchemaHandlers {
       try {
         return await handler(input);
       } catch (error) {
-        const refused = registryErrorOf(error);
+        const refused = toRegistryError(error);
         if (refused === null) throw error;
         throw new ClusterError(`REGISTRY_${refused.code}`, refused.message, null, error);
       }

@@ -57,7 +57,7 @@ export type CopierPlan = {
 };
 
 /** A program that registers new versions of its schema. */
-export type RegistrarPlan = {
+export type SchemaRegistrationPlan = {
   readonly name: string;
   readonly subject: string;
   /** Schema versions registered per second. */

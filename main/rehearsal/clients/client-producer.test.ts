@@ -3,7 +3,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ClientProducer, type SendOutcome } from './client-producer.ts';
-import { presetNamed, type ProducerSettings } from './producer-presets.ts';
+import { findProducerPreset, type ProducerSettings } from './producer-presets.ts';
 import { addressOf, startScriptedBroker, type BatchScript } from './scripted-broker.test-kit.ts';
 
 /** Starts a simulated world with a scripted broker on node 1 and a producer on node 2. */
@@ -19,7 +19,11 @@ async function start(settings: Partial<ProducerSettings>, script?: BatchScript, 
     runtime: world.runtimeFor(2),
     bootstrap: [addressOf(1)],
     clientId: 'test',
-    settings: { ...(presetNamed('durable')?.settings as ProducerSettings), compressionType: 'none', ...settings },
+    settings: {
+      ...(findProducerPreset('durable')?.settings as ProducerSettings),
+      compressionType: 'none',
+      ...settings,
+    },
   });
   await world.settle(producer.start(['orders']));
   const outcomes: SendOutcome[] = [];
@@ -76,7 +80,7 @@ describe('topics', () => {
       runtime: world.runtimeFor(2),
       bootstrap: [addressOf(1)],
       clientId: 'test',
-      settings: presetNamed('durable')?.settings as ProducerSettings,
+      settings: findProducerPreset('durable')?.settings as ProducerSettings,
     });
     await world.settle(producer.start(['orders']));
     return producer.partitionCount('orders');

@@ -2,9 +2,9 @@
 // its offsets before writing (at most once), after (at least once), or in the same transaction (exactly once). A drill
 // can crash or freeze it between the two writes, where the difference shows.
 
-import { produceErrorOf, TransactionalProducer } from '../../wire/net/transactional-producer.ts';
+import { produceErrorCode, TransactionalProducer } from '../../wire/net/transactional-producer.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import type { ClientMark } from '../../contract/drill-views.ts';
+import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { ErrorCode, errorName, isRetriable } from '../../wire/protocol/errors.ts';
@@ -31,7 +31,7 @@ export type CopierOptions = {
   readonly to: string;
   /** The process name, such as `ledger-1`, which also labels its timeline lane. */
   readonly name: string;
-  addMark(mark: Omit<ClientMark, 'count' | 'untilMs'>): void;
+  addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
   copied(count: number): void;
   /** Reports the side effect outside Kafka for each record, such as charging a card or inserting a database row. */
   worked(partition: number, offsets: readonly number[]): void;
@@ -303,7 +303,7 @@ export class Copier {
     const partitionData = [{ index, records: buildBatch({}, rows) }];
     const topicData = [{ name: to, topicId: this.#client.topic(to)?.topicId ?? '', partitionData }];
     const request = { transactionalId: null, acks: -1, timeoutMs: requestTimeoutMs, topicData };
-    return produceErrorOf(await this.#client.send(this.#client.leaderOf(to, index), produceApi, request));
+    return produceErrorCode(await this.#client.send(this.#client.leaderOf(to, index), produceApi, request));
   }
 
   /** Commits without group membership, like a consumer that assigns its partitions manually. */
@@ -363,7 +363,7 @@ export class Copier {
     throw new Ended();
   }
 
-  #addMark(kind: ClientMark['kind'], text: string): void {
+  #addMark(kind: ClientTimelineEvent['kind'], text: string): void {
     const { runtime, name, addMark } = this.#options;
     addMark({ atMs: runtime.clock.monotonicMs(), client: name, kind, text });
   }

@@ -35,7 +35,7 @@ export async function chooseDemoNames(
   }
 }
 
-export async function untilDemoTopicIsKnown(
+export async function waitForDemoTopicPropagation(
   runtime: Pick<Runtime, 'clock' | 'random' | 'network'>,
   bootstrap: readonly NodeEndpoint[],
   topic: string,

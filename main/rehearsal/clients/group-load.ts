@@ -1,6 +1,6 @@
 // A drill's consumer group: manages its members and tracks partition ownership, consumed records and lag.
 
-import type { Gap, GroupSample } from '../../contract/drill-views.ts';
+import type { ClientOutage, GroupSample } from '../../contract/drill-views.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
@@ -44,7 +44,7 @@ export class GroupLoad {
   readonly #members: GroupMember[] = [];
   readonly #partitions = new Map<number, PartitionProgress>();
   readonly #generations = new Set<number>();
-  readonly gaps: Gap[] = [];
+  readonly gaps: ClientOutage[] = [];
   #number = 0;
   #workPerRecordMs: number;
   /** The poison record: 'next' until a member receives a record, then that record's position. */

@@ -8,8 +8,8 @@ import { Assignment } from './consumer/assignment.ts';
 import { ClassicMembership } from './consumer/classic-membership.ts';
 import { ConsumerMembership } from './consumer/consumer-membership.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
-import { GroupSession, Rejoin } from './consumer/group-session.ts';
-import { errorReason, type AddMark } from './consumer/member-marks.ts';
+import { GroupSession, RejoinRequired } from './consumer/group-session.ts';
+import { errorReason, type AddTimelineMark } from './consumer/member-marks.ts';
 import type { Membership } from './consumer/membership.ts';
 import { RecordReader } from './consumer/record-reader.ts';
 
@@ -116,7 +116,7 @@ export class GroupMember {
     return this.#options.runtime.clock.monotonicMs();
   }
 
-  readonly #addMark: AddMark = (kind, text) =>
+  readonly #addMark: AddTimelineMark = (kind, text) =>
     this.#options.addMark({ atMs: this.#nowMs, client: this.#options.name, kind, text });
 
   async #stayInGroup(): Promise<void> {
@@ -130,7 +130,7 @@ export class GroupMember {
         await pause(clock, stepMs);
       } catch (error) {
         if (this.#state !== 'running') return;
-        if (!(error instanceof Rejoin)) {
+        if (!(error instanceof RejoinRequired)) {
           this.#control.forgetCoordinator(this.#options.groupId);
           this.#addMark('error', errorReason(error));
         }

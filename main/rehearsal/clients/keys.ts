@@ -20,7 +20,7 @@ export function keySource(keys: KeysSetting, random: Random): KeySource {
 }
 
 /** Returns a composite key without its suffix. */
-export function plainKey(key: Buffer): string {
+export function keyWithoutSuffix(key: Buffer): string {
   const text = key.toString('latin1');
   const end = text.indexOf('|');
   return end < 0 ? text : text.slice(0, end);

@@ -1,13 +1,13 @@
 // A drill's producer. It sends uniquely identified records at a fixed rate and keeps the outcome of each as evidence
 // for the verdict.
 
-import type { ClientMark, ProducerSample } from '../../contract/drill-views.ts';
+import type { ClientTimelineEvent, ProducerSample } from '../../contract/drill-views.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Random, Runtime, Timer } from '../../runtime/runtime.ts';
 import { ClientProducer, type ProducerEvent } from './client-producer.ts';
-import { nameToText, type HistoryEvent } from '../delivery-checks/history.ts';
+import { formatRecordName, type HistoryEvent } from '../delivery-checks/history.ts';
 import type { KeysSetting, ProducerPlan } from './client-plans.ts';
-import { keySource, type KeySource, plainKey } from './keys.ts';
+import { keySource, type KeySource, keyWithoutSuffix } from './keys.ts';
 
 /** A sent record and its outcome. Times are on the monotonic clock. */
 export type SentRecord = {
@@ -25,7 +25,7 @@ export type SentRecord = {
   isRefused: boolean;
 };
 
-export type NewClientMark = Omit<ClientMark, 'count' | 'untilMs'>;
+export type NewClientMark = Omit<ClientTimelineEvent, 'count' | 'untilMs'>;
 
 export type PacedProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -205,12 +205,12 @@ export class PacedProducer {
     const { plan, topic, history } = this.#options;
     const number = this.sentRecords.length;
     const name = { producer: plan.name, number };
-    const value = Buffer.from(nameToText(name).padEnd(plan.valueBytes, '.'), 'latin1');
+    const value = Buffer.from(formatRecordName(name).padEnd(plan.valueBytes, '.'), 'latin1');
     const sentMs = this.#nowMs;
     const key = this.#nextKey();
     const sending: SentRecord = {
       number,
-      key: key === null ? null : plainKey(key),
+      key: key === null ? null : keyWithoutSuffix(key),
       partition: -1,
       sentMs,
       endMs: null,

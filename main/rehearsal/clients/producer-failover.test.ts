@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ClientProducer, type ProducerEvent, type SendOutcome } from './client-producer.ts';
-import { presetNamed, type PresetName, type ProducerSettings } from './producer-presets.ts';
+import { findProducerPreset, type PresetName, type ProducerSettings } from './producer-presets.ts';
 import { addressOf, startScriptedBroker } from './scripted-broker.test-kit.ts';
 
 /** Node 1 leads in epoch 3 until the test calls `elect`. A producer on node 9 writes a record every 20 ms. */
@@ -18,7 +18,7 @@ async function start(preset: PresetName) {
     runtime: world.runtimeFor(9),
     bootstrap: nodes.map(addressOf),
     clientId: 'test',
-    settings: presetNamed(preset)?.settings as ProducerSettings,
+    settings: findProducerPreset(preset)?.settings as ProducerSettings,
     onEvent: (event) => events.push({ ...event, atMs: world.nowMs }),
   });
   await world.settle(producer.start(['orders']));

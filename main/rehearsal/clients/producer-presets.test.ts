@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { explainSetting, presetNamed, presets, type SettingName } from './producer-presets.ts';
+import { explainSetting, findProducerPreset, presets, type SettingName } from './producer-presets.ts';
 
 function sentence(preset: string, setting: SettingName): string {
-  const settings = presetNamed(preset)?.settings;
+  const settings = findProducerPreset(preset)?.settings;
   return settings === undefined ? '' : explainSetting(setting, settings);
 }
 

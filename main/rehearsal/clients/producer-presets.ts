@@ -124,7 +124,7 @@ export const presets: readonly ProducerPreset[] = [
   },
 ];
 
-export function presetNamed(name: string): ProducerPreset | null {
+export function findProducerPreset(name: string): ProducerPreset | null {
   return presets.find((preset) => preset.name === name) ?? null;
 }
 

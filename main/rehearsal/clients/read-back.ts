@@ -11,14 +11,14 @@ import { batchesIn } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { nameFromText, type FinalLog, type StoredRecord } from '../delivery-checks/history.ts';
+import { parseRecordName, type FinalLog, type StoredRecord } from '../delivery-checks/history.ts';
 
 const earliest = -2;
 const latest = -1;
 const partitionMaxBytes = 1 << 20;
 const retryMs = 50;
 /** A record's name lies within this many leading bytes of its value. */
-export const nameBytesMax = 80;
+export const recordNameBytesMax = 80;
 
 /**
  * Returns the names of the fetched records from `fromOffset` on, skipping control batches, and the next offset to
@@ -38,7 +38,7 @@ export async function readRecordNames(
     const cursor = new RecordCursor(batch);
     while (cursor.next()) {
       if (cursor.offset < fromOffset) continue;
-      const name = nameFromText(cursor.value()?.toString('latin1', 0, nameBytesMax) ?? '');
+      const name = parseRecordName(cursor.value()?.toString('latin1', 0, recordNameBytesMax) ?? '');
       if (name !== null) names.push({ ...name, offset: cursor.offset, leaderEpoch: batch.partitionLeaderEpoch });
     }
   }
@@ -73,8 +73,8 @@ type PartitionRead = {
 
 async function readPartition(place: PartitionRead): Promise<FinalLog> {
   const { topic, partition } = place;
-  const logStartOffset = await retried(place, (leader) => offsetAt(place, leader, earliest));
-  const highWatermark = await retried(place, (leader) => offsetAt(place, leader, latest));
+  const logStartOffset = await retried(place, (leader) => listOffsetForTimestamp(place, leader, earliest));
+  const highWatermark = await retried(place, (leader) => listOffsetForTimestamp(place, leader, latest));
   const records: StoredRecord[] = [];
   let offset = logStartOffset;
   while (offset < highWatermark) {
@@ -101,7 +101,7 @@ async function retried<T>(place: PartitionRead, ask: (leader: number) => Promise
   }
 }
 
-export async function offsetAt(
+export async function listOffsetForTimestamp(
   { client, topic, partition }: Pick<PartitionRead, 'client' | 'topic' | 'partition'>,
   leader: number,
   timestamp: number,

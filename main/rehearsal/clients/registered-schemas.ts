@@ -6,13 +6,13 @@ import { readRecord } from '../../registry/server/state/records.ts';
 import { RegistryState } from '../../registry/server/state/registry-state.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { readTopic } from './read-topic.ts';
-import type { Registrar } from './registrar.ts';
+import type { SchemaRegistrationLoad } from './registrar.ts';
 
 /** Sets `lost` on each registrar. Throws ClusterError if the topic cannot be read. */
 export async function findLostSchemas(
   client: ClusterClient,
   clock: Clock,
-  registrars: Iterable<Registrar>,
+  registrars: Iterable<SchemaRegistrationLoad>,
 ): Promise<void> {
   const state = new RegistryState();
   await readTopic(client, clock, schemasTopic, (_, record) => {

@@ -2,20 +2,20 @@
 // registration is retried, which is safe because the registry returns the same id for the same schema.
 
 import { errorMessage } from '../../core/error-message.ts';
-import type { ClientMark } from '../../contract/drill-views.ts';
+import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import { RegistryClient, isObject } from '../../registry/client/registry-client.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { RegistrarPlan } from './client-plans.ts';
+import type { SchemaRegistrationPlan } from './client-plans.ts';
 
-export type RegistrarOptions = {
+export type SchemaRegistrationLoadOptions = {
   readonly clock: Clock;
   readonly registryUrl: string;
-  readonly plan: RegistrarPlan;
+  readonly plan: SchemaRegistrationPlan;
   readonly subject: string;
-  readonly addMark: (mark: Omit<ClientMark, 'count' | 'untilMs'>) => void;
+  readonly addMark: (mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>) => void;
 };
 
-export type Registration = {
+export type SchemaRegistration = {
   readonly text: string;
   readonly sentMs: number;
   readonly endMs: number;
@@ -28,11 +28,11 @@ const slowFromMs = 250;
 /** How long a pending registration is retried after `stop`, so that a run always ends. */
 const closeMs = 30_000;
 
-export class Registrar {
-  readonly acknowledged: Registration[] = [];
+export class SchemaRegistrationLoad {
+  readonly acknowledged: SchemaRegistration[] = [];
   /** Acknowledged registrations that are missing from the schemas topic. Null until the topic has been read. */
-  lost: readonly Registration[] | null = null;
-  readonly #options: RegistrarOptions;
+  lost: readonly SchemaRegistration[] | null = null;
+  readonly #options: SchemaRegistrationLoadOptions;
   readonly #client: RegistryClient;
   /** Unique to this run, so that every registered version is new. */
   readonly #firstNumber: number;
@@ -40,7 +40,7 @@ export class Registrar {
   #isStopped = false;
   #done: Promise<void> = Promise.resolve();
 
-  constructor(options: RegistrarOptions) {
+  constructor(options: SchemaRegistrationLoadOptions) {
     this.#options = options;
     const { clock, registryUrl } = options;
     this.#firstNumber = clock.wallMs();

@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from './check-history.ts';
 import {
-  nameFromText,
-  nameToText,
+  parseRecordName,
+  formatRecordName,
   type FinalLog,
   type History,
   type HistoryEvent,
@@ -365,6 +365,9 @@ describe('deleted records, compaction and group ownership', () => {
 });
 
 it("nameFromText parses the name that nameToText puts in a record's value", () => {
-  expect(nameFromText(`${nameToText({ producer: 'p', number: 12 })}padding`)).toEqual({ producer: 'p', number: 12 });
-  expect(nameFromText('something else')).toBeNull();
+  expect(parseRecordName(`${formatRecordName({ producer: 'p', number: 12 })}padding`)).toEqual({
+    producer: 'p',
+    number: 12,
+  });
+  expect(parseRecordName('something else')).toBeNull();
 });

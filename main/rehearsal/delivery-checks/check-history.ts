@@ -12,13 +12,13 @@ import type {
   HistoryReport,
   HistoryRule,
   HistoryViolation,
-  ProducerFacts,
+  ProducerDeliverySettings,
   RecordName,
   StoredRecord,
 } from './history.ts';
 import { checkTopics } from './check-topics.ts';
 import { checkTransactions } from './check-transactions.ts';
-import { isLossExcused, judgeLoss, type LossVerdict } from './loss-excuse.ts';
+import { isLossExcused, classifyLoss, type LossVerdict } from './loss-excuse.ts';
 
 export const violationCountMax = 100;
 
@@ -39,7 +39,7 @@ const nameOf = ({ producer, number }: RecordName): string => `${producer}#${numb
 
 class HistoryCheck {
   readonly #history: History;
-  readonly #producers: Map<string, ProducerFacts>;
+  readonly #producers: Map<string, ProducerDeliverySettings>;
   readonly #logs: Map<string, FinalLog>;
   readonly #violations: HistoryViolation[] = [];
   #violationCount = 0;
@@ -193,7 +193,7 @@ class HistoryCheck {
   }
 
   #verdictOn(event: EventOf<'acknowledged'>): LossVerdict {
-    return judgeLoss({ ...partitionOf(event), atMs: event.startMs ?? event.atMs }, this.#history);
+    return classifyLoss({ ...partitionOf(event), atMs: event.startMs ?? event.atMs }, this.#history);
   }
 
   #countIfExcused(event: EventOf<'acknowledged'>): boolean {

@@ -2,7 +2,7 @@
 // see an aborted one, and the committed offsets match exactly what was written.
 
 import type { FinalLog, History, RecordName, ReportViolation, TransactionEvent, TransactionRecord } from './history.ts';
-import { isLossExcused, mayHaveLost } from './loss-excuse.ts';
+import { isLossExcused, mayHaveLostRecords } from './loss-excuse.ts';
 
 type Place = { readonly topic: string; readonly partition: number };
 
@@ -50,7 +50,7 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   );
   // A partial transaction is acceptable if the partition excusably lost its records, or if the coordinator may have
   // lost the decision.
-  if (isExcused || mayHaveLost(transactionsTopic, history)) return;
+  if (isExcused || mayHaveLostRecords(transactionsTopic, history)) return;
   if (first !== undefined && event.outcome !== 'aborted') {
     const what = `${nameOf(first)} is visible in ${placeOf(first)}, but ${nameOf(gone)} of the same transaction is not`;
     report('transaction-torn', gone, what);
@@ -64,7 +64,7 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
  * writes become part of it, and the next marker ends both.
  */
 function mayStayOpen(topic: string, history: History): boolean {
-  return mayHaveLost(topic, history) || mayHaveLost(transactionsTopic, history);
+  return mayHaveLostRecords(topic, history) || mayHaveLostRecords(transactionsTopic, history);
 }
 
 /**
@@ -73,7 +73,7 @@ function mayStayOpen(topic: string, history: History): boolean {
  */
 function checkEpochs(history: History, report: ReportViolation): void {
   // A coordinator that lost part of its log may reuse epochs.
-  if (mayHaveLost(transactionsTopic, history)) return;
+  if (mayHaveLostRecords(transactionsTopic, history)) return;
   const holders = new Map<string, string>();
   for (const event of history.events) {
     if (event.type !== 'epochGiven') continue;
@@ -109,7 +109,7 @@ function checkExactlyOnce(group: string, transactions: readonly TransactionEvent
   const records = transactions.flatMap((each) => each.records);
   const topics = new Set(records.flatMap((record) => [record.topic, record.source.topic]));
   // The offsets of lost records are reused, so they no longer identify an input.
-  if ([...topics, offsetsTopic, transactionsTopic].some((topic) => mayHaveLost(topic, history))) return;
+  if ([...topics, offsetsTopic, transactionsTopic].some((topic) => mayHaveLostRecords(topic, history))) return;
   const copies = new Map<string, Map<number, TransactionRecord>>();
   for (const record of records) {
     if (!visible.has(nameOf(record))) continue;

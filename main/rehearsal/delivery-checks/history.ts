@@ -6,7 +6,7 @@
  */
 export type RecordName = { readonly producer: string; readonly number: number };
 
-export type ProducerFacts = {
+export type ProducerDeliverySettings = {
   readonly producer: string;
   readonly acks: 'all' | 'leader' | 'none';
   readonly isIdempotent: boolean;
@@ -151,7 +151,7 @@ export type FinalLog = InPartition & {
 };
 
 /** A partition's leader and ISR according to the metadata, from `atMs` on. */
-export type InSyncFact = InPartition & {
+export type IsrSnapshot = InPartition & {
   readonly atMs: number;
   readonly leader: number;
   /** Absent if not recorded. */
@@ -175,11 +175,11 @@ export type DiskLoss = { readonly atMs: number; readonly broker: number };
 export type UncleanShutdown = { readonly atMs: number; readonly broker: number };
 
 export type History = {
-  readonly producers: readonly ProducerFacts[];
+  readonly producers: readonly ProducerDeliverySettings[];
   readonly events: readonly HistoryEvent[];
   readonly logs: readonly FinalLog[];
   /** In chronological order. Used to excuse losses, so it may be empty if there are no disk losses. */
-  readonly inSync: readonly InSyncFact[];
+  readonly inSync: readonly IsrSnapshot[];
   readonly diskLosses: readonly DiskLoss[];
   /** If present, `inSync` must list every metadata change of the partitions, in order. */
   readonly uncleanEnds?: readonly UncleanShutdown[];
@@ -263,12 +263,12 @@ export type HistoryReport = {
   readonly violationCount: number;
 };
 
-/** Returns the prefix of a record's value that identifies it. `nameFromText` parses it. */
-export function nameToText({ producer, number }: RecordName): string {
+/** Returns the prefix of a record's value that identifies it. `parseRecordName` parses it. */
+export function formatRecordName({ producer, number }: RecordName): string {
   return `${producer}#${number};`;
 }
 
-export function nameFromText(text: string): RecordName | null {
+export function parseRecordName(text: string): RecordName | null {
   const match = /^([^#;]+)#(\d+);/.exec(text);
   return match === null ? null : { producer: match[1] ?? '', number: Number(match[2]) };
 }

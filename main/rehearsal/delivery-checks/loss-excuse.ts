@@ -1,7 +1,7 @@
 // Decides whether the loss of a record is excusable: no in-sync replica that held it kept its disk, Kafka accepts the
 // loss (KIP-966), or the topic allowed an unclean election. Any other loss violates Kafka's guarantees.
 
-import type { DiskLoss, History, InSyncFact } from './history.ts';
+import type { DiskLoss, History, IsrSnapshot } from './history.ts';
 
 type GuaranteedWrite = {
   readonly topic: string;
@@ -26,13 +26,13 @@ export type LossVerdict =
   | 'unclean-election';
 
 type Facts = Pick<History, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
-type Step = { readonly atMs: number; readonly fact: InSyncFact | null; readonly end: DiskLoss | null };
+type Step = { readonly atMs: number; readonly fact: IsrSnapshot | null; readonly end: DiskLoss | null };
 
 export function isLossExcused(promise: GuaranteedWrite, facts: Facts): boolean {
-  return judgeLoss(promise, facts) !== 'broken-promise';
+  return classifyLoss(promise, facts) !== 'broken-promise';
 }
 
-export function judgeLoss(promise: GuaranteedWrite, facts: Facts): LossVerdict {
+export function classifyLoss(promise: GuaranteedWrite, facts: Facts): LossVerdict {
   const { diskLosses, uncleanEnds = [], uncleanTopics = [] } = facts;
   if (diskLosses.length === 0 && uncleanEnds.length === 0 && uncleanTopics.length === 0) return 'broken-promise';
   const ofTopic = facts.inSync.filter((fact) => fact.topic === promise.topic);
@@ -51,12 +51,12 @@ export function judgeLoss(promise: GuaranteedWrite, facts: Facts): LossVerdict {
 }
 
 /** Whether any partition of the topic could have excusably lost records at any time. */
-export function mayHaveLost(topic: string, facts: Facts): boolean {
-  const isExcused = ({ partition, atMs }: InSyncFact): boolean => isLossExcused({ topic, partition, atMs }, facts);
+export function mayHaveLostRecords(topic: string, facts: Facts): boolean {
+  const isExcused = ({ partition, atMs }: IsrSnapshot): boolean => isLossExcused({ topic, partition, atMs }, facts);
   return facts.inSync.some((fact) => fact.topic === topic && isExcused(fact));
 }
 
-function inOrder(promise: GuaranteedWrite, facts: readonly InSyncFact[], ends: readonly DiskLoss[]): Step[] {
+function inOrder(promise: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: readonly DiskLoss[]): Step[] {
   return [
     ...facts.map((fact) => ({ atMs: fact.atMs, fact, end: null })),
     ...ends.filter((end) => end.atMs > promise.atMs).map((end) => ({ atMs: end.atMs, fact: null, end })),
@@ -68,7 +68,7 @@ function inOrder(promise: GuaranteedWrite, facts: readonly InSyncFact[], ends: r
  * the ISR under a leader that held it, minus disks that lost unsynced data. With incomplete facts, a replica that
  * leaves the ISR no longer counts. With complete facts, it counts until it is removed from the assignment.
  */
-function areAllDisksLost(then: InSyncFact, steps: readonly Step[], areComplete: boolean): boolean {
+function areAllDisksLost(then: IsrSnapshot, steps: readonly Step[], areComplete: boolean): boolean {
   const holders = new Set(then.inSyncReplicas);
   for (const { fact, end } of steps) {
     if (end !== null) holders.delete(end.broker);
@@ -87,7 +87,7 @@ function areAllDisksLost(then: InSyncFact, steps: readonly Step[], areComplete: 
  * registered after an unclean shutdown. The last known leader may be elected only when none is left. If the last
  * trusted replica leaves the ISR without an unclean shutdown, the loss is not excused.
  */
-function isGivenUp(then: InSyncFact, steps: readonly Step[]): boolean {
+function isGivenUp(then: IsrSnapshot, steps: readonly Step[]): boolean {
   const trusted = new Set(then.inSyncReplicas);
   for (const { fact, end } of steps) {
     if (end !== null) trusted.delete(end.broker);

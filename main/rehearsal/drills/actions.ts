@@ -3,13 +3,13 @@
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { makeFault, defaultPeer } from '../../core/fault-kinds.ts';
-import { subjectOf } from '../../core/fault-text.ts';
+import { describeFaultTarget } from '../../core/fault-text.ts';
 import type { FaultPeer } from '../../core/faults.ts';
 import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
-import type { Action, BrokerVerb, DrillPlan, Peer } from './drill-plan.ts';
+import type { Action, BrokerActionKind, DrillPlan, Peer } from './drill-plan.ts';
 import { removeEarlierTopic } from './earlier-run.ts';
-import type { RunWorld } from './run-changes.ts';
+import type { RunEnvironment } from './run-changes.ts';
 import type { Role } from './roles.ts';
 import { runTrial } from '../program/trial.ts';
 
@@ -19,7 +19,7 @@ export type ActionResult = { readonly detail: string; readonly brokerId: number 
 export type ImmediateAction = Exclude<Action, { kind: 'wait' | 'pause' | 'rollingRestart' }>;
 
 export type ActionContext = {
-  readonly world: RunWorld;
+  readonly world: RunEnvironment;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
   /** Throws ClusterError if no broker currently has the role. */
@@ -40,7 +40,7 @@ export async function performAction(action: ImmediateAction, context: ActionCont
       const peers = action.from.length === 0 ? [defaultPeer(kind)] : action.from.map((peer) => peerOf(peer, context));
       const faults = peers.map((peer) => makeFault(kind, { brokerId, peer, direction }, amounts));
       for (const fault of faults) await world.control.addFault(fault);
-      return { detail: faults.map(subjectOf).join(', '), brokerId };
+      return { detail: faults.map(describeFaultTarget).join(', '), brokerId };
     }
     case 'dropMessages': {
       const held = world.control.listFaults().filter((each) => each.held !== undefined);
@@ -58,7 +58,7 @@ function peerOf(peer: Peer, { resolve }: ActionContext): FaultPeer {
   return typeof peer === 'string' ? peer : resolve(peer);
 }
 
-async function actOnBroker(verb: BrokerVerb, brokerId: number, { control }: RunWorld): Promise<void> {
+async function actOnBroker(verb: BrokerActionKind, brokerId: number, { control }: RunEnvironment): Promise<void> {
   switch (verb) {
     case 'powerLoss':
       return control.powerLoss(brokerId);
@@ -74,7 +74,7 @@ async function actOnBroker(verb: BrokerVerb, brokerId: number, { control }: RunW
   }
 }
 
-async function heal(brokerId: number | null, { control, own }: RunWorld): Promise<ActionResult> {
+async function heal(brokerId: number | null, { control, own }: RunEnvironment): Promise<ActionResult> {
   const faults = control.listFaults().filter((each) => brokerId === null || each.fault.brokerId === brokerId);
   for (const { id } of faults) await control.clearFault(id);
   const frozen = own.frozen.filter((id) => (brokerId ?? id) === id);

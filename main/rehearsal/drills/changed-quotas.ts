@@ -4,7 +4,7 @@
 
 import * as v from 'valibot';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { quotaOf, setQuota } from './drill-admin.ts';
+import { fetchProducerQuota, setQuota } from './drill-admin.ts';
 import { ListFile, type ListFileLocation } from './list-file.ts';
 
 /** Bytes per second, or null if the client id has no quota of its own. */
@@ -27,7 +27,7 @@ export class ChangedQuotas {
 
   /** Records a change. Call it before setting the quota. */
   async note(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
-    const now = await quotaOf(client, clientId);
+    const now = await fetchProducerQuota(client, clientId);
     const { before, given } = this.#changes.all.find((each) => each.clientId === clientId) ?? {
       before: now,
       given: [],
@@ -42,7 +42,9 @@ export class ChangedQuotas {
 
   /** Restores the quotas of an interrupted run, except those that were changed again since. */
   restoreLeftoverQuotas(client: ClusterClient): Promise<void> {
-    return this.#restore(client, async ({ clientId, given }) => given.includes(await quotaOf(client, clientId)));
+    return this.#restore(client, async ({ clientId, given }) =>
+      given.includes(await fetchProducerQuota(client, clientId)),
+    );
   }
 
   async #restore(client: ClusterClient, isDue: (change: Change) => Promise<boolean>): Promise<void> {

@@ -2,11 +2,11 @@
 
 import type { ClusterView, JournalEvent, PartitionView } from '../../contract/views.ts';
 import { formatCount, formatDuration, plural } from '../timeline/format.ts';
-import type { PartitionName, Wait } from './drill-plan.ts';
+import type { PartitionName, WaitCondition } from './drill-plan.ts';
 import { resolveRole, type Role, type RoleContext } from './roles.ts';
 
 /** The counters and state of a producer that conditions can check. */
-export type ProducerFacts = {
+export type ProducerCounts = {
   readonly acknowledged: number;
   readonly failed: number;
   readonly refusals: ReadonlyMap<string, number>;
@@ -15,24 +15,24 @@ export type ProducerFacts = {
   acknowledgedSince(sinceMs: number): boolean;
 };
 
-export type GroupFacts = { readonly consumed: number; lag(): number };
+export type GroupCounts = { readonly consumed: number; lag(): number };
 
-export type CopierFacts = { readonly copied: number; readonly fenced: number };
+export type CopierCounts = { readonly copied: number; readonly fenced: number };
 
-export type RegistrarFacts = { readonly acknowledged: readonly unknown[] };
+export type SchemaRegistrationCounts = { readonly acknowledged: readonly unknown[] };
 
-export type RunFacts = {
+export type RunObservations = {
   readonly nowMs: number;
   readonly view: ClusterView;
   readonly roles: RoleContext;
-  producer(name: string): ProducerFacts | null;
-  group(name: string): GroupFacts | null;
-  copier(name: string): CopierFacts | null;
-  registrar(name: string): RegistrarFacts | null;
+  producer(name: string): ProducerCounts | null;
+  group(name: string): GroupCounts | null;
+  copier(name: string): CopierCounts | null;
+  registrar(name: string): SchemaRegistrationCounts | null;
   /** The time of the last fault or repair, and the cluster's state just before it. */
   readonly lastFault: FaultSnapshot;
   /** Counts at the moment when the wait began. */
-  readonly baseline: Baseline;
+  readonly baseline: WaitBaseline;
   /** Journal events since the last fault or repair, oldest first. */
   readonly events: readonly JournalEvent[];
 };
@@ -44,7 +44,7 @@ export type FaultSnapshot = {
   readonly quorumEpoch: number;
 };
 
-export type Baseline = {
+export type WaitBaseline = {
   readonly acknowledged: number;
   readonly failed: number;
   readonly refused: number;
@@ -61,9 +61,19 @@ export function takeFaultSnapshot(view: ClusterView, atMs: number): FaultSnapsho
 }
 
 /** The baseline for conditions that are checked continuously, which count from the start of the run. */
-export const noBaseline: Baseline = { acknowledged: 0, failed: 0, refused: 0, consumed: 0, copied: 0, registered: 0 };
+export const noBaseline: WaitBaseline = {
+  acknowledged: 0,
+  failed: 0,
+  refused: 0,
+  consumed: 0,
+  copied: 0,
+  registered: 0,
+};
 
-export function baselineOf(wait: Wait, facts: Pick<RunFacts, 'producer' | 'group' | 'copier' | 'registrar'>): Baseline {
+export function captureWaitBaseline(
+  wait: WaitCondition,
+  facts: Pick<RunObservations, 'producer' | 'group' | 'copier' | 'registrar'>,
+): WaitBaseline {
   if (!('by' in wait)) return noBaseline;
   const producer = facts.producer(wait.by);
   const group = facts.group(wait.by);
@@ -77,7 +87,7 @@ export function baselineOf(wait: Wait, facts: Pick<RunFacts, 'producer' | 'group
   };
 }
 
-export function checkWait(wait: Wait, facts: RunFacts): ConditionResult {
+export function checkWaitCondition(wait: WaitCondition, facts: RunObservations): ConditionResult {
   switch (wait.kind) {
     case 'acknowledged':
     case 'failed': {
@@ -111,7 +121,7 @@ export function checkWait(wait: Wait, facts: RunFacts): ConditionResult {
     }
     case 'well':
     case 'unwell': {
-      const off = wait.all.map((each) => checkWait(each, facts)).find(({ isMet }) => !isMet);
+      const off = wait.all.map((each) => checkWaitCondition(each, facts)).find(({ isMet }) => !isMet);
       return { isMet: (off === undefined) === (wait.kind === 'well'), seen: off?.seen ?? 'the clients are healthy' };
     }
     case 'writesResume': {
@@ -135,7 +145,7 @@ export function checkWait(wait: Wait, facts: RunFacts): ConditionResult {
 }
 
 type StateWait = Exclude<
-  Wait,
+  WaitCondition,
   {
     kind:
       | 'acknowledged'
@@ -154,7 +164,7 @@ type StateWait = Exclude<
   }
 >;
 
-function checkState(wait: StateWait, facts: RunFacts): ConditionResult {
+function checkState(wait: StateWait, facts: RunObservations): ConditionResult {
   const { view, lastFault } = facts;
   switch (wait.kind) {
     case 'newLeader': {
@@ -205,7 +215,10 @@ function checkState(wait: StateWait, facts: RunFacts): ConditionResult {
   }
 }
 
-function checkInSync(wait: Extract<Wait, { kind: 'inSync' }>, { view, roles }: RunFacts): ConditionResult {
+function checkInSync(
+  wait: Extract<WaitCondition, { kind: 'inSync' }>,
+  { view, roles }: RunObservations,
+): ConditionResult {
   const topic = roles.topicName(wait.topic);
   const partitions = view.partitions.filter(
     (each) => each.topic === topic && (wait.partition === null || each.partition === wait.partition),
@@ -223,7 +236,7 @@ function checkInSync(wait: Extract<Wait, { kind: 'inSync' }>, { view, roles }: R
 
 function checkBroker(
   wait: { kind: 'fenced' | 'unfenced' | 'ended'; who: Role },
-  { view, roles }: RunFacts,
+  { view, roles }: RunObservations,
 ): ConditionResult {
   const id = resolveRole(wait.who, roles);
   const broker = view.brokers.find((each) => each.id === id);
@@ -237,7 +250,7 @@ function checkBroker(
   return { isMet, seen: `broker ${broker.id} is ${registration ?? 'not registered'}` };
 }
 
-function partitionOf({ view, roles }: RunFacts, name: PartitionName): PartitionView | undefined {
+function partitionOf({ view, roles }: RunObservations, name: PartitionName): PartitionView | undefined {
   const topic = roles.topicName(name.topic);
   return view.partitions.find((each) => each.topic === topic && each.partition === name.partition);
 }
@@ -247,7 +260,7 @@ function progress(count: number, wanted: number): string {
   return count < wanted ? `${formatCount(count)} of ${formatCount(wanted)}` : formatCount(count);
 }
 
-function refusedCount(producer: ProducerFacts, error: string | null): number {
+function refusedCount(producer: ProducerCounts, error: string | null): number {
   if (error !== null) return producer.refusals.get(error) ?? 0;
   let count = 0;
   for (const each of producer.refusals.values()) count += each;

@@ -76,7 +76,7 @@ export async function setTopicConfigs(
 }
 
 /** Returns the client id's producer_byte_rate, or null if it has no quota of its own. */
-export async function quotaOf(client: ClusterClient, clientId: string): Promise<number | null> {
+export async function fetchProducerQuota(client: ClusterClient, clientId: string): Promise<number | null> {
   const components = [{ entityType: 'client-id', matchType: exactMatch, match: clientId }];
   const answer = await client.sendToAny(describeClientQuotasApi, { components, strict: true });
   requireOk(answer.errorCode, answer.errorMessage);

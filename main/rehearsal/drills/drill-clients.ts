@@ -1,16 +1,16 @@
 // Owns the clients of one run, their shared history and their timeline marks.
 
-import type { ClientMark, DrillSample, TopicSample } from '../../contract/drill-views.ts';
+import type { ClientTimelineEvent, DrillSample, TopicSample } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { HistoryEvent } from '../delivery-checks/history.ts';
 import { CopierLoad } from '../clients/copier-load.ts';
 import { GroupLoad } from '../clients/group-load.ts';
 import { PacedProducer } from '../clients/paced-producer.ts';
-import { Registrar } from '../clients/registrar.ts';
+import { SchemaRegistrationLoad } from '../clients/registrar.ts';
 import { ProgramUnderTest } from '../program/program-under-test.ts';
 import type { DrillPlan } from './drill-plan.ts';
-import type { DrillWorld } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-world.ts';
 
 /** Identical marks within this interval are merged into one mark with a count. */
 const sameMarkMs = 1000;
@@ -24,29 +24,29 @@ export class DrillClients {
   readonly groups = new Map<string, GroupLoad>();
   readonly copiers = new Map<string, CopierLoad>();
   readonly programs = new Map<string, ProgramUnderTest>();
-  readonly registrars = new Map<string, Registrar>();
+  readonly registrars = new Map<string, SchemaRegistrationLoad>();
   readonly #plan: DrillPlan;
-  readonly #world: DrillWorld;
+  readonly #world: DrillEnvironment;
   readonly #seed: number;
   readonly #originMs: number;
-  readonly #marks: ClientMark[] = [];
+  readonly #marks: ClientTimelineEvent[] = [];
   #marksTaken = 0;
   /** Indexes of already published marks whose count has increased since. */
   readonly #updatedMarks = new Set<number>();
 
-  constructor(plan: DrillPlan, world: DrillWorld, seed: number, originMs: number) {
+  constructor(plan: DrillPlan, world: DrillEnvironment, seed: number, originMs: number) {
     this.#plan = plan;
     this.#world = world;
     this.#seed = seed;
     this.#originMs = originMs;
   }
 
-  get marks(): readonly ClientMark[] {
+  get marks(): readonly ClientTimelineEvent[] {
     return this.#marks;
   }
 
   /** Returns the marks that are new or whose count has increased since the last call. See `joinMarks`. */
-  newMarks(): readonly ClientMark[] {
+  newMarks(): readonly ClientTimelineEvent[] {
     const again = [...this.#updatedMarks].flatMap((index) => this.#marks[index] ?? []);
     const fresh = this.#marks.slice(this.#marksTaken);
     this.#marksTaken = this.#marks.length;
@@ -132,7 +132,13 @@ export class DrillClients {
     if (plan === undefined || !registryUrl) return;
     const { clock } = this.#world.runtime;
     const subject = this.#world.prefix + plan.subject;
-    const registrar = new Registrar({ clock, registryUrl, plan, subject, addMark: (mark) => this.#addMark(mark) });
+    const registrar = new SchemaRegistrationLoad({
+      clock,
+      registryUrl,
+      plan,
+      subject,
+      addMark: (mark) => this.#addMark(mark),
+    });
     this.registrars.set(name, registrar);
     registrar.start();
   }
@@ -177,7 +183,7 @@ export class DrillClients {
   }
 
   /** Adds a mark to the timeline lane of `mark.client`. */
-  note(mark: Omit<ClientMark, 'count' | 'untilMs'>): void {
+  note(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void {
     this.#addMark(mark);
   }
 
@@ -229,7 +235,7 @@ export class DrillClients {
     ]);
   }
 
-  #addMark(mark: Omit<ClientMark, 'count' | 'untilMs'>): void {
+  #addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void {
     const atMs = Math.round(mark.atMs - this.#originMs);
     for (let index = this.#marks.length - 1; index >= Math.max(0, this.#marks.length - 20); index--) {
       const before = this.#marks[index];

@@ -2,10 +2,10 @@
 // and a fix. plan-drill.ts checks references to topics and roles.
 
 import * as v from 'valibot';
-import { nearest } from '../../core/nearest.ts';
+import { closestName } from '../../core/nearest.ts';
 import { drillCharactersMax } from '../../contract/drill-source.ts';
 import { count, duration, name, role, valueOrSettings } from './drill-values.ts';
-import { faultSteps, oldFaultSteps } from './fault-steps.ts';
+import { faultSteps, legacyFaultSteps } from './fault-steps.ts';
 import { disturbSchema, programSchema } from './program-schema.ts';
 import { causeKinds } from '../../contract/incident-views.ts';
 import { LineCounter, parseDocument, visit, type Document } from 'yaml';
@@ -176,7 +176,7 @@ const actions = {
   electUnclean: partition,
 } as const;
 
-const allActions = { ...actions, ...oldFaultSteps };
+const allActions = { ...actions, ...legacyFaultSteps };
 const optionalActions = Object.fromEntries(
   Object.entries(allActions).map(([key, schema]) => [key, v.optional(schema as v.GenericSchema)]),
 ) as { [Key in keyof typeof allActions]: v.OptionalSchema<(typeof allActions)[Key], undefined> };
@@ -260,9 +260,9 @@ export const drillSchema = v.pipe(
 );
 
 export type DrillFile = v.InferOutput<typeof drillSchema>;
-export type FileStep = DrillFile['steps'][number];
-export type FileWait = v.InferOutput<typeof wait>;
-export type Bound = v.InferOutput<typeof bound>;
+export type DrillFileStep = DrillFile['steps'][number];
+export type DrillFileWait = v.InferOutput<typeof wait>;
+export type ExpectationBound = v.InferOutput<typeof bound>;
 
 /** Excludes the legacy step names. */
 export const actionNames = Object.keys(actions);
@@ -287,18 +287,18 @@ export class DrillFileError extends Error {
 }
 
 /** The location of a value in a drill file, such as `['steps', 3, 'kill']`. */
-export type FilePath = readonly (string | number)[];
+export type DrillValuePath = readonly (string | number)[];
 
-export type LocatedFile = {
+export type ParsedDrillFile = {
   readonly file: DrillFile;
   /** Returns `line N` for a path in the document. */
-  at(path: FilePath): string;
+  at(path: DrillValuePath): string;
 };
 
 const aliasesMax = 100;
 
 /** Parses and validates a drill file. `where` names the file in errors. Throws DrillFileError. */
-export function parseDrillFile(source: string, where: string): LocatedFile {
+export function parseDrillFile(source: string, where: string): ParsedDrillFile {
   if (source.length > drillCharactersMax) {
     throw new DrillFileError(where, [`it has ${source.length} characters, ${drillCharactersMax} are allowed`]);
   }
@@ -382,7 +382,7 @@ function lineOf(document: Document, lines: LineCounter, path: readonly (string |
 function explain(issue: v.BaseIssue<unknown>, path: readonly (string | number)[]): string {
   if (issue.type === 'strict_object' && issue.expected === 'never') {
     const known = settingsAt(drillSchema, path.slice(0, -1));
-    const near = nearest(String(path.at(-1)), known);
+    const near = closestName(String(path.at(-1)), known);
     const hint = near === null ? `; there are ${known.join(', ')}` : `; did you mean "${near}"?`;
     return `: there is no such setting here${known.length === 0 ? '' : hint}`;
   }

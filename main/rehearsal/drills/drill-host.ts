@@ -1,7 +1,7 @@
 // Implements the drill endpoints: the library, running one drill at a time, saved runs and reports.
 
 import { errorMessage } from '../../core/error-message.ts';
-import { joinMarks } from '../timeline/drill-marks.ts';
+import { mergeClientMarks } from '../timeline/drill-marks.ts';
 import type { DrillProgress, DrillRunRecord, DrillSummary } from '../../contract/drill-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -11,14 +11,14 @@ import { ChangedQuotas } from './changed-quotas.ts';
 import { DrillLibrary, summaryOfPlan } from './drill-library.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { DrillRun, type DrillRunOptions } from './drill-run.ts';
-import type { DrillWorld } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-world.ts';
 import type { EarlierRuns } from './earlier-run.ts';
 import type { FreshCluster, OpenFreshCluster } from './fresh-cluster.ts';
 import { RunStore } from './run-store.ts';
 import { CreatedTopics } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';
-import type { OnCall } from '../incidents/on-call.ts';
+import type { OnCallSession } from '../incidents/on-call.ts';
 import { htmlReport } from './report/html-report.ts';
 import { junitReport } from './report/junit-report.ts';
 
@@ -29,7 +29,7 @@ export type DrillHostOptions = {
   readonly runsDirectory: string;
   /** The directory of saved probe trials, which can also be opened as runs. */
   readonly probesDirectory: string;
-  world(): DrillWorld;
+  world(): DrillEnvironment;
   /** Opens a temporary cluster for drills that cannot run on the current one. */
   readonly openCluster: OpenFreshCluster;
   push(progress: DrillProgress): void;
@@ -137,7 +137,7 @@ export class DrillHost {
     }
   }
 
-  get #onCall(): OnCall {
+  get #onCall(): OnCallSession {
     const onCall = this.#current?.run.onCall ?? null;
     if (onCall === null) throw new ClusterError('NO_INCIDENT', 'no incident is running');
     return onCall;
@@ -247,7 +247,7 @@ function joined(known: DrillProgress | null, added: DrillProgress): DrillProgres
     ...added,
     steps: [...known.steps.slice(0, from), ...added.steps],
     samples: [...known.samples, ...added.samples],
-    marks: joinMarks(known.marks, added.marks),
+    marks: mergeClientMarks(known.marks, added.marks),
   };
 }
 
@@ -255,7 +255,7 @@ function joined(known: DrillProgress | null, added: DrillProgress): DrillProgres
  * Whether the drill needs a temporary cluster. Throws ClusterError if the current one fits but has too few running
  * brokers.
  */
-function needsOwnCluster(plan: DrillPlan, world: DrillWorld): boolean {
+function needsOwnCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
   const { brokers, schemaRegistryUrl } = world.view();
   // A user's program refers to its topics by name, so they cannot have a prefix.
   const lacksRegistry = plan.registrars.length > 0 && !schemaRegistryUrl?.startsWith('http:');

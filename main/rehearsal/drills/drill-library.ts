@@ -3,13 +3,13 @@
 import type { DrillSummary } from '../../contract/drill-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { textOfFile } from '../../serde/file-text.ts';
-import { nearest } from '../../core/nearest.ts';
+import { closestName } from '../../core/nearest.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { planDrill } from './plan-drill.ts';
 
 /** The levels in display order, starting with the drills for newcomers. */
-export const levels: readonly string[] = ['first', 'basic', 'advanced'];
+export const difficultyLevels: readonly string[] = ['first', 'basic', 'advanced'];
 const fileBytesMax = 262_144;
 
 export class DrillLibrary {
@@ -39,7 +39,9 @@ export class DrillLibrary {
       .list(this.#directory)
       .filter((file) => file.endsWith('.yaml'))
       .map((file) => this.#read(`${this.#directory}/${file}`, file))
-      .sort((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level) || (a.name < b.name ? -1 : 1));
+      .sort(
+        (a, b) => difficultyLevels.indexOf(a.level) - difficultyLevels.indexOf(b.level) || (a.name < b.name ? -1 : 1),
+      );
     return this.#plans;
   }
 
@@ -51,7 +53,7 @@ export class DrillLibrary {
     }
     if (!this.#disk.exists(nameOrPath) || this.#disk.isDirectory(nameOrPath)) {
       const names = this.#disk.list(this.#directory).map((file) => file.replace(/\.yaml$/, ''));
-      const near = nearest(nameOrPath, names);
+      const near = closestName(nameOrPath, names);
       throw new ClusterError(
         'UNKNOWN_DRILL',
         `there is no drill "${nameOrPath}", and no file of that name${near === null ? '' : `; did you mean ${near}?`}`,

@@ -1,21 +1,27 @@
 // The executable form of a drill, produced by plan-drill.ts: durations are in milliseconds and each step is one action.
 
 import type { CauseKind } from '../../contract/incident-views.ts';
-import type { Moment } from '../../contract/probe-views.ts';
+import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import type { FaultDirection, FaultKind } from '../../core/faults.ts';
-import type { CopierPlan, GroupPlan, KeysSetting, ProducerPlan, RegistrarPlan } from '../clients/client-plans.ts';
-import type { Bound, DrillFile } from './drill-file.ts';
+import type {
+  CopierPlan,
+  GroupPlan,
+  KeysSetting,
+  ProducerPlan,
+  SchemaRegistrationPlan,
+} from '../clients/client-plans.ts';
+import type { ExpectationBound, DrillFile } from './drill-file.ts';
 import type { Role } from './roles.ts';
 
 export type PartitionName = { readonly topic: string; readonly partition: number };
 
-export type Wait =
+export type WaitCondition =
   | { readonly kind: 'acknowledged' | 'consumed' | 'failed'; readonly by: string; readonly more: number }
   | { readonly kind: 'refused'; readonly by: string; readonly error: string | null; readonly more: number }
   | { readonly kind: 'answered'; readonly by: string; readonly withinMs: number }
   /** `well`: all conditions hold, so an incident's clients are healthy. `unwell`: at least one does not hold. */
-  | { readonly kind: 'well' | 'unwell'; readonly all: readonly Wait[] }
+  | { readonly kind: 'well' | 'unwell'; readonly all: readonly WaitCondition[] }
   | { readonly kind: 'writesResume'; readonly by: string }
   | { readonly kind: 'writesStall'; readonly by: string; readonly forMs: number }
   | { readonly kind: 'newLeader' | 'offline'; readonly of: PartitionName }
@@ -29,9 +35,9 @@ export type Wait =
   | { readonly kind: 'copierFenced'; readonly by: string }
   | { readonly kind: 'event'; readonly fields: Readonly<Record<string, unknown>> };
 
-export type TimedWait = { readonly wait: Wait; readonly withinMs: number };
+export type TimedWait = { readonly wait: WaitCondition; readonly withinMs: number };
 
-export type BrokerVerb = 'kill' | 'stop' | 'start' | 'restart' | 'pause' | 'resume' | 'powerLoss';
+export type BrokerActionKind = 'kill' | 'stop' | 'start' | 'restart' | 'pause' | 'resume' | 'powerLoss';
 
 /** The other end of a link. */
 export type Peer = Role | 'clients' | 'brokers';
@@ -39,7 +45,7 @@ export type Peer = Role | 'clients' | 'brokers';
 export type Action =
   | (TimedWait & { readonly kind: 'wait' })
   | { readonly kind: 'pause'; readonly forMs: number }
-  | { readonly kind: 'broker'; readonly verb: BrokerVerb; readonly who: Role }
+  | { readonly kind: 'broker'; readonly verb: BrokerActionKind; readonly who: Role }
   | { readonly kind: 'rollingRestart'; readonly between: TimedWait | null }
   | {
       readonly kind: 'fault';
@@ -64,7 +70,7 @@ export type Action =
   | { readonly kind: 'restartClient' | 'rollBackClient'; readonly client: string }
   | { readonly kind: 'quota'; readonly producer: string; readonly bytesPerSecond: number | null }
   | { readonly kind: 'startCopier' | 'crashCopier' | 'freezeCopier' | 'thawCopier'; readonly copier: string }
-  | { readonly kind: 'disturb'; readonly program: string; readonly moment: Moment; readonly isAtStart: boolean }
+  | { readonly kind: 'disturb'; readonly program: string; readonly moment: ProbeMoment; readonly isAtStart: boolean }
   | { readonly kind: 'killProgram' | 'programWorks'; readonly program: string }
   | { readonly kind: 'config'; readonly topic: string; readonly set: Readonly<Record<string, string>> }
   | { readonly kind: 'elect'; readonly of: PartitionName; readonly isUnclean: boolean };
@@ -88,8 +94,8 @@ export type TopicPlan = {
   readonly configs: Readonly<Record<string, string>>;
 };
 
-export type Signal = {
-  readonly when: Wait;
+export type IncidentSignal = {
+  readonly when: WaitCondition;
   readonly sees: string;
   readonly screen: string;
   readonly metric: string | null;
@@ -102,8 +108,8 @@ export type IncidentPlan = {
   /** The location of the cause: broker roles, or names of topics or clients. */
   readonly at: readonly (Role | string)[];
   readonly why: string;
-  readonly well: readonly Wait[];
-  readonly signals: readonly Signal[];
+  readonly well: readonly WaitCondition[];
+  readonly signals: readonly IncidentSignal[];
   readonly cure: readonly Step[];
 };
 
@@ -124,11 +130,11 @@ export type DrillPlan = {
   readonly groups: readonly GroupPlan[];
   readonly copiers: readonly CopierPlan[];
   readonly programs: readonly ProgramPlan[];
-  readonly registrars: readonly RegistrarPlan[];
+  readonly registrars: readonly SchemaRegistrationPlan[];
   readonly questions: DrillFile['predict'];
   readonly steps: readonly Step[];
   /** Null for an ordinary drill. */
   readonly incident: IncidentPlan | null;
-  readonly expectations: readonly { readonly measure: string; readonly bound: Bound }[];
+  readonly expectations: readonly { readonly measure: string; readonly bound: ExpectationBound }[];
   readonly source: string;
 };

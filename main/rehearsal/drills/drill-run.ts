@@ -16,23 +16,23 @@ import { ClusterRecording } from './cluster-recording.ts';
 import { DrillClients } from './drill-clients.ts';
 import { areTopicsReady, displayedTopics } from './drill-topics.ts';
 import type { DrillPlan, IncidentPlan, Step } from './drill-plan.ts';
-import type { DrillWorld } from '../drill-world.ts';
-import { removeLeftovers, type EarlierRuns } from './earlier-run.ts';
+import type { DrillEnvironment } from '../drill-world.ts';
+import { removeEarlierRunResources, type EarlierRuns } from './earlier-run.ts';
 import { IncidentWatch } from './incident-watch.ts';
-import { OnCall } from '../incidents/on-call.ts';
+import { OnCallSession } from '../incidents/on-call.ts';
 import { performRepair } from './repairs.ts';
 import { observableMarks } from '../incidents/incident-filter.ts';
-import { RunChanges, type RunWorld } from './run-changes.ts';
+import { RunChanges, type RunEnvironment } from './run-changes.ts';
 import { RunClock } from './run-clock.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, settleRun } from './settling.ts';
 import { stepKindOf, StepRunner } from './step-runner.ts';
-import { stepText, withinMsDefault } from './step-text.ts';
+import { stepText, defaultWaitTimeoutMs } from './step-text.ts';
 import { computeVerdict } from './verdict/verdict.ts';
 
 export type DrillRunOptions = {
   readonly plan: DrillPlan;
-  readonly world: DrillWorld;
+  readonly world: DrillEnvironment;
   readonly runId: string;
   readonly seed: number;
   /** The user's predicted answer to each question, or null if there is none. */
@@ -65,8 +65,8 @@ class Aborted extends Error {
 }
 
 export class DrillRun {
-  readonly onCall: OnCall | null;
-  readonly #options: DrillRunOptions & { readonly world: RunWorld };
+  readonly onCall: OnCallSession | null;
+  readonly #options: DrillRunOptions & { readonly world: RunEnvironment };
   readonly #startedWallMs: number;
   readonly #clock: RunClock;
   readonly #random: Random;
@@ -164,7 +164,12 @@ export class DrillRun {
     const { prefix, runtime } = world;
     if (earlier === undefined) return;
     const replaced = plan.topics.map(({ name }) => prefix + name);
-    await removeLeftovers(this.#client, runtime.clock, { prefix, replaced, groups: world.view().groups, earlier });
+    await removeEarlierRunResources(this.#client, runtime.clock, {
+      prefix,
+      replaced,
+      groups: world.view().groups,
+      earlier,
+    });
   }
 
   async #step({ action, text, as }: Step): Promise<void> {
@@ -189,10 +194,10 @@ export class DrillRun {
     world.record({ kind: 'drill.step', drill: plan.name, step: index + 1, text });
   }
 
-  #createOnCall(): OnCall {
+  #createOnCall(): OnCallSession {
     const { world, plan } = this.#options;
     const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name);
-    return new OnCall({
+    return new OnCallSession({
       level: plan.level,
       places: {
         broker: world.view().brokers.map(({ id }) => String(id)),
@@ -331,6 +336,6 @@ export class DrillRun {
 }
 
 function waitStep(kind: 'well' | 'unwell', { well }: IncidentPlan): Step {
-  const action = { kind: 'wait', wait: { kind, all: well }, withinMs: withinMsDefault * 2 } as const;
+  const action = { kind: 'wait', wait: { kind, all: well }, withinMs: defaultWaitTimeoutMs * 2 } as const;
   return { action, as: null, text: stepText(action) };
 }

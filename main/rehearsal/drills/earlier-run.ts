@@ -8,7 +8,7 @@ import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { parseCopyOrigin } from '../clients/copier.ts';
-import { nameFromText } from '../delivery-checks/history.ts';
+import { parseRecordName } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
 /** The saved records of earlier runs on the current cluster. */
@@ -40,7 +40,7 @@ export async function removeEarlierTopic(client: ClusterClient, clock: Clock, na
  * Deletes the topics of earlier runs, and empty groups that have offsets only in such topics. Topics in `replaced` are
  * skipped, because the next run deletes them when it creates its own.
  */
-export async function removeLeftovers(
+export async function removeEarlierRunResources(
   client: ClusterClient,
   clock: Clock,
   {
@@ -88,5 +88,5 @@ async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: stri
 
 function isDrillRecord({ value }: RawMessageView): boolean {
   const text = Buffer.from(value ?? '', 'base64').toString('latin1');
-  return nameFromText(text) !== null || parseCopyOrigin(text) !== null;
+  return parseRecordName(text) !== null || parseCopyOrigin(text) !== null;
 }

@@ -31,13 +31,13 @@ const place = {
 };
 
 export const faultSteps = Object.fromEntries(
-  faultKindNames.map((kind) => [stepName(kind), stepSchema(kind)]),
+  faultKindNames.map((kind) => [faultStepName(kind), stepSchema(kind)]),
 ) as Readonly<Record<StepName<FaultKind>, StepSchema>>;
 
 const renamed = (schema: StepSchema, today: string): StepSchema =>
   v.pipe(schema, v.description(`Old spelling of ${today}`));
 
-export const oldFaultSteps = {
+export const legacyFaultSteps = {
   fullDisk: renamed(faultSteps.diskFull, 'diskFull'),
   skewClock: renamed(faultSteps.clockSkew, 'clockSkew'),
   holdMessage: renamed(
@@ -50,13 +50,13 @@ export const oldFaultSteps = {
 };
 
 /** Lists a step's settings, other than its target, for docs/FAULTS.md. */
-export function settingsText(kind: FaultKind): string {
+export function faultStepSettingsText(kind: FaultKind): string {
   return Object.values(faultKindDefinition(kind).amounts)
     .map(({ setting }) => `\`${setting}\``)
     .join(' ');
 }
 
-export function stepName(kind: FaultKind): string {
+export function faultStepName(kind: FaultKind): string {
   return kind.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
 }
 

@@ -1,12 +1,12 @@
 // The interface of a temporary cluster that the host creates for one drill or probe.
 
 import type { DrillPlan } from './drill-plan.ts';
-import type { DrillWorld } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-world.ts';
 
 export type ClusterRequirements = Pick<DrillPlan, 'brokers' | 'profile' | 'configs' | 'schemaRegistry'>;
 
 export type FreshCluster = {
-  readonly world: DrillWorld;
+  readonly world: DrillEnvironment;
   close(): Promise<void>;
 };
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { areClientsHealthy } from '../../contract/incident-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { noBaseline, type RunFacts } from './conditions.ts';
+import { noBaseline, type RunObservations } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
 import { IncidentWatch } from './incident-watch.ts';
 import { RunClock } from './run-clock.ts';
@@ -28,7 +28,7 @@ type Scenario = {
   readonly isRepairing?: (seconds: number) => boolean;
 };
 
-function factsAt(nowMs: number, isAnswered: boolean, lag: number): RunFacts {
+function factsAt(nowMs: number, isAnswered: boolean, lag: number): RunObservations {
   return {
     nowMs,
     get view(): never {

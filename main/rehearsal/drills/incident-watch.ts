@@ -2,10 +2,10 @@
 // and repairs of the person on call.
 
 import { remedies, type IncidentReport, type OnCallView } from '../../contract/incident-views.ts';
-import { checkWait, type RunFacts } from './conditions.ts';
+import { checkWaitCondition, type RunObservations } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
 import type { RunClock } from './run-clock.ts';
-import { Symptoms } from '../incidents/symptoms.ts';
+import { SymptomTracker } from '../incidents/symptoms.ts';
 
 /** After an incident is closed, clients that are still affected get this long to show progress. */
 const progressTimeoutMs = 15_000;
@@ -17,7 +17,7 @@ const closingMsMax = 120_000;
 export class IncidentWatch {
   readonly #plan: IncidentPlan;
   readonly #originMs: number;
-  readonly #symptoms = new Symptoms();
+  readonly #symptoms = new SymptomTracker();
   /** When each of the plan's signals first appeared. */
   readonly #seenMs: (number | null)[];
   #brokeMs: number | null = null;
@@ -37,14 +37,14 @@ export class IncidentWatch {
     this.#places = places;
   }
 
-  observe(facts: RunFacts): void {
+  observe(facts: RunObservations): void {
     const { well } = this.#plan;
-    const isWell = checkWait({ kind: 'well', all: well }, facts).isMet;
+    const isWell = checkWaitCondition({ kind: 'well', all: well }, facts).isMet;
     const lag = well.reduce((sum, wait) => sum + (wait.kind === 'lag' ? (facts.group(wait.of)?.lag() ?? 0) : 0), 0);
     this.#severity = isWell ? 0 : 1 + lag;
     this.#symptoms.note(facts.nowMs, isWell);
     this.#plan.signals.forEach(({ when }, index) => {
-      if (this.#seenMs[index] === null && checkWait(when, facts).isMet) this.#seenMs[index] = facts.nowMs;
+      if (this.#seenMs[index] === null && checkWaitCondition(when, facts).isMet) this.#seenMs[index] = facts.nowMs;
     });
   }
 

@@ -2,7 +2,7 @@
 // is reported with its line.
 
 import { causes } from '../../contract/incident-views.ts';
-import { DrillFileError, parseDrillFile, type FilePath, type FileWait } from './drill-file.ts';
+import { DrillFileError, parseDrillFile, type DrillValuePath, type DrillFileWait } from './drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
 import { DrillNames, type ReportProblem } from './planning/drill-names.ts';
 import { planCopiers, planGroups, planProducers, planPrograms, planTopics } from './planning/load.ts';
@@ -55,7 +55,7 @@ function planIncident(planning: PlanningContext): IncidentPlan | null {
   const { incident } = planning.file;
   if (incident === undefined) return null;
   const { cause, why, signals } = incident;
-  const conditions = (waits: readonly FileWait[], path: FilePath) =>
+  const conditions = (waits: readonly DrillFileWait[], path: DrillValuePath) =>
     waits.flatMap((wait, index) => planWait(wait, [...path, index], planning)?.wait ?? []);
   return {
     cause: cause.kind,

@@ -5,7 +5,7 @@ import { ActiveFaults } from '../../cluster/faults/active-faults.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 import type { BrokerView, Fault } from '../../contract/views.ts';
 import { ChangedQuotas } from './changed-quotas.ts';
-import { quotaOf, setQuota } from './drill-admin.ts';
+import { fetchProducerQuota, setQuota } from './drill-admin.ts';
 import { RunChanges } from './run-changes.ts';
 
 type Process = BrokerView['process'];
@@ -50,13 +50,13 @@ test("restore undoes the run's own changes and leaves those of others", async ()
   processes.set(1, 'crashed').set(4, 'stopped');
   for (const bytes of [100, 200]) await world.settle(own.setQuota(client, 'checkout', bytes));
   await world.settle(own.setQuota(client, 'support', 100));
-  expect(await world.settle(quotaOf(client, 'checkout'))).toBe(200);
+  expect(await world.settle(fetchProducerQuota(client, 'checkout'))).toBe(200);
 
   await world.settle(own.restore(client));
   expect(faults.all).toEqual([theirs]);
   expect([...processes.values()]).toEqual(['running', 'running', 'running', 'stopped', 'stopped', 'paused']);
-  expect(await world.settle(quotaOf(client, 'checkout'))).toBe(5000);
-  expect(await world.settle(quotaOf(client, 'support'))).toBeNull();
+  expect(await world.settle(fetchProducerQuota(client, 'checkout'))).toBe(5000);
+  expect(await world.settle(fetchProducerQuota(client, 'support'))).toBeNull();
   client.close();
 });
 
@@ -76,7 +76,9 @@ test("restoring an interrupted run's quotas does not overwrite a quota that was 
   const next = run();
   await world.settle(next.setQuota(client, 'checkout', 200));
   await world.settle(next.restore(client));
-  const found = await world.settle(Promise.all(['checkout', 'support', 'billing'].map((id) => quotaOf(client, id))));
+  const found = await world.settle(
+    Promise.all(['checkout', 'support', 'billing'].map((id) => fetchProducerQuota(client, id))),
+  );
   expect(found).toEqual([5000, 5000, null]);
   client.close();
 });

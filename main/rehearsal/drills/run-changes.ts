@@ -7,7 +7,7 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 import type { BrokerView, Fault } from '../../contract/views.ts';
 import { ChangedQuotas } from './changed-quotas.ts';
 import { setQuota } from './drill-admin.ts';
-import type { DrillWorld } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-world.ts';
 
 type Broker = Pick<BrokerView, 'id' | 'process'>;
 type Cluster = { readonly control: ClusterControl; view(): { readonly brokers: readonly Broker[] } };
@@ -143,7 +143,7 @@ export class RunChanges {
 }
 
 /** A DrillWorld together with the run's changes to it. */
-export type RunWorld = DrillWorld & { readonly own: RunChanges };
+export type RunEnvironment = DrillEnvironment & { readonly own: RunChanges };
 
 function isDown(process: Broker['process']): boolean {
   return process === 'stopped' || process === 'killed' || process === 'crashed';

@@ -5,12 +5,12 @@ import * as v from 'valibot';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 
-export const runFileEnding = '.hwrun.jsonl';
+export const runFileExtension = '.hwrun.jsonl';
 const format = 'highwater-run/1';
 
 const lineSchema = v.looseObject({ type: v.string() });
 
-export function runToText(run: DrillRunRecord): string {
+export function serializeRun(run: DrillRunRecord): string {
   const { steps, samples, marks, deltas, snapshot, verdict, events, ...head } = run;
   const lines: unknown[] = [
     { type: 'head', format, ...head },
@@ -27,7 +27,7 @@ export function runToText(run: DrillRunRecord): string {
 }
 
 /** Throws ClusterError if the text is not a valid run file. */
-export function runFromText(text: string, where: string): DrillRunRecord {
+export function parseRunFile(text: string, where: string): DrillRunRecord {
   const lists: Record<string, unknown[]> = { step: [], sample: [], mark: [], delta: [], event: [] };
   let head: Record<string, unknown> | null = null;
   let snapshot: unknown = null;
@@ -63,5 +63,5 @@ function parseLine(line: string, where: string, number: number): { type: string;
 }
 
 /** The run id of a probe trial. Drill names contain no dots, so it cannot collide with a drill's run id. */
-export const momentRunId = (probeId: string, index: number): string => `probe.${probeId}.${index}`;
-export const isMomentRun = (runId: string): boolean => runId.startsWith('probe.');
+export const probeTrialRunId = (probeId: string, index: number): string => `probe.${probeId}.${index}`;
+export const isProbeTrialRunId = (runId: string): boolean => runId.startsWith('probe.');

@@ -3,7 +3,7 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillRunRecord, DrillRunSummary } from '../../contract/drill-views.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { isMomentRun, runFileEnding, runFromText, runToText } from './run-file.ts';
+import { isProbeTrialRunId, runFileExtension, parseRunFile, serializeRun } from './run-file.ts';
 
 /** The oldest runs beyond this limit are deleted. */
 const runsKeptMax = 40;
@@ -34,7 +34,7 @@ export class RunStore {
     this.#summaries = [this.#summarized(record), ...others];
     try {
       disk.makeDirectory(runsDirectory);
-      disk.writeFileAtomic(this.#path(record.runId), Buffer.from(runToText(record)));
+      disk.writeFileAtomic(this.#path(record.runId), Buffer.from(serializeRun(record)));
       this.#unwritten = null;
       // Delete old runs only after the new one has been saved.
       for (const { runId } of this.#summaries.splice(runsKeptMax)) disk.remove(this.#path(runId));
@@ -50,10 +50,10 @@ export class RunStore {
     const { disk, runsDirectory } = this.#options;
     const files = disk.isDirectory(runsDirectory) ? disk.list(runsDirectory) : [];
     const runs = files
-      .filter((file) => file.endsWith(runFileEnding))
+      .filter((file) => file.endsWith(runFileExtension))
       .flatMap((file) => {
         try {
-          return [this.#summarized(this.read(file.slice(0, -runFileEnding.length)))];
+          return [this.#summarized(this.read(file.slice(0, -runFileExtension.length)))];
         } catch {
           // Skip foreign or truncated files, and leave them untouched.
           return [];
@@ -81,13 +81,13 @@ export class RunStore {
     const path = this.#path(runId);
     const { disk } = this.#options;
     if (!disk.exists(path)) throw new ClusterError('UNKNOWN_RUN', `there is no run ${runId}`);
-    return runFromText(Buffer.from(disk.readFile(path)).toString('utf8'), path);
+    return parseRunFile(Buffer.from(disk.readFile(path)).toString('utf8'), path);
   }
 
   #path(runId: string): string {
     if (!/^[a-z0-9.-]+$/.test(runId)) throw new ClusterError('UNKNOWN_RUN', `"${runId}" is not the name of a run`);
     const { runsDirectory, probesDirectory } = this.#options;
-    return `${isMomentRun(runId) ? probesDirectory : runsDirectory}/${runId}${runFileEnding}`;
+    return `${isProbeTrialRunId(runId) ? probesDirectory : runsDirectory}/${runId}${runFileExtension}`;
   }
 }
 

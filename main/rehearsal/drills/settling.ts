@@ -5,12 +5,12 @@ import { readFinalLogs } from '../clients/read-back.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillPlan } from './drill-plan.ts';
-import type { RunWorld } from './run-changes.ts';
+import type { RunEnvironment } from './run-changes.ts';
 import type { RunClock } from './run-clock.ts';
 
 export type SettleOptions = {
   readonly plan: DrillPlan;
-  readonly world: RunWorld;
+  readonly world: RunEnvironment;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
   readonly clock: RunClock;

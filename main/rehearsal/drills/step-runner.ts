@@ -7,22 +7,22 @@ import type { Random } from '../../runtime/runtime.ts';
 import { performAction, type ActionResult } from './actions.ts';
 import type { ClusterRecording } from './cluster-recording.ts';
 import {
-  baselineOf,
-  checkWait,
+  captureWaitBaseline,
+  checkWaitCondition,
   noBaseline,
   takeFaultSnapshot,
-  type RunFacts,
+  type RunObservations,
   type FaultSnapshot,
 } from './conditions.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { Action, TimedWait } from './drill-plan.ts';
 import { clusterTopicName } from './drill-topics.ts';
-import type { RunWorld } from './run-changes.ts';
+import type { RunEnvironment } from './run-changes.ts';
 import { resolveRole, roleText, type Role, type RoleContext } from './roles.ts';
 import type { RunClock } from './run-clock.ts';
 
 export type StepRunnerOptions = {
-  readonly world: RunWorld;
+  readonly world: RunEnvironment;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
   readonly clock: RunClock;
@@ -86,10 +86,10 @@ export class StepRunner {
 
   /** Resolves with a description of the observed state. Throws on timeout. */
   async #wait({ wait, withinMs }: TimedWait): Promise<string> {
-    const baseline = baselineOf(wait, this.#clientFacts);
+    const baseline = captureWaitBaseline(wait, this.#clientFacts);
     let seen = '';
     const isMet = () => {
-      const now = checkWait(wait, this.facts(baseline));
+      const now = checkWaitCondition(wait, this.facts(baseline));
       seen = now.seen;
       return now.isMet;
     };
@@ -123,7 +123,7 @@ export class StepRunner {
   };
 
   /** Returns the current state, against which conditions are checked. */
-  facts(baseline: RunFacts['baseline'] = noBaseline): RunFacts {
+  facts(baseline: RunObservations['baseline'] = noBaseline): RunObservations {
     const { clock, recording } = this.#options;
     const roles = this.#roles();
     return {

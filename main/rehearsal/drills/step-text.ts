@@ -1,20 +1,20 @@
 // Describes steps and conditions in sentences. Pure.
 
-import { faultKindDefinition, timeText } from '../../core/fault-kinds.ts';
+import { faultKindDefinition, faultDurationText } from '../../core/fault-kinds.ts';
 import { formatCount, plural } from '../timeline/format.ts';
-import type { Action, Peer, TimedWait, Wait } from './drill-plan.ts';
+import type { Action, Peer, TimedWait, WaitCondition } from './drill-plan.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import { roleText } from './roles.ts';
 
 /** The timeout of a wait without `within`. */
-export const withinMsDefault = 30_000;
+export const defaultWaitTimeoutMs = 30_000;
 
 export function stepText(action: Action): string {
   switch (action.kind) {
     case 'wait':
       return `Wait until ${waitText(action)}`;
     case 'pause':
-      return `Wait ${timeText(action.forMs)}`;
+      return `Wait ${faultDurationText(action.forMs)}`;
     case 'broker':
       return `${brokerVerbs[action.verb]} ${roleText(action.who)}`;
     case 'rollingRestart':
@@ -75,7 +75,7 @@ function loadText(action: Exclude<Action, { kind: 'wait' | 'pause' | 'broker' | 
     case 'sendDeadLetters':
       return `Let group ${action.group} send such records to its dead letter topic`;
     case 'work':
-      return `Let the members of group ${action.group} take ${timeText(action.perRecordMs)} per record`;
+      return `Let the members of group ${action.group} take ${faultDurationText(action.perRecordMs)} per record`;
     case 'restartClient':
       return `Restart the processes of ${action.client}`;
     case 'rollBackClient':
@@ -120,10 +120,10 @@ const brokerVerbs = {
 } as const;
 
 export function waitText({ wait, withinMs }: TimedWait): string {
-  return `${conditionText(wait)}${withinMs === withinMsDefault ? '' : ` (within ${timeText(withinMs)})`}`;
+  return `${conditionText(wait)}${withinMs === defaultWaitTimeoutMs ? '' : ` (within ${faultDurationText(withinMs)})`}`;
 }
 
-function conditionText(wait: Wait): string {
+function conditionText(wait: WaitCondition): string {
   switch (wait.kind) {
     case 'acknowledged':
       return `${formatCount(wait.more)} more records of ${wait.by} are acknowledged`;
@@ -140,7 +140,7 @@ function conditionText(wait: Wait): string {
     case 'refused':
       return `${wait.by} is refused${wait.error === null ? '' : ` with ${wait.error}`}`;
     case 'answered':
-      return `${wait.by} is acknowledged within ${timeText(wait.withinMs)}`;
+      return `${wait.by} is acknowledged within ${faultDurationText(wait.withinMs)}`;
     case 'well':
       return 'the clients have recovered';
     case 'unwell':
@@ -148,7 +148,7 @@ function conditionText(wait: Wait): string {
     case 'writesResume':
       return `${wait.by} can write again`;
     case 'writesStall':
-      return `${wait.by} has had no acknowledgement for ${timeText(wait.forMs)}`;
+      return `${wait.by} has had no acknowledgement for ${faultDurationText(wait.forMs)}`;
     case 'newLeader':
       return `${wait.of.topic}-${wait.of.partition} has a new leader`;
     case 'offline':

@@ -2,7 +2,7 @@
 // cluster would see. Everything that brokers report passes unchanged. Injected faults and signals, which only the
 // supervisor knows about, are hidden until `lift` is called.
 
-import type { ClientMark } from '../../contract/drill-views.ts';
+import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 import type { ActiveFault, BrokerView, ClusterDelta, ClusterView, Fault, JournalEvent } from '../../contract/views.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 
@@ -141,6 +141,6 @@ const noFigures = {
 };
 
 /** Removes the marks that a real client could not log, such as being frozen. */
-export function observableMarks(marks: readonly ClientMark[]): readonly ClientMark[] {
+export function observableMarks(marks: readonly ClientTimelineEvent[]): readonly ClientTimelineEvent[] {
   return marks.filter(({ kind }) => kind !== 'frozen');
 }

@@ -2,7 +2,7 @@
 
 import { areClientsHealthy, causes, choiceText, repairs, type IncidentReport } from '../../contract/incident-views.ts';
 import { formatDuration } from '../timeline/format.ts';
-import { lessonOf } from '../timeline/incident-lesson.ts';
+import { incidentLessonText } from '../timeline/incident-lesson.ts';
 
 export function incidentText(report: IncidentReport): string {
   const { cause, at, why, cure, brokeAtMs, feltAtMs, wellAtMs, onCall } = report;
@@ -10,7 +10,7 @@ export function incidentText(report: IncidentReport): string {
     atMs === null || brokeAtMs === null ? 'never' : `after ${formatDuration(Math.max(0, atMs - brokeAtMs))}`;
   const isInTime = feltAtMs === null && areClientsHealthy(report);
   const mended = isInTime ? 'before clients were affected' : after(wellAtMs);
-  const lesson = lessonOf(report);
+  const lesson = incidentLessonText(report);
   const lines = [
     `Cause: ${choiceText(causes[cause], at)}`,
     `  ${why}`,

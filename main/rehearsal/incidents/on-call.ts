@@ -16,7 +16,7 @@ import {
 } from '../../contract/incident-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 
-export type OnCallOptions = {
+export type OnCallSessionOptions = {
   readonly level: OnCallView['level'];
   readonly places: IncidentTargets;
   /** Returns the time since the start of the run. */
@@ -29,15 +29,15 @@ export type OnCallOptions = {
 /** Further diagnoses and repairs are ignored. */
 const entriesMax = 100;
 
-export class OnCall {
-  readonly #options: OnCallOptions;
+export class OnCallSession {
+  readonly #options: OnCallSessionOptions;
   readonly #diagnoses: Diagnosis[] = [];
   readonly #repairs: RepairAttempt[] = [];
   #noticedAtMs: number | null = null;
   #isClosed = false;
   #repairsInProgress = 0;
 
-  constructor(options: OnCallOptions) {
+  constructor(options: OnCallSessionOptions) {
     this.#options = options;
   }
 

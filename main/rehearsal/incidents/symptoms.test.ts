@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { Symptoms } from './symptoms.ts';
+import { SymptomTracker } from './symptoms.ts';
 
 /** Feeds one sample per character, 100 ms apart. `!` means that the clients were affected. */
-function looks(text: string): Symptoms {
-  const symptoms = new Symptoms();
+function looks(text: string): SymptomTracker {
+  const symptoms = new SymptomTracker();
   [...text].forEach((sign, index) => symptoms.note(index * 100, sign !== '!'));
   return symptoms;
 }

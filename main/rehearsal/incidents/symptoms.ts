@@ -7,7 +7,7 @@ const steadyMs = 2500;
 
 type Span = { readonly fromMs: number; toMs: number };
 
-export class Symptoms {
+export class SymptomTracker {
   readonly #spans: Span[] = [];
   #isWell = true;
   #lastMs = 0;

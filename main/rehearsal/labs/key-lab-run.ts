@@ -3,7 +3,7 @@
 // everything.
 
 import { errorMessage } from '../../core/error-message.ts';
-import type { KeyLabChange, KeyLabRunView, KeyLabSample, KeyLabSetup, Layout } from '../../contract/lab-views.ts';
+import type { KeyLabChange, KeyLabRunView, KeyLabSample, KeyLabSetup, KeyLabLayout } from '../../contract/lab-views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
@@ -13,8 +13,8 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { HistoryEvent } from '../delivery-checks/history.ts';
-import { growTopic, removeGroup, removeTopic } from './lab-admin.ts';
-import { Rates } from './rates.ts';
+import { increasePartitionCount, removeGroup, removeTopic } from './lab-admin.ts';
+import { SlidingWindowRates } from './rates.ts';
 import { StreamProducer } from './stream-producer.ts';
 
 export type KeyLabRunOptions = {
@@ -46,10 +46,10 @@ export class KeyLabRun {
   /** The number of processed records per member. */
   readonly #worked = new Map<string, number>();
   readonly #positions = new Map<number, number>();
-  readonly #arriving = new Rates(ratesMs);
-  readonly #working = new Rates(ratesMs);
+  readonly #arriving = new SlidingWindowRates(ratesMs);
+  readonly #working = new SlidingWindowRates(ratesMs);
   #producer: StreamProducer | null = null;
-  #layout: Layout;
+  #layout: KeyLabLayout;
   #state: KeyLabRunView['state'] = 'preparing';
   #samples: readonly KeyLabSample[] = [];
   #changes: readonly KeyLabChange[] = [];
@@ -123,7 +123,7 @@ export class KeyLabRun {
   }
 
   /** Applies a new layout. Throws ClusterError if it has fewer partitions, which Kafka does not support. */
-  async change(layout: Layout): Promise<void> {
+  async change(layout: KeyLabLayout): Promise<void> {
     if (this.#state !== 'running') throw new ClusterError('NOT_RUNNING', 'the lab is not running', 'start it first');
     if (layout.partitions < this.#layout.partitions) {
       throw new ClusterError(
@@ -181,10 +181,10 @@ export class KeyLabRun {
     await this.#producer.start();
   }
 
-  async #apply(layout: Layout): Promise<void> {
+  async #apply(layout: KeyLabLayout): Promise<void> {
     const before = this.#layout;
     if (layout.partitions > before.partitions) {
-      await growTopic(this.#client, topic, layout.partitions);
+      await increasePartitionCount(this.#client, topic, layout.partitions);
       await pollUntil(this.#options.runtime.clock, () => this.#hasLeaders(layout.partitions));
       this.#group.refreshTopic();
     }

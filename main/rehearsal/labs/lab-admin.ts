@@ -12,7 +12,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 const timeoutMs = 10_000;
 const retryMs = 250;
 
-export async function growTopic(client: ClusterClient, name: string, count: number): Promise<void> {
+export async function increasePartitionCount(client: ClusterClient, name: string, count: number): Promise<void> {
   const topics = [{ name, count, assignments: null }];
   const answer = await client.sendToAny(createPartitionsApi, { topics, timeoutMs, validateOnly: false });
   requireOk(answer.results[0]?.errorCode, answer.results[0]?.errorMessage ?? null);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { Rates } from './rates.ts';
+import { SlidingWindowRates } from './rates.ts';
 
 test("computes the rate from a counter's growth within the window", () => {
-  const rates = new Rates(2000);
+  const rates = new SlidingWindowRates(2000);
   expect(rates.perSecond('a')).toBe(0);
   rates.add(0, new Map([['a', 0]]));
   rates.add(1000, new Map([['a', 100]]));

@@ -2,7 +2,7 @@
 
 type Reading = { readonly atMs: number; readonly counts: ReadonlyMap<string | number, number> };
 
-export class Rates {
+export class SlidingWindowRates {
   readonly #windowMs: number;
   #readings: readonly Reading[] = [];
 

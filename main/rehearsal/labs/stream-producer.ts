@@ -1,21 +1,21 @@
 // Sends a key stream at a steady rate with the Java producer's default settings, and reports the partition and offset
 // of each record.
 
-import type { KeyLabSetup, Layout } from '../../contract/lab-views.ts';
+import type { KeyLabSetup, KeyLabLayout } from '../../contract/lab-views.ts';
 import { sentKeys } from './models/key-load.ts';
-import { keyPicker, keysOf } from './models/key-stream.ts';
+import { keyPicker, expandKeyStream } from './models/key-stream.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { ClientProducer } from '../clients/client-producer.ts';
-import { nameToText } from '../delivery-checks/history.ts';
-import { presetNamed, presets } from '../clients/producer-presets.ts';
+import { formatRecordName } from '../delivery-checks/history.ts';
+import { findProducerPreset, presets } from '../clients/producer-presets.ts';
 
 export type StreamProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly topic: string;
   readonly setup: KeyLabSetup;
-  readonly layout: Layout;
+  readonly layout: KeyLabLayout;
   /** `offset` is null if the record failed. */
   settled(partition: number, offset: number | null): void;
 };
@@ -35,10 +35,10 @@ export class StreamProducer {
   constructor(options: StreamProducerOptions) {
     this.#options = options;
     const { runtime, bootstrap, setup, layout } = options;
-    const settings = (presetNamed('kafka-defaults') ?? presets[0])?.settings;
+    const settings = (findProducerPreset('kafka-defaults') ?? presets[0])?.settings;
     if (settings === undefined) throw new Error('there is no preset');
     this.#producer = new ClientProducer({ runtime, bootstrap, clientId: 'lab-shop', settings });
-    const pick = keyPicker(sentKeys(setup, keysOf(setup.stream), layout));
+    const pick = keyPicker(sentKeys(setup, expandKeyStream(setup.stream), layout));
     this.#nextKey = layout.keying.kind === 'none' ? () => null : () => Buffer.from(pick(runtime.random.next()));
   }
 
@@ -63,7 +63,9 @@ export class StreamProducer {
     this.#recordsDue += (setup.perSecond * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
     this.#lastTickMs = nowMs;
     for (; this.#recordsDue >= 1; this.#recordsDue -= 1) {
-      const value = Buffer.from(nameToText({ producer: 'shop', number: this.#sent }).padEnd(setup.recordBytes, '.'));
+      const value = Buffer.from(
+        formatRecordName({ producer: 'shop', number: this.#sent }).padEnd(setup.recordBytes, '.'),
+      );
       const isTaken = this.#producer.send({ topic, key: this.#nextKey(), value }, (outcome) =>
         settled(outcome.partition, outcome.type === 'acknowledged' ? outcome.offset : null),
       );

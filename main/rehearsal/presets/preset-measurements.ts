@@ -11,7 +11,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import { PresetTrial } from './preset-trial.ts';
 import {
   explainSetting,
-  presetNamed,
+  findProducerPreset,
   presets,
   propertyNames,
   type ProducerPreset,
@@ -73,7 +73,7 @@ export class PresetMeasurements {
       throw new ClusterError('MEASUREMENT_RUNNING', 'a measurement is running', 'wait for it, or cancel it');
     }
     this.#waiting = names.map((name) => {
-      const preset = presetNamed(name);
+      const preset = findProducerPreset(name);
       if (preset === null) throw new ClusterError('UNKNOWN_PRESET', `there is no preset ${name}`);
       return preset;
     });

@@ -1,6 +1,6 @@
 // Explains each cause that a probe can find, with a fix for the program's client library.
 
-import type { Finding } from '../../contract/probe-views.ts';
+import type { ProbeFinding } from '../../contract/probe-views.ts';
 
 export type CauseName =
   | 'commits-first'
@@ -78,7 +78,7 @@ const endOnFailure: ByLibrary = {
   other: 'Let the process end when its consumer or producer fails permanently, so that it is restarted.',
 };
 
-const texts: Readonly<Record<CauseName, (context: Context) => Omit<Finding, 'cause' | 'moments'>>> = {
+const texts: Readonly<Record<CauseName, (context: Context) => Omit<ProbeFinding, 'cause' | 'moments'>>> = {
   'commits-first': ({ when, clients }) => ({
     title: 'It commits before it writes',
     why: `The offset of a record was committed before its result was written. ${sentence(when)}, so the result was never written, and the group does not read the record again.`,
@@ -126,7 +126,7 @@ const texts: Readonly<Record<CauseName, (context: Context) => Omit<Finding, 'cau
   }),
 };
 
-export function explainCause(cause: CauseName, context: Context): Omit<Finding, 'cause' | 'moments'> {
+export function explainCause(cause: CauseName, context: Context): Omit<ProbeFinding, 'cause' | 'moments'> {
   return texts[cause](context);
 }
 

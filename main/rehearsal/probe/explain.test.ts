@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Moment, RecordFate } from '../../contract/probe-views.ts';
+import type { ProbeMoment, RecordOutcome } from '../../contract/probe-views.ts';
 import type { Commit } from '../program/request-log.ts';
-import { causeOf, detectCommitOrder, type Evidence } from './explain.ts';
+import { diagnoseCause, detectCommitOrder, type ProbeEvidence } from './explain.ts';
 import type { InputRecord } from '../program/record-feed.ts';
 import type { ProgramResult } from '../program/results.ts';
 
-const killed: Moment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
+const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
 const fed = (offset: number): InputRecord => ({ id: `r${offset}`, number: offset, partition: 0, sentMs: 0, offset });
 const copy = (atMs: number, producerId = 7): ProgramResult => ({ partition: 0, offset: 0, atMs, producerId });
 const commit = (atMs: number, offset: number, isTransactional = false): Commit => ({
@@ -15,14 +15,14 @@ const commit = (atMs: number, offset: number, isTransactional = false): Commit =
   offset,
   isTransactional,
 });
-const fate = (offset: number, copies: number): RecordFate => ({
+const fate = (offset: number, copies: number): RecordOutcome => ({
   id: `r${offset}`,
   partition: 0,
   offset,
   copies,
   handledMs: null,
 });
-const evidence = (change: Partial<Evidence>): Evidence => ({
+const evidence = (change: Partial<ProbeEvidence>): ProbeEvidence => ({
   habit: 'writes first',
   from: 'orders',
   commits: [],
@@ -30,10 +30,10 @@ const evidence = (change: Partial<Evidence>): Evidence => ({
   lastMs: 100,
   ...change,
 });
-const lost = (moment: Moment, change: Partial<Evidence>) =>
-  causeOf({ moment, stoodStill: false, lost: [fate(5, 0)], twice: [] }, evidence(change));
-const twice = (moment: Moment, change: Partial<Evidence>) =>
-  causeOf({ moment, stoodStill: false, lost: [], twice: [fate(5, 2)] }, evidence(change));
+const lost = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
+  diagnoseCause({ moment, stoodStill: false, lost: [fate(5, 0)], twice: [] }, evidence(change));
+const twice = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
+  diagnoseCause({ moment, stoodStill: false, lost: [], twice: [fate(5, 2)] }, evidence(change));
 
 test('habitOf decides by the majority of records, so one early commit does not change the result', () => {
   const records = [fed(0), fed(1), fed(2)];
@@ -64,12 +64,12 @@ test('reports unknown-loss when the commits do not explain a loss', () => {
 });
 
 test('attributes a commit after a failed write to goes-on-after-errors', () => {
-  const failing: Moment = { disturbance: 'refuse', api: 'Produce', when: 'before' };
+  const failing: ProbeMoment = { disturbance: 'refuse', api: 'Produce', when: 'before' };
   expect(lost(failing, { commits: [commit(12_000, 6)] })).toBe('goes-on-after-errors');
 });
 
 test('attributes duplicates to not-idempotent after a lost response, and to two-writes after a kill', () => {
-  const answerLost: Moment = { disturbance: 'drop', api: 'Produce', when: 'after' };
+  const answerLost: ProbeMoment = { disturbance: 'drop', api: 'Produce', when: 'after' };
   expect(twice(answerLost, { copies: new Map([['r5', [copy(1, -1), copy(2, -1)]]]) })).toBe('not-idempotent');
   expect(twice(killed, { copies: new Map([['r5', [copy(1), copy(2)]]]) })).toBe('two-writes');
 });

@@ -1,7 +1,7 @@
 // Determines why a program violated its delivery guarantee, from the times of its commits and writes as the brokers saw
 // them. A loss that the evidence does not explain is reported as unknown.
 
-import type { Finding, Moment, MomentResult, RecordFate } from '../../contract/probe-views.ts';
+import type { ProbeFinding, ProbeMoment, ProbeMomentResult, RecordOutcome } from '../../contract/probe-views.ts';
 import type { Commit } from '../program/request-log.ts';
 import { explainCause, type CauseName } from './advice.ts';
 import { momentText } from '../timeline/probe-words.ts';
@@ -11,7 +11,7 @@ import type { ProgramResult } from '../program/results.ts';
 /** The order in which the undisturbed program writes results and commits offsets. */
 export type CommitOrder = 'commits first' | 'writes first' | 'in transactions' | 'never commits';
 
-export type Evidence = {
+export type ProbeEvidence = {
   readonly habit: CommitOrder;
   readonly from: string;
   readonly commits: readonly Commit[];
@@ -33,7 +33,7 @@ export function detectCommitOrder(
   let [first, after] = [0, 0];
   for (const { id, partition, offset } of records) {
     const copy = copies.get(id)?.[0];
-    const commit = coveringCommit(commits, from, partition, offset);
+    const commit = firstCommitPastOffset(commits, from, partition, offset);
     if (copy === undefined || commit === null) continue;
     if (commit.atMs < copy.atMs) first += 1;
     else after += 1;
@@ -43,7 +43,7 @@ export function detectCommitOrder(
 }
 
 /** Returns the first commit beyond the given offset, or null. */
-export function coveringCommit(
+export function firstCommitPastOffset(
   commits: readonly Commit[],
   topic: string,
   partition: number,
@@ -55,12 +55,12 @@ export function coveringCommit(
   return commits.find(covers) ?? null;
 }
 
-type Broken = Pick<MomentResult, 'moment' | 'stoodStill'> & {
-  readonly lost: readonly RecordFate[];
-  readonly twice: readonly RecordFate[];
+type Broken = Pick<ProbeMomentResult, 'moment' | 'stoodStill'> & {
+  readonly lost: readonly RecordOutcome[];
+  readonly twice: readonly RecordOutcome[];
 };
 
-export function causeOf({ moment, stoodStill, lost, twice }: Broken, evidence: Evidence): CauseName {
+export function diagnoseCause({ moment, stoodStill, lost, twice }: Broken, evidence: ProbeEvidence): CauseName {
   const { habit } = evidence;
   if (stoodStill) return habit === 'in transactions' && hasDied(moment) ? 'open-transaction' : 'stands-still';
   const [missing] = lost;
@@ -70,9 +70,9 @@ export function causeOf({ moment, stoodStill, lost, twice }: Broken, evidence: E
   return habit === 'in transactions' ? 'not-fenced' : 'two-writes';
 }
 
-function causeOfLoss(moment: Moment, { partition, offset }: RecordFate, evidence: Evidence): CauseName {
+function causeOfLoss(moment: ProbeMoment, { partition, offset }: RecordOutcome, evidence: ProbeEvidence): CauseName {
   const { habit, commits, from, lastMs } = evidence;
-  const commit = coveringCommit(commits, from, partition, offset);
+  const commit = firstCommitPastOffset(commits, from, partition, offset);
   const before = commits.some((each) => each.topic === from && each.partition === partition && each.atMs <= lastMs);
   if (commit === null) return 'unknown-loss';
   const wasCommitted = commit.atMs <= lastMs + clockGrainMs;
@@ -83,19 +83,22 @@ function causeOfLoss(moment: Moment, { partition, offset }: RecordFate, evidence
   return habit === 'commits first' ? 'commits-first' : 'goes-on-after-errors';
 }
 
-function hasDied({ disturbance }: Moment): boolean {
+function hasDied({ disturbance }: ProbeMoment): boolean {
   return disturbance === 'kill';
 }
 
 /** Returns one finding per cause, starting with the one that affects the most moments. */
-export function findingsOf(moments: readonly MomentResult[], clients: readonly string[]): readonly Finding[] {
+export function buildFindings(
+  moments: readonly ProbeMomentResult[],
+  clients: readonly string[],
+): readonly ProbeFinding[] {
   const byCause = new Map<CauseName, number[]>();
   moments.forEach(({ outcome, cause }, index) => {
     if (outcome !== 'broken' || cause === null) return;
     const name = cause as CauseName;
     byCause.set(name, [...(byCause.get(name) ?? []), index]);
   });
-  const found = [...byCause].map(([cause, indexes]): Finding => {
+  const found = [...byCause].map(([cause, indexes]): ProbeFinding => {
     const first = moments[indexes[0] ?? 0];
     const when = first === undefined ? '' : momentText(first.moment);
     return {

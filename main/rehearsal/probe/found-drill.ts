@@ -1,7 +1,7 @@
 // Converts a moment that broke a program into a drill file, which serves as the program's regression test.
 
 import { stringify } from 'yaml';
-import type { DeliveryGuarantee, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import { defaultRecordTemplate, type ProgramPlan } from '../program/program-plan.ts';
 
@@ -53,7 +53,7 @@ export function momentDrill(report: ProbeReport, plan: ProgramPlan, partitions: 
   );
 }
 
-function disturbStep(program: string, { moment }: MomentResult, { conversation }: ProbeReport) {
+function disturbStep(program: string, { moment }: ProbeMomentResult, { conversation }: ProbeReport) {
   const { disturbance, when, api } = moment;
   const isAtStart = conversation.find((step) => step.api === api)?.phase === 'start';
   return { program, by: disturbance, when, request: api, ...(isAtStart ? { atStart: true } : {}) };

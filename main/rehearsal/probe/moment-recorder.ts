@@ -1,27 +1,27 @@
 // Records each moment of a probe as a replayable run: the cluster, the program's processes and its progress.
 
 import type {
-  ClientMark,
+  ClientTimelineEvent,
   DrillRunRecord,
   DrillSample,
   DrillStepRecord,
   DrillVerdict,
   ExpectationResult,
-  Gap,
+  ClientOutage,
 } from '../../contract/drill-views.ts';
-import type { DeliveryGuarantee, MomentResult } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, ProbeMomentResult } from '../../contract/probe-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { ClusterRecording } from '../drills/cluster-recording.ts';
-import type { DrillWorld } from '../drill-world.ts';
-import { electionsOf } from '../drills/verdict/elections.ts';
-import { costText, momentText } from '../timeline/probe-words.ts';
+import type { DrillEnvironment } from '../drill-world.ts';
+import { findElections } from '../drills/verdict/elections.ts';
+import { momentImpactText, momentText } from '../timeline/probe-words.ts';
 import { guaranteeBounds, capitalize } from './found-drill.ts';
 import type { ProbeObserver } from './probe-run.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import type { ProgramUnderTest } from '../program/program-under-test.ts';
 
 export type MomentRecorderOptions = {
-  readonly world: Pick<DrillWorld, 'runtime' | 'follow' | 'view'>;
+  readonly world: Pick<DrillEnvironment, 'runtime' | 'follow' | 'view'>;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
   /** Receives each run, in order. */
@@ -33,7 +33,7 @@ type Recording = {
   readonly startedWallMs: number;
   readonly snapshot: ClusterView;
   readonly samples: DrillSample[];
-  readonly marks: ClientMark[];
+  readonly marks: ClientTimelineEvent[];
   readonly end: () => void;
 };
 
@@ -90,7 +90,7 @@ export class MomentRecorder implements ProbeObserver {
     recording.marks.push({ atMs, client, kind: life, text, count: 1, untilMs: atMs });
   }
 
-  tried(result: MomentResult, struckMs: number | null): void {
+  tried(result: ProbeMomentResult, struckMs: number | null): void {
     const recording = this.#recording;
     if (recording === null) return;
     recording.end();
@@ -130,7 +130,7 @@ export class MomentRecorder implements ProbeObserver {
   }
 
   #judge(
-    result: MomentResult,
+    result: ProbeMomentResult,
     run: { recording: Recording; steps: readonly DrillStepRecord[]; topics: readonly string[] },
   ): DrillVerdict {
     const { plan, promise } = this.#options;
@@ -150,13 +150,13 @@ export class MomentRecorder implements ProbeObserver {
     const topics = new Set(run.topics);
     return {
       passed: outcome !== 'broken',
-      summary: `${outcome === 'broken' ? `Breaks ${promise}` : `Keeps ${promise}`}: ${costText(result)}.`,
+      summary: `${outcome === 'broken' ? `Breaks ${promise}` : `Keeps ${promise}`}: ${momentImpactText(result)}.`,
       failure: outcome === 'not reached' ? 'the program did not send this request' : null,
       expectations,
       measures,
       producers: [],
       groups: [],
-      elections: electionsOf({
+      elections: findElections({
         originMs,
         events,
         steps: run.steps,
@@ -173,7 +173,7 @@ export class MomentRecorder implements ProbeObserver {
   }
 }
 
-function stepsOf(result: MomentResult, struckAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
+function stepsOf(result: ProbeMomentResult, struckAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
   const disturbance: DrillStepRecord = {
     index: 0,
     text: capitalize(momentText(result.moment)),
@@ -199,8 +199,8 @@ function stepsOf(result: MomentResult, struckAtMs: number | null, elapsedMs: num
 }
 
 /** Returns the periods in which the program had a backlog but produced no results. */
-function gapsOf({ name, from }: ProgramPlan, samples: readonly DrillSample[]): Gap[] {
-  const gaps: Gap[] = [];
+function gapsOf({ name, from }: ProgramPlan, samples: readonly DrillSample[]): ClientOutage[] {
+  const gaps: ClientOutage[] = [];
   let sinceMs: number | null = null;
   for (const { atMs, groups } of samples) {
     const { consumedPerSecond = 0, lag = 0 } = groups[name] ?? {};

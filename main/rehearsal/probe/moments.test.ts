@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { ConversationStep } from '../../contract/probe-views.ts';
+import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import { momentText } from '../timeline/probe-words.ts';
-import { momentsOf } from './moments.ts';
+import { listProbeMoments } from './moments.ts';
 
-const step = (api: string, phase: ConversationStep['phase'] = 'work'): ConversationStep => ({
+const step = (api: string, phase: ApiUsageSummary['phase'] = 'work'): ApiUsageSummary => ({
   api,
   phase,
   subject: '',
@@ -18,7 +18,7 @@ test('ranks kills around commits and writes first, and lists each moment once', 
     step('Produce'),
     step('OffsetCommit'),
   ];
-  const moments = momentsOf(steps, true);
+  const moments = listProbeMoments(steps, true);
   expect(moments.slice(0, 4).map(momentText)).toEqual([
     'killed after it committed its offsets',
     'killed after it wrote a result',
@@ -32,5 +32,5 @@ test('ranks kills around commits and writes first, and lists each moment once', 
   expect(texts.filter((text) => text.includes('writes fail'))).toHaveLength(1);
   expect(texts.join()).toContain('frozen past its session');
   // On a platform that cannot freeze processes, these moments must be omitted rather than counted as survived.
-  expect(momentsOf(steps, false).map(momentText).join()).not.toContain('frozen');
+  expect(listProbeMoments(steps, false).map(momentText).join()).not.toContain('frozen');
 });

@@ -1,7 +1,7 @@
 // Lists the moments to try, most likely to cause harm first. A moment is a disturbance before or after one kind of
 // request.
 
-import type { ConversationStep, Disturbance, Moment } from '../../contract/probe-views.ts';
+import type { ApiUsageSummary, Disturbance, ProbeMoment } from '../../contract/probe-views.ts';
 
 /** Requests that decide a record's outcome, where a program's weaknesses show first. */
 const decisive = ['OffsetCommit', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
@@ -10,7 +10,7 @@ const upkeep = ['Fetch', 'Heartbeat', 'ConsumerGroupHeartbeat', 'Metadata', 'Fin
 /** Requests for versions, authentication and telemetry, which do not affect records. */
 const ignored = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', 'GetTelemetrySubscriptions', 'PushTelemetry'];
 
-type Rank = { readonly disturbance: Disturbance; readonly when: Moment['when']; readonly rank: number };
+type Rank = { readonly disturbance: Disturbance; readonly when: ProbeMoment['when']; readonly rank: number };
 
 /** The disturbances to try at decisive requests. Lower ranks are tried first. */
 const atWork: readonly Rank[] = [
@@ -39,7 +39,7 @@ const atStart: readonly Rank[] = [
 ];
 
 /** `canFreeze` is whether the platform can freeze a process. */
-export function momentsOf(steps: readonly ConversationStep[], canFreeze: boolean): readonly Moment[] {
+export function listProbeMoments(steps: readonly ApiUsageSummary[], canFreeze: boolean): readonly ProbeMoment[] {
   const ranked = steps
     .filter(({ api }) => !ignored.includes(api))
     .flatMap(({ api, phase }) => {

@@ -11,10 +11,10 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { OpenFreshCluster } from '../drills/fresh-cluster.ts';
 import { firstFindingDrill, momentDrill } from './found-drill.ts';
 import { ProbeStore } from './probe-store.ts';
-import { momentRunId } from '../drills/run-file.ts';
+import { probeTrialRunId } from '../drills/run-file.ts';
 import { MomentRecorder } from './moment-recorder.ts';
 import { ProbeRun } from './probe-run.ts';
-import { createProbeTopics, probeCluster } from './probe-topics.ts';
+import { createProbeTopics, probeClusterRequirements } from './probe-topics.ts';
 import { programPlan, type ProgramPlan } from '../program/program-plan.ts';
 import { probeHtml } from './report-html.ts';
 
@@ -118,7 +118,7 @@ export class ProbeHost {
   }
 
   async #probe(probeId: string, plan: ProgramPlan, { partitions, promise, forMs }: Start): Promise<void> {
-    const { world, close } = await this.#options.openCluster(probeCluster);
+    const { world, close } = await this.#options.openCluster(probeClusterRequirements);
     try {
       await createProbeTopics(world, plan, partitions);
       let count = 0;
@@ -126,7 +126,7 @@ export class ProbeHost {
         world,
         plan,
         promise,
-        keep: (run) => this.#kept.keepRun({ ...run, runId: momentRunId(probeId, count++) }),
+        keep: (run) => this.#kept.keepRun({ ...run, runId: probeTrialRunId(probeId, count++) }),
       });
       const run = new ProbeRun({
         world,

@@ -2,24 +2,24 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import type {
-  ConversationStep,
+  ApiUsageSummary,
   DeliveryGuarantee,
-  Moment,
-  MomentResult,
+  ProbeMoment,
+  ProbeMomentResult,
   ProbeProgress,
   ProbeReport,
 } from '../../contract/probe-views.ts';
-import { causeOf, findingsOf, detectCommitOrder, type CommitOrder } from './explain.ts';
+import { diagnoseCause, buildFindings, detectCommitOrder, type CommitOrder } from './explain.ts';
 import { meetsGuarantee } from '../program/judge.ts';
 import { momentText } from '../timeline/probe-words.ts';
-import { momentsOf } from './moments.ts';
+import { listProbeMoments } from './moments.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
-import { ProgramUnderTest, type ProbeWorld } from '../program/program-under-test.ts';
+import { ProgramUnderTest, type ProbeEnvironment } from '../program/program-under-test.ts';
 import { runTrial } from '../program/trial.ts';
 import { whyNotDisturbed } from './untried.ts';
 
 export type ProbeRunOptions = {
-  readonly world: ProbeWorld;
+  readonly world: ProbeEnvironment;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
   /** No new moment starts after this much time. */
@@ -27,7 +27,7 @@ export type ProbeRunOptions = {
   /** Tries only the moments whose description contains this text, or all if null. */
   readonly only: string | null;
   readonly onProgress?: (progress: ProbeProgress) => void;
-  readonly onResult?: (result: MomentResult) => void;
+  readonly onResult?: (result: ProbeMomentResult) => void;
   readonly onOutput?: (instance: string, text: string, kind: 'output' | 'life') => void;
   readonly observer?: ProbeObserver;
 };
@@ -38,7 +38,7 @@ export type ProbeObserver = {
   /** Called many times per second while the program runs. */
   poll(program: ProgramUnderTest): void;
   /** `struckMs` is the wall-clock time at which the request was caught, or null if it never arrived. */
-  tried(result: MomentResult, struckMs: number | null): void;
+  tried(result: ProbeMomentResult, struckMs: number | null): void;
 };
 
 /** How long to observe the undisturbed program, so that timer-based commits are seen too. */
@@ -52,13 +52,13 @@ export class ProbeRun {
   readonly #options: ProbeRunOptions;
   readonly #program: ProgramUnderTest;
   readonly #startedMs: number;
-  readonly #results: MomentResult[] = [];
+  readonly #results: ProbeMomentResult[] = [];
   #isAborted = false;
   #habit: CommitOrder = 'never commits';
   /** The requests of the undisturbed program. */
-  #conversation: readonly ConversationStep[] = [];
+  #conversation: readonly ApiUsageSummary[] = [];
   /** All moments that apply to this program, before filtering by `only`. */
-  #possibleMoments: readonly Moment[] = [];
+  #possibleMoments: readonly ProbeMoment[] = [];
 
   constructor(options: ProbeRunOptions) {
     const { world, plan, onOutput } = options;
@@ -86,7 +86,7 @@ export class ProbeRun {
     const startedWallMs = clock.wallMs();
     const program = this.#program;
     let failure: string | null = null;
-    let left: readonly Moment[] = [];
+    let left: readonly ProbeMoment[] = [];
     try {
       this.#reportProgress(0, 0, 'starting the program');
       await program.start();
@@ -94,7 +94,7 @@ export class ProbeRun {
       await this.#listen();
       const { only } = this.#options;
       const { canFreeze } = this.#options.world.programs;
-      this.#possibleMoments = momentsOf(this.#conversation, canFreeze);
+      this.#possibleMoments = listProbeMoments(this.#conversation, canFreeze);
       left = this.#possibleMoments.filter((moment) => momentText(moment).includes(only ?? ''));
       const planned = left.length;
       for (const moment of left) {
@@ -139,7 +139,7 @@ export class ProbeRun {
     );
   }
 
-  async #try(moment: Moment): Promise<MomentResult> {
+  async #try(moment: ProbeMoment): Promise<ProbeMomentResult> {
     const { conversation, results } = this.#program;
     const startMs = this.#elapsedMs;
     this.#options.observer?.trying();
@@ -157,7 +157,7 @@ export class ProbeRun {
       copies: results.copies,
       lastMs,
     };
-    const result: MomentResult = {
+    const result: ProbeMomentResult = {
       moment,
       outcome: struckMs === null ? 'not reached' : isSound ? 'sound' : 'broken',
       elapsedMs: Math.round(this.#elapsedMs - startMs),
@@ -170,20 +170,20 @@ export class ProbeRun {
       ended,
       lastWords: lastWords === null ? null : wordsOf(lastWords),
       examples: [...lost, ...twice].slice(0, examplesMax),
-      cause: isSound ? null : causeOf({ moment, stoodStill, lost, twice }, evidence),
+      cause: isSound ? null : diagnoseCause({ moment, stoodStill, lost, twice }, evidence),
     };
     this.#options.observer?.tried(result, struckMs);
     return result;
   }
 
-  #isAtStart({ api }: Moment): boolean {
+  #isAtStart({ api }: ProbeMoment): boolean {
     return this.#conversation.find((step) => step.api === api)?.phase === 'start';
   }
 
-  #report(startedWallMs: number, failure: string | null, notTried: readonly Moment[]): ProbeReport {
+  #report(startedWallMs: number, failure: string | null, notTried: readonly ProbeMoment[]): ProbeReport {
     const { plan, promise } = this.#options;
     const clients = clientsOf(this.#program.conversation.clients, plan.command);
-    const findings = findingsOf(this.#results, clients);
+    const findings = buildFindings(this.#results, clients);
     return {
       command: plan.command,
       from: plan.from,

@@ -3,7 +3,7 @@ import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ProbeStore } from './probe-store.ts';
-import { momentRunId } from '../drills/run-file.ts';
+import { probeTrialRunId } from '../drills/run-file.ts';
 import { programPlan } from '../program/program-plan.ts';
 
 test('keeps the last ten probes with their runs, and leaves foreign files alone', () => {
@@ -16,9 +16,9 @@ test('keeps the last ten probes with their runs, and leaves foreign files alone'
   const runOf = (runId: string) =>
     ({ runId, steps: [], samples: [], marks: [], deltas: [], events: [] }) as unknown as DrillRunRecord;
   // This probe crashed before it wrote a report.
-  kept.keepRun(runOf(momentRunId('a0', 0)));
+  kept.keepRun(runOf(probeTrialRunId('a0', 0)));
   for (let number = 10; number < 22; number++) {
-    kept.keepRun(runOf(momentRunId(`b${number}`, 0)));
+    kept.keepRun(runOf(probeTrialRunId(`b${number}`, 0)));
     kept.keep(`b${number}`, { report, plan, partitions: 2 });
   }
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(Array.from({ length: 10 }, (_, index) => `b${21 - index}`));
@@ -39,7 +39,7 @@ test('keeps a report in memory until the next probe ends when the disk is full',
   keep('b1');
   const room = world.disk(1).capacityBytes;
   world.disk(1).capacityBytes = world.disk(1).usedBytes;
-  const run = { runId: momentRunId('b2', 0), steps: [], samples: [], marks: [], deltas: [], events: [] };
+  const run = { runId: probeTrialRunId('b2', 0), steps: [], samples: [], marks: [], deltas: [], events: [] };
   kept.keepRun(run as unknown as DrillRunRecord);
   keep('b2');
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(['b2', 'b1']);

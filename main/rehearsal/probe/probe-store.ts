@@ -5,7 +5,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ProbeReport, ProbeSummary } from '../../contract/probe-views.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { runFileEnding, runToText } from '../drills/run-file.ts';
+import { runFileExtension, serializeRun } from '../drills/run-file.ts';
 import { verdictLine } from '../timeline/probe-words.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 
@@ -34,7 +34,7 @@ export class ProbeStore {
 
   /** Ignores disk errors: the moment then has no replay, and the probe continues. */
   keepRun(run: DrillRunRecord): void {
-    this.#write(`${this.#directory}/${run.runId}${runFileEnding}`, runToText(run));
+    this.#write(`${this.#directory}/${run.runId}${runFileExtension}`, serializeRun(run));
   }
 
   keep(probeId: string, probe: SavedProbe): void {

@@ -8,7 +8,7 @@ import { pollUntil } from '../../cluster/client/poll-until.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopic } from '../drills/drill-admin.ts';
-import type { DrillWorld } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-world.ts';
 import type { ClusterRequirements } from '../drills/fresh-cluster.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import { probeClientId } from '../program/record-feed.ts';
@@ -19,14 +19,19 @@ const latest = -1;
 /** How long to retry, since a newly elected leader does not know its high watermark immediately. */
 const listOffsetsTimeoutMs = 5000;
 
-export const probeCluster: ClusterRequirements = { brokers: 3, profile: 'laptop', configs: {}, schemaRegistry: false };
+export const probeClusterRequirements: ClusterRequirements = {
+  brokers: 3,
+  profile: 'laptop',
+  configs: {},
+  schemaRegistry: false,
+};
 
 /**
  * Creates the topics that are missing. Existing topics must be empty, because other records would be mistaken for the
  * program's. Throws ClusterError otherwise.
  */
 export async function createProbeTopics(
-  { runtime, bootstrap, view }: Pick<DrillWorld, 'runtime' | 'bootstrap' | 'view'>,
+  { runtime, bootstrap, view }: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'view'>,
   { name: program, from, to }: ProgramPlan,
   partitions: number,
 ): Promise<void> {

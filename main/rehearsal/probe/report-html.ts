@@ -1,11 +1,11 @@
 // Renders a probe's report as a self-contained HTML file without scripts: the program's requests in order, the result
 // of disturbing each, and the recommended fixes.
 
-import type { ConversationStep, Finding, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { ApiUsageSummary, ProbeFinding, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
-import { reportPage, reportTime } from '../report-page.ts';
+import { reportPage, formatReportTime } from '../report-page.ts';
 import { formatDuration, plural } from '../timeline/format.ts';
-import { costText, momentText, requestText, disturbanceLabel, verdictLine } from '../timeline/probe-words.ts';
+import { momentImpactText, momentText, requestText, disturbanceLabel, verdictLine } from '../timeline/probe-words.ts';
 
 const style = `
 code,pre{font:12px/1.5 ui-monospace,monospace;overflow-wrap:anywhere}
@@ -20,7 +20,7 @@ table.list{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums
 export function probeHtml(report: ProbeReport): string {
   const { command, conversation, findings, from, to, promise, passed, failure, startedWallMs, elapsedMs } = report;
   const title = passed ? `It keeps ${promise}` : failure === null ? `It breaks ${promise}` : 'The probe failed';
-  const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>reads ${text(from)}${to === null ? '' : `, writes ${text(to)}`} · ${reportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
+  const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>reads ${text(from)}${to === null ? '' : `, writes ${text(to)}`} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
 ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div>`}
 ${findings.map((finding) => findingHtml(finding, report)).join('\n')}
 ${report.moments.length === 0 ? '' : `<div class="finding ${passed ? 'sound' : ''}">${text(verdictLine(report))}</div>`}
@@ -29,7 +29,7 @@ ${report.moments.length === 0 ? '' : listHtml(report)}`;
   return reportPage({ title, kind: 'probe report', style, body });
 }
 
-function findingHtml({ title, why, advice, moments }: Finding, report: ProbeReport): string {
+function findingHtml({ title, why, advice, moments }: ProbeFinding, report: ProbeReport): string {
   const ids = report.moments[moments[0] ?? 0]?.examples.slice(0, 3).map(({ id, copies, partition, offset }) => {
     const fate = copies === 0 ? 'no result' : `${copies} results`;
     return `${id} (${report.from}-${partition}, offset ${offset ?? 'unknown'}): ${fate}`;
@@ -39,7 +39,7 @@ function findingHtml({ title, why, advice, moments }: Finding, report: ProbeRepo
 
 /** Renders a sequence diagram, with the program on the left and the cluster on the right. */
 function talkHtml({ conversation, moments }: ProbeReport): string {
-  const rows = (phase: ConversationStep['phase']): string =>
+  const rows = (phase: ApiUsageSummary['phase']): string =>
     conversation
       .filter((step) => step.phase === phase && moments.some(({ moment }) => moment.api === step.api))
       .map((step) =>
@@ -58,14 +58,14 @@ ${part('at startup', rows('start'))}${part('while processing', rows('work'))}</t
 
 const arrows = `<svg viewBox="0 0 150 56" preserveAspectRatio="none" aria-hidden="true"><path d="M0 16H142"/><path class="head" d="M150 16l-9-4v8z"/><path stroke-dasharray="4 3" d="M8 40H150"/><path class="head" d="M0 40l9-4v8z"/></svg>`;
 
-function stepHtml({ api, count }: ConversationStep, results: readonly MomentResult[]): string {
+function stepHtml({ api, count }: ApiUsageSummary, results: readonly ProbeMomentResult[]): string {
   const marks = (when: 'before' | 'after'): string =>
     results
       .filter(({ moment }) => moment.when === when)
       .map((result) => {
         const { outcome, moment } = result;
         const kind = outcome === 'broken' ? 'broken' : outcome === 'sound' ? '' : 'none';
-        const cost = outcome === 'broken' ? `: ${costText(result).split(', slowest')[0] ?? ''}` : '';
+        const cost = outcome === 'broken' ? `: ${momentImpactText(result).split(', slowest')[0] ?? ''}` : '';
         const sign = outcome === 'broken' ? '✗' : outcome === 'sound' ? '✓' : '·';
         return `<span class="mark ${kind}" title="${text(momentText(moment))}">${sign} ${text(disturbanceLabel(moment) + cost)}</span>`;
       })
@@ -76,7 +76,7 @@ function stepHtml({ api, count }: ConversationStep, results: readonly MomentResu
 function listHtml({ moments, notTried }: ProbeReport): string {
   const rows = moments.map(
     (result) =>
-      `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(momentText(result.moment))}</td><td>${result.records}</td><td>${text(costText(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
+      `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(momentText(result.moment))}</td><td>${result.records}</td><td>${text(momentImpactText(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
   );
   const left =
     notTried.length === 0 ? '' : `<p class="soft">Not tried: ${text(notTried.map(momentText).join('; '))}.</p>`;

@@ -1,8 +1,8 @@
 // Renders a probe's report as terminal text.
 
-import type { ConversationStep, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { ApiUsageSummary, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from '../timeline/format.ts';
-import { costText, momentText, verdictLine } from '../timeline/probe-words.ts';
+import { momentImpactText, momentText, verdictLine } from '../timeline/probe-words.ts';
 
 const marks = { sound: '✓', broken: '✗', 'not reached': '·' } as const;
 const examplesShown = 3;
@@ -21,13 +21,13 @@ export function reportText(report: ProbeReport): string {
   return parts.join('\n\n');
 }
 
-export function resultLine(result: MomentResult): string {
+export function resultLine(result: ProbeMomentResult): string {
   const at = formatDuration(result.elapsedMs).padStart(6);
-  return `${marks[result.outcome]} ${at}  ${momentText(result.moment).padEnd(56)} ${costText(result)}`.trimEnd();
+  return `${marks[result.outcome]} ${at}  ${momentText(result.moment).padEnd(56)} ${momentImpactText(result)}`.trimEnd();
 }
 
-function conversationText(steps: readonly ConversationStep[]): string {
-  const list = (phase: ConversationStep['phase']): string =>
+function conversationText(steps: readonly ApiUsageSummary[]): string {
+  const list = (phase: ApiUsageSummary['phase']): string =>
     steps
       .filter((step) => step.phase === phase)
       .map(({ api, count }) => `${api} ${formatCount(count)}`)

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Moment } from '../../contract/probe-views.ts';
-import { whyNotDisturbed, type ProbeAttempt } from './untried.ts';
+import type { ProbeMoment } from '../../contract/probe-views.ts';
+import { whyNotDisturbed, type ProbeCoverage } from './untried.ts';
 
-const moment: Moment = { disturbance: 'kill', when: 'after', api: 'OffsetCommit' };
-const nothing: ProbeAttempt = { results: [], left: [], only: null, isAborted: false, heard: [moment] };
+const moment: ProbeMoment = { disturbance: 'kill', when: 'after', api: 'OffsetCommit' };
+const nothing: ProbeCoverage = { results: [], left: [], only: null, isAborted: false, heard: [moment] };
 
-test.each<[string, Partial<ProbeAttempt>, RegExp | null]>([
+test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
   ['a moment that was tried', { results: [{ outcome: 'sound' }], isAborted: true }, null],
   [
     'a filter that matches no moment',

@@ -1,19 +1,19 @@
 // A probe that never disturbed the program proves nothing and must not count as passed.
 
-import type { Moment, MomentResult } from '../../contract/probe-views.ts';
+import type { ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { momentText } from '../timeline/probe-words.ts';
 
-export type ProbeAttempt = {
-  readonly results: readonly Pick<MomentResult, 'outcome'>[];
-  readonly left: readonly Moment[];
+export type ProbeCoverage = {
+  readonly results: readonly Pick<ProbeMomentResult, 'outcome'>[];
+  readonly left: readonly ProbeMoment[];
   readonly only: string | null;
   readonly isAborted: boolean;
   /** All moments that apply to the program. */
-  readonly heard: readonly Moment[];
+  readonly heard: readonly ProbeMoment[];
 };
 
 /** Returns why the program was never disturbed, or null if it was. */
-export function whyNotDisturbed({ results, left, only, isAborted, heard }: ProbeAttempt): string | null {
+export function whyNotDisturbed({ results, left, only, isAborted, heard }: ProbeCoverage): string | null {
   if (results.some(({ outcome }) => outcome !== 'not reached')) return null;
   if (isAborted) return 'it was stopped before the program was disturbed';
   if (results.length > 0) return 'the program repeated none of its requests, so it was not disturbed';

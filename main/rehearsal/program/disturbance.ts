@@ -1,7 +1,7 @@
 // Injects one disturbance: waits on all brokers for the chosen request, then kills, drops, delays or freezes.
 // Afterwards the program and all brokers are running.
 
-import type { Moment } from '../../contract/probe-views.ts';
+import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
@@ -18,7 +18,7 @@ const refusedMs = 12_000;
  */
 export async function injectDisturbance(
   program: ProgramUnderTest,
-  moment: Moment,
+  moment: ProbeMoment,
   isAtStart: boolean,
 ): Promise<number | null> {
   const caught = await catchMessage(program, moment, isAtStart);
@@ -27,7 +27,7 @@ export async function injectDisturbance(
   return caught.held.sinceWallMs;
 }
 
-async function act(program: ProgramUnderTest, { disturbance, when }: Moment, caught: ActiveFault): Promise<void> {
+async function act(program: ProgramUnderTest, { disturbance, when }: ProbeMoment, caught: ActiveFault): Promise<void> {
   const { control } = program.world;
   const { brokerId } = caught.fault;
   switch (disturbance) {
@@ -97,7 +97,7 @@ async function refuse(program: ProgramUnderTest, first: ActiveFault): Promise<vo
 /** Holds the next matching client request or response on any broker. Returns null on timeout. */
 async function catchMessage(
   program: ProgramUnderTest,
-  { api, when }: Moment,
+  { api, when }: ProbeMoment,
   isAtStart: boolean,
 ): Promise<ActiveFault | null> {
   const { control, view, runtime } = program.world;

@@ -1,13 +1,13 @@
 // Determines the outcome of each record that was written during a trial.
 
-import type { DeliveryGuarantee, RecordFate } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, RecordOutcome } from '../../contract/probe-views.ts';
 import type { InputRecord } from './record-feed.ts';
 import type { ProgramResult } from './results.ts';
 
 export type OutcomeCounts = {
   readonly records: number;
-  readonly lost: readonly RecordFate[];
-  readonly twice: readonly RecordFate[];
+  readonly lost: readonly RecordOutcome[];
+  readonly twice: readonly RecordOutcome[];
   readonly outOfOrder: number;
   readonly slowestMs: number | null;
 };
@@ -18,8 +18,8 @@ export function countOutcomes(
   copies: ReadonlyMap<string, readonly ProgramResult[]>,
   before: ReadonlyMap<string, number>,
 ): OutcomeCounts {
-  const lost: RecordFate[] = [];
-  const twice: RecordFate[] = [];
+  const lost: RecordOutcome[] = [];
+  const twice: RecordOutcome[] = [];
   let slowestMs: number | null = null;
   let records = 0;
   for (const record of fed) {
@@ -37,7 +37,7 @@ export function countOutcomes(
   return { records, lost, twice, slowestMs, outOfOrder: outOfOrder(fed, copies, before) };
 }
 
-function fateOf({ id, partition, offset, sentMs }: InputRecord, copies: readonly ProgramResult[]): RecordFate {
+function fateOf({ id, partition, offset, sentMs }: InputRecord, copies: readonly ProgramResult[]): RecordOutcome {
   const first = copies[0];
   const handledMs = first === undefined ? null : Math.max(0, first.atMs - sentMs);
   return { id, partition, offset, copies: copies.length, handledMs };

@@ -2,7 +2,7 @@
 // saves a probe from waiting 45 s at every moment.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { GroupCoordinator } from '../../cluster/groups/group-coordinator.ts';
+import { GroupCoordinatorClient } from '../../cluster/groups/group-coordinator.ts';
 import { describeGroup } from '../../cluster/groups/group-description.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
@@ -26,8 +26,12 @@ export function groupsOfProgram(
   return groups.filter(isOfProgram).map(({ groupId }) => groupId);
 }
 
-export async function endSessions(client: ClusterClient, clock: Clock, groupIds: readonly string[]): Promise<void> {
-  const coordinators = new GroupCoordinator(client, clock);
+export async function removeGroupMembers(
+  client: ClusterClient,
+  clock: Clock,
+  groupIds: readonly string[],
+): Promise<void> {
+  const coordinators = new GroupCoordinatorClient(client, clock);
   for (const groupId of groupIds) {
     const { type, members, coordinator } = await describeGroup(client, coordinators, groupId);
     if (members.length === 0) continue;

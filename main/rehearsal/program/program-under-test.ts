@@ -3,20 +3,23 @@
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import type { DrillWorld } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-world.ts';
 import { RequestLog } from './request-log.ts';
 import { exitText, ProgramInstances } from './instances.ts';
-import { endSessions, groupsOfProgram } from './members.ts';
+import { removeGroupMembers, groupsOfProgram } from './members.ts';
 import { countOutcomes, type OutcomeCounts } from './judge.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { probeClientId, RecordFeed, type InputRecord } from './record-feed.ts';
-import { CommandResults, TopicResults, type Results } from './results.ts';
+import { CommandResults, TopicResults, type ProgramResults } from './results.ts';
 import { pause } from '../../runtime/pause.ts';
 
-export type ProbeWorld = Pick<DrillWorld, 'runtime' | 'control' | 'bootstrap' | 'view' | 'programs' | 'requests'>;
+export type ProbeEnvironment = Pick<
+  DrillEnvironment,
+  'runtime' | 'control' | 'bootstrap' | 'view' | 'programs' | 'requests'
+>;
 
 export type ProgramUnderTestOptions = {
-  readonly world: ProbeWorld;
+  readonly world: ProbeEnvironment;
   readonly plan: ProgramPlan;
   readonly onOutput?: (instance: string, text: string, kind: 'output' | 'life') => void;
   /** Called many times per second. Throw from it to end the run. */
@@ -44,10 +47,10 @@ export class ProgramNotReadyError extends Error {
 }
 
 export class ProgramUnderTest {
-  readonly world: ProbeWorld;
+  readonly world: ProbeEnvironment;
   readonly plan: ProgramPlan;
   readonly feed: RecordFeed;
-  readonly results: Results;
+  readonly results: ProgramResults;
   readonly conversation: RequestLog;
   readonly instances: ProgramInstances;
   readonly #client: ClusterClient;
@@ -145,7 +148,7 @@ export class ProgramUnderTest {
 
   async endSessions(): Promise<void> {
     const groups = groupsOfProgram(this.world.view().groups, this.plan.from, this.#earlierGroups);
-    await endSessions(this.#client, this.world.runtime.clock, groups);
+    await removeGroupMembers(this.#client, this.world.runtime.clock, groups);
   }
 
   /** Replaces all running processes with a new one. */

@@ -4,7 +4,7 @@
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { ClientProducer } from '../clients/client-producer.ts';
-import { presetNamed } from '../clients/producer-presets.ts';
+import { findProducerPreset } from '../clients/producer-presets.ts';
 import { fillPlaceholders } from './program-plan.ts';
 
 export type InputRecord = {
@@ -51,7 +51,7 @@ export class RecordFeed {
   constructor(options: RecordFeedOptions) {
     this.#options = options;
     const { runtime, bootstrap } = options;
-    const base = presetNamed('durable')?.settings;
+    const base = findProducerPreset('durable')?.settings;
     if (base === undefined) throw new Error('there is no preset "durable"');
     const settings = { ...base, ...own };
     this.#producer = new ClientProducer({ runtime, bootstrap, clientId: probeClientId, settings });

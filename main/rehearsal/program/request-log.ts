@@ -1,6 +1,6 @@
 // Records the program's requests to the brokers, including the offsets and times of its commits.
 
-import type { ConversationStep } from '../../contract/probe-views.ts';
+import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
 import type { RequestSource } from '../drill-world.ts';
 
@@ -48,8 +48,8 @@ export class RequestLog {
    * Lists each API once, in order of first use. An API that was used only before `workingMs` belongs to the startup
    * phase.
    */
-  steps(workingMs: number): readonly ConversationStep[] {
-    const steps = new Map<string, ConversationStep>();
+  steps(workingMs: number): readonly ApiUsageSummary[] {
+    const steps = new Map<string, ApiUsageSummary>();
     // Sort by time, because reports from different brokers arrive in any order.
     const inOrder = [...this.requests.values()].sort((one, other) => one.wallMs - other.wallMs);
     for (const { api, subject, wallMs } of inOrder) {

@@ -20,7 +20,7 @@ export type ProgramResult = {
   readonly producerId: number;
 };
 
-export type Results = {
+export type ProgramResults = {
   /** The results in order of appearance, by input record id. */
   readonly copies: ReadonlyMap<string, readonly ProgramResult[]>;
   /** The number of results that match no input record. */
@@ -42,7 +42,7 @@ const readOptions = {
   previewBytes: Infinity,
 } as const;
 
-export class TopicResults implements Results {
+export class TopicResults implements ProgramResults {
   readonly copies = new Map<string, ProgramResult[]>();
   foreign = 0;
   readonly #reader: MessageReader;
@@ -104,7 +104,7 @@ export class TopicResults implements Results {
   }
 }
 
-export class CommandResults implements Results {
+export class CommandResults implements ProgramResults {
   readonly copies = new Map<string, ProgramResult[]>();
   foreign = 0;
   readonly #clock: Clock;

@@ -1,7 +1,7 @@
 // One trial on a running program: disturb it, let it recover and count its records. A probe runs many trials, and a
 // drill's `disturb` step runs one.
 
-import type { Moment } from '../../contract/probe-views.ts';
+import type { ProbeMoment } from '../../contract/probe-views.ts';
 import { countOutcomes, type OutcomeCounts } from './judge.ts';
 import { injectDisturbance } from './disturbance.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
@@ -27,7 +27,7 @@ export type Trial = {
 const retryMs = 8000;
 const deadMs = 1200;
 
-export async function runTrial(program: ProgramUnderTest, moment: Moment, isAtStart: boolean): Promise<Trial> {
+export async function runTrial(program: ProgramUnderTest, moment: ProbeMoment, isAtStart: boolean): Promise<Trial> {
   const { instances, feed, results } = program;
   const ended = instances.ended;
   const before = new Map([...feed.records.keys()].map((id) => [id, results.copies.get(id)?.length ?? 0]));

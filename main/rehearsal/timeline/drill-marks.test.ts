@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { joinMarks } from './drill-marks.ts';
-import type { ClientMark } from '../../contract/drill-views.ts';
+import { mergeClientMarks } from './drill-marks.ts';
+import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 
-const mark = (atMs: number, text: string, count = 1): ClientMark => {
+const mark = (atMs: number, text: string, count = 1): ClientTimelineEvent => {
   return { atMs, client: 'checkout', kind: 'failed', text, count, untilMs: atMs + count };
 };
 
 test('updates the count of a repeated mark in place', () => {
   const known = [mark(10, 'gives up'), mark(20, 'joins')];
-  const joined = joinMarks(known, [mark(10, 'gives up', 40), mark(30, 'gives up')]);
+  const joined = mergeClientMarks(known, [mark(10, 'gives up', 40), mark(30, 'gives up')]);
   expect(joined.map(({ atMs, count }) => [atMs, count])).toEqual([
     [10, 40],
     [20, 1],

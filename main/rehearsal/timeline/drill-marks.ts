@@ -1,10 +1,13 @@
 // Merges client marks. A mark that is published again with a higher count replaces its earlier version.
 
-import type { ClientMark } from '../../contract/drill-views.ts';
+import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 
-const keyOf = ({ client, atMs, text }: ClientMark): string => `${client} ${atMs} ${text}`;
+const keyOf = ({ client, atMs, text }: ClientTimelineEvent): string => `${client} ${atMs} ${text}`;
 
-export function joinMarks(known: readonly ClientMark[], added: readonly ClientMark[]): readonly ClientMark[] {
+export function mergeClientMarks(
+  known: readonly ClientTimelineEvent[],
+  added: readonly ClientTimelineEvent[],
+): readonly ClientTimelineEvent[] {
   if (added.length === 0) return known;
   const newer = new Map(added.map((mark) => [keyOf(mark), mark]));
   const joined = known.map((mark) => {

@@ -8,8 +8,8 @@ import {
   formatPercent,
   formatPeriod,
   formatRate,
-  formatShort,
-  listed,
+  formatCompactNumber,
+  formatList,
   plural,
 } from './format.ts';
 
@@ -61,7 +61,7 @@ test('formatDuration picks a unit that suits the magnitude', () => {
 
 test('formats rates, percentages and ages', () => {
   expect([0, 3.25, 400.4, 123_400].map(formatRate)).toEqual(['0', '3.3', '400', '123 k']);
-  expect(formatShort(1_240_000)).toBe('1.2 M');
+  expect(formatCompactNumber(1_240_000)).toBe('1.2 M');
   expect([0.0234, 0.5, 1.2].map(formatPercent)).toEqual(['2.3 %', '50 %', '120 %']);
   expect([200, 3_400, 125_000].map(formatAge)).toEqual(['now', '3 s ago', '2 m ago']);
 });
@@ -69,11 +69,11 @@ test('formats rates, percentages and ages', () => {
 test('never rounds a small value to zero or an incomplete share to 100 %', () => {
   expect([0.003, 0.06, 9.97].map(formatRate)).toEqual(['< 0.1', '0.1', '10']);
   expect([0, 0.0002, 0.9997, 1].map(formatPercent)).toEqual(['0.0 %', '< 0.1 %', '99 %', '100 %']);
-  expect(formatShort(999_700)).toBe('1.0 M');
+  expect(formatCompactNumber(999_700)).toBe('1.0 M');
   expect([7_200_000, 200 * 3_600_000].map(formatAge)).toEqual(['2 h ago', '8 d ago']);
 });
 
 test('formats lists and plurals', () => {
-  expect([[], [1], [1, 2], [1, 2, 3]].map(listed)).toEqual(['none', '1', '1 and 2', '1, 2 and 3']);
+  expect([[], [1], [1, 2], [1, 2, 3]].map(formatList)).toEqual(['none', '1', '1 and 2', '1, 2 and 3']);
   expect([plural(1, 'partition'), plural(12_000, 'partition')]).toEqual(['1 partition', '12,000 partitions']);
 });

@@ -19,11 +19,11 @@ export function formatRate(value: number | null): string {
   if (value === 0) return '0';
   if (value < 0.05) return '< 0.1';
   if (value < 9.95) return value.toFixed(1);
-  return formatShort(value);
+  return formatCompactNumber(value);
 }
 
 /** Abbreviates numbers from 100,000 up, as in `123 k` or `1.2 M`. */
-export function formatShort(value: number): string {
+export function formatCompactNumber(value: number): string {
   if (value < 100_000) return grouped.format(value);
   if (value < 999_500) return `${Math.round(value / 1000)} k`;
   return `${(value / 1_000_000).toFixed(1)} M`;
@@ -108,7 +108,7 @@ export function pluralEstimate(count: number | null, one: string): string {
 }
 
 /** `1`, `1 and 2`, `1, 2 and 3`. */
-export function listed(items: readonly (number | string)[]): string {
+export function formatList(items: readonly (number | string)[]): string {
   if (items.length <= 1) return String(items[0] ?? 'none');
   return `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type IncidentReport, outcomeText } from '../../contract/incident-views.ts';
-import { lessonOf } from './incident-lesson.ts';
+import { incidentLessonText } from './incident-lesson.ts';
 
 const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAtMs: number | null): IncidentReport => ({
   cause: 'wrong-clock',
@@ -18,16 +18,20 @@ const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAt
 });
 
 test('lessonOf names the phase that took longest and the first visible sign', () => {
-  expect(lessonOf(report(30_000, 40_000, 41_000))).toBe(
+  expect(incidentLessonText(report(30_000, 40_000, 41_000))).toBe(
     'Most of the time, 20.0 s, went into noticing it. Visible sign: records fail.',
   );
-  expect(lessonOf(report(12_000, 40_000, 41_000))).toContain('28.0 s, went into finding the cause');
-  expect(lessonOf(report(12_000, 13_000, 41_000))).toContain('28.0 s, went into fixing it');
-  expect(lessonOf(report(12_000, null, null))).toContain('did not find the cause. Visible sign');
-  expect(lessonOf(report(30_000, 40_000, null))).toBe('You found the cause, but the clients did not recover.');
-  expect(lessonOf({ ...report(30_000, 40_000, null), feltAtMs: null })).toContain('20.0 s, went into noticing it');
-  expect(lessonOf(report(null, null, null))).toContain('did not report a problem');
-  expect(lessonOf({ ...report(1, 1, 1), onCall: null })).toBeNull();
+  expect(incidentLessonText(report(12_000, 40_000, 41_000))).toContain('28.0 s, went into finding the cause');
+  expect(incidentLessonText(report(12_000, 13_000, 41_000))).toContain('28.0 s, went into fixing it');
+  expect(incidentLessonText(report(12_000, null, null))).toContain('did not find the cause. Visible sign');
+  expect(incidentLessonText(report(30_000, 40_000, null))).toBe(
+    'You found the cause, but the clients did not recover.',
+  );
+  expect(incidentLessonText({ ...report(30_000, 40_000, null), feltAtMs: null })).toContain(
+    '20.0 s, went into noticing it',
+  );
+  expect(incidentLessonText(report(null, null, null))).toContain('did not report a problem');
+  expect(incidentLessonText({ ...report(1, 1, 1), onCall: null })).toBeNull();
 });
 
 test('outcomeText distinguishes finding the cause from fixing it', () => {

@@ -4,7 +4,7 @@ import { areClientsHealthy, type IncidentReport } from '../../contract/incident-
 import { formatDuration } from './format.ts';
 
 /** Returns a sentence on which phase of the response took longest, or null if no one was on call. */
-export function lessonOf(report: IncidentReport): string | null {
+export function incidentLessonText(report: IncidentReport): string | null {
   const { brokeAtMs, wellAtMs, signals, onCall } = report;
   if (onCall === null || brokeAtMs === null) return null;
   const { noticedAtMs, diagnosedAtMs } = onCall;

@@ -1,9 +1,17 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../contract/views.ts';
-import { eventStyleOf, sentenceOf } from './journal-sentences.ts';
+import { eventStyleOf, describeJournalEvent } from './journal-sentences.ts';
 
 const told = (entry: JournalEntry): string =>
-  sentenceOf({ id: 'broker-2:1', source: 'broker-2', sequence: 1, wallMs: 0, monotonicMs: 0, cause: null, entry });
+  describeJournalEvent({
+    id: 'broker-2:1',
+    source: 'broker-2',
+    sequence: 1,
+    wallMs: 0,
+    monotonicMs: 0,
+    cause: null,
+    entry,
+  });
 const elected: Extract<JournalEntry, { kind: 'partition.leaderElected' }> = {
   kind: 'partition.leaderElected',
   topic: 'orders',

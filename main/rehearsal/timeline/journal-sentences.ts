@@ -1,14 +1,14 @@
 // A sentence for every kind of journal entry, and each kind's family, tone and importance on the screen.
 
-import { describeFault, describeHeld } from '../../core/fault-text.ts';
+import { describeFault, describeHeldMessage } from '../../core/fault-text.ts';
 import type { JournalEntry, JournalEvent, JournalKind } from '../../contract/views.ts';
 import { partitionsText } from './partitions-text.ts';
 import { transactionSentence } from './transaction-sentences.ts';
-import { formatBytes, formatDuration, isrText, listed, plural } from './format.ts';
+import { formatBytes, formatDuration, isrText, formatList, plural } from './format.ts';
 
-export type Family =
+export type EventFamily =
   'process' | 'fault' | 'quorum' | 'broker' | 'leader' | 'isr' | 'group' | 'transaction' | 'client' | 'data';
-export const families: readonly Family[] = [
+export const eventFamilies: readonly EventFamily[] = [
   'process',
   'fault',
   'quorum',
@@ -21,7 +21,7 @@ export const families: readonly Family[] = [
   'data',
 ];
 
-export const familyNames: Readonly<Record<Family, string>> = {
+export const eventFamilyNames: Readonly<Record<EventFamily, string>> = {
   process: 'Processes',
   fault: 'Faults',
   quorum: 'Quorum',
@@ -35,12 +35,12 @@ export const familyNames: Readonly<Record<Family, string>> = {
 };
 
 /** `bad`: something failed or was lost. `warn`: less safe than before. `good`: recovered. `plain`: anything else. */
-export type Tone = 'bad' | 'warn' | 'good' | 'plain';
+export type EventTone = 'bad' | 'warn' | 'good' | 'plain';
 
 type EventStyle = {
-  readonly family: Family;
+  readonly family: EventFamily;
   readonly label: string;
-  readonly tone: Tone;
+  readonly tone: EventTone;
   /** 0: never narrated. 1: narrated if nothing else happened. 2: always narrated. */
   readonly weight: 0 | 1 | 2;
 };
@@ -120,7 +120,7 @@ export function eventStyleOf(entry: JournalEntry): EventStyle {
   return reading;
 }
 
-export function familyOf(event: JournalEvent): Family {
+export function eventFamilyOf(event: JournalEvent): EventFamily {
   return eventStyleOf(event.entry).family;
 }
 
@@ -135,7 +135,7 @@ export function faultClause(entry: JournalEntry): string {
   return eventStyleOf(entry).label.toLowerCase();
 }
 
-export function sentenceOf(event: JournalEvent): string {
+export function describeJournalEvent(event: JournalEvent): string {
   return sentence(event.entry, nodeOf(event));
 }
 
@@ -293,7 +293,7 @@ function messageSentence({
   held,
   heldMs,
 }: Extract<JournalEntry, { kind: 'message.held' | 'message.released' | 'message.dropped' }>): string {
-  const what = `The ${describeHeld(fault, held)}`;
+  const what = `The ${describeHeldMessage(fault, held)}`;
   if (kind === 'message.held') return `${what} is held.`;
   const after = formatDuration(heldMs);
   if (kind === 'message.dropped') return `${what} was dropped after ${after}; its connection was closed.`;
@@ -324,7 +324,7 @@ function leaderSentence(entry: Extract<JournalEntry, { kind: 'partition.leaderEl
 }
 
 export function brokers(ids: readonly number[]): string {
-  return ids.length === 1 ? `Broker ${ids[0] ?? ''}` : `Brokers ${listed(ids)}`;
+  return ids.length === 1 ? `Broker ${ids[0] ?? ''}` : `Brokers ${formatList(ids)}`;
 }
 
 function holdsSentence({

@@ -1,6 +1,6 @@
 // The data of a timeline: lanes for brokers, clients and transactions, with spans and marks on the run's time axis.
 
-import type { ClientMark, DrillSample, DrillStepRecord, Gap } from '../../contract/drill-views.ts';
+import type { ClientTimelineEvent, DrillSample, DrillStepRecord, ClientOutage } from '../../contract/drill-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 
 /** Leader epochs cycle through six colours and are always shown with their number. */
@@ -37,12 +37,12 @@ export type TimedEvent = JournalEvent & { readonly atMs: number };
 export type LaneInput = {
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
-  readonly marks: readonly ClientMark[];
+  readonly marks: readonly ClientTimelineEvent[];
   readonly events: readonly TimedEvent[];
   readonly brokers: readonly number[];
   readonly topics: readonly string[];
   /** The active controller at the start of the run, or null if unknown. */
   readonly controllerBefore: { readonly leader: number; readonly epoch: number } | null;
   /** The gaps from the verdict, or null while the run is in progress. */
-  readonly gaps: readonly Gap[] | null;
+  readonly gaps: readonly ClientOutage[] | null;
 };

@@ -1,7 +1,7 @@
 // Labels and formats a verdict's figures for screens, reports and the command line.
 
 import type { ShortTimeout } from '../../contract/drill-views.ts';
-import { formatCount, formatPeriod, listed, plural } from './format.ts';
+import { formatCount, formatPeriod, formatList, plural } from './format.ts';
 
 const labels: Readonly<Record<string, string>> = {
   sent: 'Sent',
@@ -75,7 +75,7 @@ const toldWhenAsked: ReadonlySet<string> = new Set(['workedAgain']);
  * Returns a text such as `mailer: 98 never processed` for each client and harm. `asked` lists the drill's expected
  * measures.
  */
-export function harmTexts(
+export function describeConsumerFailures(
   measures: Readonly<Record<string, number | null>>,
   asked: readonly string[],
 ): readonly string[] {
@@ -88,7 +88,7 @@ export function harmTexts(
   );
 }
 
-export type CopierFigures = {
+export type CopierMetrics = {
   readonly client: string;
   readonly copies: number | null;
   readonly copiesLost: number | null;
@@ -98,7 +98,7 @@ export type CopierFigures = {
 };
 
 /** Extracts the figures of each copier from a verdict's measures. */
-export function copiersOf(measures: Readonly<Record<string, number | null>>): readonly CopierFigures[] {
+export function extractCopierMetrics(measures: Readonly<Record<string, number | null>>): readonly CopierMetrics[] {
   const clients = Object.keys(measures).flatMap((name) => /^copies\.(.+)$/.exec(name)?.[1] ?? []);
   const of = (measure: string, client: string): number | null => measures[`${measure}.${client}`] ?? null;
   return clients.map((client) => ({
@@ -121,7 +121,7 @@ const timeoutEffects: Readonly<Record<string, string>> = {
 };
 
 /** Explains how long the same events take with Kafka's default timeouts. Returns null if none was shortened. */
-export function timeoutsText(timeouts: readonly ShortTimeout[] = []): string | null {
+export function shortenedTimeoutsText(timeouts: readonly ShortTimeout[] = []): string | null {
   if (timeouts.length === 0) return null;
   // Group by effect, since each group protocol has its own setting for the same timeout.
   const settings = new Map<string, readonly string[]>();
@@ -130,7 +130,7 @@ export function timeoutsText(timeouts: readonly ShortTimeout[] = []): string | n
     settings.set(effect, [...(settings.get(effect) ?? []), setting]);
   }
   const effects = Array.from(settings, ([effect, names]) => `${effect} (${names.join(', ')})`);
-  return `The timeouts of this run are short. With Kafka’s defaults ${listed(effects)}.`;
+  return `The timeouts of this run are short. With Kafka’s defaults ${formatList(effects)}.`;
 }
 
 /** Returns a measure's label. For example, `lost.checkout` becomes `Acknowledged and lost, checkout`. */

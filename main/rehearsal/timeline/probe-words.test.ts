@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { MomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { verdictLine } from './probe-words.ts';
 
 test('verdictLine counts only the moments that were reached', () => {
-  const verdict = (...outcomes: MomentResult['outcome'][]): string =>
+  const verdict = (...outcomes: ProbeMomentResult['outcome'][]): string =>
     verdictLine({
       moments: outcomes.map((outcome) => ({ outcome })),
       notTried: [],

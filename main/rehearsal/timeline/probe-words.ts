@@ -1,6 +1,6 @@
 // Describes a probe's moments and results for the page and for reports.
 
-import type { Moment, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { ProbeMoment, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from './format.ts';
 
 /** Describes each request as present and past tense phrases. */
@@ -22,7 +22,7 @@ const requestPhrases: Readonly<Record<string, readonly [string, string]>> = {
   LeaveGroup: ['leaves its group', 'left its group'],
 };
 
-function doing(api: string, when: Moment['when']): string {
+function doing(api: string, when: ProbeMoment['when']): string {
   const [present, past] = requestPhrases[api] ?? [`sends ${api}`, `sent ${api}`];
   return `${when} it ${when === 'before' ? present : past}`;
 }
@@ -34,7 +34,7 @@ export function requestText(api: string): string {
 }
 
 /** Returns a short label for a disturbance, to be shown beside its request. */
-export function disturbanceLabel({ disturbance, when }: Moment): string {
+export function disturbanceLabel({ disturbance, when }: ProbeMoment): string {
   switch (disturbance) {
     case 'kill':
       return `killed ${when} the request`;
@@ -57,7 +57,7 @@ export function disturbanceLabel({ disturbance, when }: Moment): string {
  * Describes a moment, such as `killed after it committed its offsets`. `--only` matches this text, so it must stay
  * stable.
  */
-export function momentText({ disturbance, api, when }: Moment): string {
+export function momentText({ disturbance, api, when }: ProbeMoment): string {
   const request = api === 'OffsetCommit' ? 'commit' : api;
   switch (disturbance) {
     case 'kill':
@@ -78,7 +78,15 @@ export function momentText({ disturbance, api, when }: Moment): string {
 }
 
 /** Summarizes the harm that a moment caused. */
-export function costText({ outcome, lost, twice, stoodStill, slowestMs, outOfOrder, ended }: MomentResult): string {
+export function momentImpactText({
+  outcome,
+  lost,
+  twice,
+  stoodStill,
+  slowestMs,
+  outOfOrder,
+  ended,
+}: ProbeMomentResult): string {
   if (outcome === 'not reached') return 'not reached';
   const costs = [
     lost > 0 ? `${formatCount(lost)} lost` : '',

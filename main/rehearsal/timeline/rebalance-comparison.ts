@@ -1,11 +1,11 @@
 // Compares, on one time axis, the rebalances that one event caused in several groups. A group may need several rounds.
 
-import { pictureOf, type RebalancePicture } from './rebalance-picture.ts';
+import { layOutRebalanceDiagram, type RebalanceDiagram } from './rebalance-picture.ts';
 import {
   type MemberCrashTimes,
-  historyOf,
+  buildGroupHistory,
   longestUnownedMs,
-  movedCount,
+  movedPartitionCount,
   type PartitionMove,
   type Rebalance,
 } from './rebalances.ts';
@@ -17,7 +17,7 @@ export type GroupRebalance = {
   readonly rounds: number;
   /** All rounds merged into one rebalance. */
   readonly rebalance: Rebalance;
-  readonly picture: RebalancePicture;
+  readonly picture: RebalanceDiagram;
   /** The number of partitions that changed owner. */
   readonly moved: number;
   /**
@@ -44,7 +44,7 @@ export function compareRebalances(
 ): readonly GroupRebalance[] {
   const seen = events.filter(({ wallMs }) => wallMs <= endMs);
   const turns = groupIds.flatMap((groupId) => {
-    const { rebalances, lanes } = historyOf(groupId, 'consumer', seen, deaths);
+    const { rebalances, lanes } = buildGroupHistory(groupId, 'consumer', seen, deaths);
     const rounds = rebalances.toReversed().filter(({ wallMs }) => wallMs >= sinceMs - leadMs);
     const rebalance = asOne(rounds);
     if (rebalance === null) return [];
@@ -55,8 +55,8 @@ export function compareRebalances(
       groupId,
       rounds: rounds.length,
       rebalance,
-      picture: pictureOf(rebalance, lanes, endMs),
-      moved: movedCount(rebalance),
+      picture: layOutRebalanceDiagram(rebalance, lanes, endMs),
+      moved: movedPartitionCount(rebalance),
       unowned: gaps.length,
       longestMs: longestUnownedMs(rebalance) ?? 0,
       totalMs: gaps.reduce((sum, gap) => sum + gap, 0),

@@ -4,7 +4,7 @@ import type { OwnershipSpan, MemberLane, PartitionMove, Rebalance } from './reba
 
 type Edges = { readonly fromMs: number; readonly toMs: number };
 
-export type RebalancePicture = Edges & {
+export type RebalanceDiagram = Edges & {
   /** The members that held partitions, joined or left during this period. */
   readonly lanes: readonly MemberLane[];
   /** The periods with unassigned partitions, and their number in each. */
@@ -16,7 +16,11 @@ const spanMsMin = 200;
 const margin = 0.12;
 
 /** `nowMs` is used as the end of anything that is still in progress. */
-export function pictureOf(rebalance: Rebalance, lanes: readonly MemberLane[], nowMs: number): RebalancePicture {
+export function layOutRebalanceDiagram(
+  rebalance: Rebalance,
+  lanes: readonly MemberLane[],
+  nowMs: number,
+): RebalanceDiagram {
   const lost = rebalance.moves.flatMap(({ lostMs }) => (lostMs === null ? [] : [lostMs]));
   const gained = rebalance.moves.flatMap(({ gainedMs }) => (gainedMs === null ? [] : [gainedMs]));
   const began = Math.min(rebalance.wallMs, ...lost);
@@ -28,14 +32,14 @@ export function pictureOf(rebalance: Rebalance, lanes: readonly MemberLane[], no
   const edges = { fromMs, toMs };
   const shown = lanes.filter(
     ({ joinedMs, removed, holdings }) =>
-      isWithin(edges, joinedMs) ||
-      isWithin(edges, removed?.atMs) ||
+      isWithinTimeRange(edges, joinedMs) ||
+      isWithinTimeRange(edges, removed?.atMs) ||
       holdings.some(({ fromMs: heldMs, toMs: lostMs }) => heldMs <= toMs && (lostMs ?? nowMs) >= fromMs),
   );
   return { fromMs, toMs, lanes: shown, unowned: unownedIn(rebalance.moves, toMs) };
 }
 
-function unownedIn(moves: readonly PartitionMove[], endMs: number): RebalancePicture['unowned'] {
+function unownedIn(moves: readonly PartitionMove[], endMs: number): RebalanceDiagram['unowned'] {
   const gaps = moves.flatMap(({ lostMs, gainedMs }) =>
     lostMs === null ? [] : [{ fromMs: lostMs, toMs: gainedMs ?? endMs }],
   );
@@ -53,7 +57,7 @@ function unownedIn(moves: readonly PartitionMove[], endMs: number): RebalancePic
   });
 }
 
-export type PictureAxis = {
+export type DiagramAxis = {
   /** Returns the position of a time between the picture's edges, from 0 to 100. */
   percentOf(atMs: number): number;
   /** Tick times in ms, relative to the trigger. Earlier ticks are negative. */
@@ -62,7 +66,7 @@ export type PictureAxis = {
 
 const tickSteps = [10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 30_000, 60_000, 300_000];
 
-export function axisOf({ fromMs, toMs }: Edges, triggerMs: number): PictureAxis {
+export function diagramTimeAxis({ fromMs, toMs }: Edges, triggerMs: number): DiagramAxis {
   const spanMs = toMs - fromMs;
   const percentOf = (atMs: number): number => (Math.min(Math.max(atMs - fromMs, 0), spanMs) / spanMs) * 100;
   const step = tickSteps.find((each) => spanMs / each <= 10);
@@ -72,10 +76,10 @@ export function axisOf({ fromMs, toMs }: Edges, triggerMs: number): PictureAxis 
   return { percentOf, ticks: Array.from({ length: count }, (_, index) => (index - before) * step) };
 }
 
-export function overlapsPicture({ fromMs, toMs }: Edges, holding: OwnershipSpan): boolean {
+export function overlapsDiagram({ fromMs, toMs }: Edges, holding: OwnershipSpan): boolean {
   return holding.fromMs <= toMs && (holding.toMs ?? Infinity) >= fromMs;
 }
 
-export function isWithin({ fromMs, toMs }: Edges, atMs: number | null | undefined): atMs is number {
+export function isWithinTimeRange({ fromMs, toMs }: Edges, atMs: number | null | undefined): atMs is number {
   return atMs !== null && atMs !== undefined && atMs >= fromMs && atMs <= toMs;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
-import { pictureOf } from './rebalance-picture.ts';
-import { historyOf, longestUnownedMs, movedCount } from './rebalances.ts';
+import { layOutRebalanceDiagram } from './rebalance-picture.ts';
+import { buildGroupHistory, longestUnownedMs, movedPartitionCount } from './rebalances.ts';
 
 const groupId = 'billing';
 const journal = (...entries: [number, JournalEntry][]): JournalEvent[] =>
@@ -59,7 +59,7 @@ it('a rebalance lasts from its first trigger until the group is stable, and list
     [400, stable(5, 2, 'range')],
     [900, rebalancing(5)],
   );
-  expect(historyOf(groupId, 'consumer', events).rebalances).toMatchObject([
+  expect(buildGroupHistory(groupId, 'consumer', events).rebalances).toMatchObject([
     { reason: 'a member joined', tookMs: null, members: null },
     {
       reason: 'a member left',
@@ -84,13 +84,13 @@ it('an eager rebalance leaves every partition unassigned, including one that ret
     [160, holds('b', 'assigned', 2, 1)],
     [160, stable(2, 2, 'range')],
   );
-  const [second] = historyOf(groupId, 'consumer', events).rebalances;
+  const [second] = buildGroupHistory(groupId, 'consumer', events).rebalances;
   expect(second).toMatchObject({ kind: 'eager', joined: ['b'], assignor: 'range', tookMs: 60, released: 0 });
   expect(second?.moves).toEqual([
     { partition: 'orders-0', from: 'a', to: 'a', lostMs: 140, gainedMs: 160 },
     { partition: 'orders-1', from: 'a', to: 'b', lostMs: 140, gainedMs: 160 },
   ]);
-  expect([longestUnownedMs(second ?? { moves: [] }), movedCount(second ?? { moves: [] })]).toEqual([20, 1]);
+  expect([longestUnownedMs(second ?? { moves: [] }), movedPartitionCount(second ?? { moves: [] })]).toEqual([20, 1]);
 });
 
 it('a cooperative rebalance leaves only the moving partition unassigned, over two rounds', () => {
@@ -109,7 +109,7 @@ it('a cooperative rebalance leaves only the moving partition unassigned, over tw
     [190, holds('b', 'assigned', 3, 1)],
     [190, stable(3, 2, 'cooperative-sticky')],
   );
-  const { rebalances, lanes } = historyOf(groupId, 'consumer', events);
+  const { rebalances, lanes } = buildGroupHistory(groupId, 'consumer', events);
   expect(rebalances.map(({ kind, released }) => [kind, released])).toEqual([
     ['cooperative', 0],
     ['cooperative', 1],
@@ -118,7 +118,7 @@ it('a cooperative rebalance leaves only the moving partition unassigned, over tw
   expect(rebalances[0]?.moves).toEqual([{ partition: 'orders-1', from: 'a', to: 'b', lostMs: 150, gainedMs: 190 }]);
   expect(rebalances[1]?.moves).toEqual([]);
   // The picture of the second round starts before the revocation in the first round.
-  const picture = rebalances[0] === undefined ? null : pictureOf(rebalances[0], lanes, 1000);
+  const picture = rebalances[0] === undefined ? null : layOutRebalanceDiagram(rebalances[0], lanes, 1000);
   expect(picture?.fromMs).toBeLessThan(150);
   expect(picture?.unowned).toEqual([{ fromMs: 150, toMs: 190, count: 1 }]);
   expect(picture?.lanes.map(({ memberId }) => memberId)).toEqual(['a', 'b']);
@@ -136,7 +136,7 @@ it('under KIP-848, a member owns a partition until it has revoked it', () => {
     [320, holds('b', 'reconciled', 3, 1)],
     [320, stable(3, 2, 'consumer')],
   );
-  expect(historyOf(groupId, 'consumer', events).rebalances[0]).toMatchObject({
+  expect(buildGroupHistory(groupId, 'consumer', events).rebalances[0]).toMatchObject({
     kind: 'KIP-848',
     assignor: null,
     moves: [{ partition: 'orders-1', from: 'a', to: 'b', lostMs: 300, gainedMs: 320 }],
@@ -153,7 +153,7 @@ it('the rebalance ends with unassigned partitions when the last member leaves', 
     [50, rebalancing(1, 'removing a')],
     [50, { kind: 'group.empty', groupId, generation: 2 }],
   );
-  const [last] = historyOf(groupId, 'consumer', events).rebalances;
+  const [last] = buildGroupHistory(groupId, 'consumer', events).rebalances;
   expect(last).toMatchObject({
     members: 0,
     tookMs: 0,
@@ -173,7 +173,7 @@ it('a static member that rejoins under a new member id keeps its partitions', ()
     [99, holds('a2', 'assigned', 2, 0, 1)],
     [99, stable(2, 1, 'range')],
   );
-  const { rebalances, lanes } = historyOf(groupId, 'consumer', events);
+  const { rebalances, lanes } = buildGroupHistory(groupId, 'consumer', events);
   expect(rebalances[0]?.moves.map(({ from, to, lostMs }) => [from, to, lostMs])).toEqual([
     ['a2', 'a2', 95],
     ['a2', 'a2', 95],
@@ -203,5 +203,9 @@ it("a share group's rebalance moves no partitions", () => {
     [55, holds('b', 'reconciled', 3, 0, 1)],
     [55, stable(3, 2, 'share')],
   );
-  expect(historyOf(groupId, 'share', events).rebalances[0]).toMatchObject({ kind: 'share', moves: [], members: 2 });
+  expect(buildGroupHistory(groupId, 'share', events).rebalances[0]).toMatchObject({
+    kind: 'share',
+    moves: [],
+    members: 2,
+  });
 });

@@ -74,7 +74,7 @@ export function longestUnownedMs({ moves }: Pick<Rebalance, 'moves'>): number | 
 }
 
 /** Counts the partitions that changed owner. */
-export function movedCount({ moves }: Pick<Rebalance, 'moves'>): number {
+export function movedPartitionCount({ moves }: Pick<Rebalance, 'moves'>): number {
   return moves.filter(({ from, to }) => from !== to).length;
 }
 
@@ -82,7 +82,7 @@ export function movedCount({ moves }: Pick<Rebalance, 'moves'>): number {
 export type MemberCrashTimes = ReadonlyMap<string, number>;
 
 /** `protocolType` comes from the group's view. */
-export function historyOf(
+export function buildGroupHistory(
   groupId: string,
   protocolType: string,
   events: readonly JournalEvent[],

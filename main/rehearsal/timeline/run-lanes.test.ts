@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import type { ClientMark, DrillSample } from '../../contract/drill-views.ts';
-import { lanesOf } from './run-lanes.ts';
+import type { ClientTimelineEvent, DrillSample } from '../../contract/drill-views.ts';
+import { buildRunLanes } from './run-lanes.ts';
 
 const sample = (atMs: number, acknowledged: number, failed: number, unansweredMs = 0): DrillSample => {
   const rates = { acknowledgedPerSecond: 0, latencyP50Ms: null, latencyP99Ms: null };
   return { atMs, producers: { checkout: { acknowledged, failed, unansweredMs, ...rates } }, groups: {} };
 };
-const lanes = (samples: readonly DrillSample[], marks: readonly ClientMark[] = []) =>
-  lanesOf({ samples, marks, steps: [], events: [], topics: [], brokers: [], controllerBefore: null, gaps: null });
+const lanes = (samples: readonly DrillSample[], marks: readonly ClientTimelineEvent[] = []) =>
+  buildRunLanes({ samples, marks, steps: [], events: [], topics: [], brokers: [], controllerBefore: null, gaps: null });
 const spansOf = (...samples: readonly DrillSample[]) =>
   lanes(samples)
     .find(({ id }) => id === 'checkout')
@@ -24,7 +24,7 @@ test("a producer's lane shows a gap while its records wait or are rejected", () 
 });
 
 test('sorts member lanes numerically', () => {
-  const joined = ['billing-10', 'billing-2', 'billing-1'].map((client): ClientMark => {
+  const joined = ['billing-10', 'billing-2', 'billing-1'].map((client): ClientTimelineEvent => {
     return { atMs: 0, untilMs: 0, client, kind: 'joined', text: 'joined', count: 1 };
   });
   expect(

@@ -1,9 +1,14 @@
 // Lays out a drill run on one time axis, with lanes for steps, leaders, brokers, clients and transactions.
 
-import { type ClientMark, type DrillRunRecord, type DrillStepRecord, isWaiting } from '../../contract/drill-views.ts';
+import {
+  type ClientTimelineEvent,
+  type DrillRunRecord,
+  type DrillStepRecord,
+  isWaitStep,
+} from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { formatCount } from './format.ts';
-import { sentenceOf } from './journal-sentences.ts';
+import { describeJournalEvent } from './journal-sentences.ts';
 import type { Lane, LaneInput, LaneMark, LaneSpan, LaneTone, TimedEvent } from './lane-types.ts';
 import { leaderLanes } from './leader-lanes.ts';
 import { transactionLanes } from './transaction-lanes.ts';
@@ -16,7 +21,7 @@ const unreadFromMs = 500;
 /** Sorts `billing-2` before `billing-10`. */
 const byNumber = new Intl.Collator('en', { numeric: true }).compare;
 
-export function lanesOf(input: LaneInput): readonly Lane[] {
+export function buildRunLanes(input: LaneInput): readonly Lane[] {
   const producers = [...new Set(input.samples.flatMap((sample) => Object.keys(sample.producers)))];
   const groups = [...new Set(input.samples.flatMap((sample) => Object.keys(sample.groups)))];
   const marked = [...new Set(input.marks.map((mark) => mark.client))].filter((name) => !producers.includes(name));
@@ -39,14 +44,14 @@ function stepsLane(steps: readonly DrillStepRecord[]): Lane {
     id: 'steps',
     label: 'Steps',
     kind: 'steps',
-    spans: steps.filter(isWaiting).map((step) => ({
+    spans: steps.filter(isWaitStep).map((step) => ({
       fromMs: step.startMs,
       toMs: step.endMs,
       tone: step.outcome === 'failed' ? 'lost' : 'muted',
       text: `${step.index + 1}. ${step.text}${step.detail === '' ? '' : `: ${step.detail}`}`,
     })),
     marks: steps
-      .filter((step) => !isWaiting(step))
+      .filter((step) => !isWaitStep(step))
       .map((step) => ({
         atMs: step.startMs,
         shape: step.kind === 'fault' ? 'cross' : 'disc',
@@ -88,7 +93,7 @@ function brokerLane(id: number, { events, topics }: LaneInput): Lane {
 
 function brokerMark(id: number, event: TimedEvent, topics: readonly string[]): LaneMark | null {
   const { atMs, entry } = event;
-  const text = sentenceOf(event);
+  const text = describeJournalEvent(event);
   switch (entry.kind) {
     case 'partition.leaderElected':
       if (entry.leader !== id || !topics.includes(entry.topic)) return null;
@@ -116,7 +121,7 @@ function brokerMark(id: number, event: TimedEvent, topics: readonly string[]): L
 }
 
 function clientLane(name: string, { marks }: LaneInput): Omit<Lane, 'spans'> {
-  const tones: Readonly<Record<ClientMark['kind'], LaneTone>> = {
+  const tones: Readonly<Record<ClientTimelineEvent['kind'], LaneTone>> = {
     error: 'degraded',
     failed: 'lost',
     refresh: 'muted',
@@ -198,7 +203,7 @@ function unreadSpans(name: string, samples: LaneInput['samples']): readonly Lane
   return spans;
 }
 
-export function laneInputOf(run: DrillRunRecord): LaneInput {
+export function laneInputFromRun(run: DrillRunRecord): LaneInput {
   const { steps, samples, marks, events, topics, verdict, snapshot } = run;
   const brokers = snapshot.brokers.map((broker) => broker.id).sort((one, other) => one - other);
   return {
@@ -208,11 +213,11 @@ export function laneInputOf(run: DrillRunRecord): LaneInput {
     events,
     topics,
     brokers,
-    controllerBefore: controllerOf(snapshot),
+    controllerBefore: quorumLeaderAndEpoch(snapshot),
     gaps: verdict?.gaps ?? null,
   };
 }
 
-export function controllerOf({ quorum }: Pick<ClusterView, 'quorum'>): LaneInput['controllerBefore'] {
+export function quorumLeaderAndEpoch({ quorum }: Pick<ClusterView, 'quorum'>): LaneInput['controllerBefore'] {
   return quorum.leaderId === null || quorum.leaderId < 0 ? null : { leader: quorum.leaderId, epoch: quorum.epoch };
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
-import { plainReason, RunNarrator } from './run-narrator.ts';
+import { simplifyRebalanceReason, RunNarrator } from './run-narrator.ts';
 
 function narrated(
   events: readonly (readonly [atMs: number, entry: JournalEntry, cause?: string])[],
@@ -62,9 +62,11 @@ test('ignores topics and groups that do not belong to the drill', () => {
 test("plainReason removes UUIDs and empty details from a coordinator's reason", () => {
   const id = '4cf1833e-fb15-436a-bb66-f58655e44507';
   expect(
-    plainReason(`Adding new member billing-1-${id} with group instance id null; client reason: not provided`),
+    simplifyRebalanceReason(
+      `Adding new member billing-1-${id} with group instance id null; client reason: not provided`,
+    ),
   ).toBe('Adding new member billing-1');
-  expect(plainReason(`removing member billing-1-${id} on heartbeat expiration.`)).toBe(
+  expect(simplifyRebalanceReason(`removing member billing-1-${id} on heartbeat expiration.`)).toBe(
     'removing member billing-1 on heartbeat expiration.',
   );
 });

@@ -106,7 +106,7 @@ export class RunNarrator {
       this.#transactional.add(entry.transactionalId);
     switch (entry.kind) {
       case 'group.rebalancing':
-        return told(`Group ${entry.groupId} rebalances: ${plainReason(entry.reason)}`, 2);
+        return told(`Group ${entry.groupId} rebalances: ${simplifyRebalanceReason(entry.reason)}`, 2);
       case 'group.stable':
         return told(`Group ${entry.groupId} is stable again with ${plural(entry.members, 'member')}`, 2);
       case 'group.empty':
@@ -114,7 +114,10 @@ export class RunNarrator {
       case 'group.memberJoined':
         return told(`${entry.clientId} joins group ${entry.groupId}`, 1);
       case 'group.memberRemoved':
-        return told(`Group ${entry.groupId} lost ${withoutIds(entry.memberId)}: ${plainReason(entry.reason)}`, 2);
+        return told(
+          `Group ${entry.groupId} lost ${withoutIds(entry.memberId)}: ${simplifyRebalanceReason(entry.reason)}`,
+          2,
+        );
       case 'transaction.fenced':
         // The first process of a run fences only a predecessor from an earlier run, which is not worth narrating.
         if (!this.#transactional.has(entry.transactionalId)) return null;
@@ -182,7 +185,7 @@ const told = (sentence: string, weight: Narration['weight']): Narration => ({
 });
 
 /** Removes UUIDs and empty details such as "client reason: not provided" from Kafka's log text. */
-export function plainReason(reason: string): string {
+export function simplifyRebalanceReason(reason: string): string {
   return withoutIds(reason)
     .replace(/ with group instance id null/g, '')
     .replace(/;? client reason: not provided/g, '')

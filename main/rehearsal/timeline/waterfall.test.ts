@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest';
-import type { ClientMark, ElectionRecord } from '../../contract/drill-views.ts';
-import { outageAt, outagesOf, phasesOf } from './waterfall.ts';
+import type { ClientTimelineEvent, ElectionRecord } from '../../contract/drill-views.ts';
+import { outageAt, reconstructOutages, splitOutageIntoPhases } from './waterfall.ts';
 
-const mark = (atMs: number, kind: ClientMark['kind'], text = kind as string, count = 1): ClientMark => ({
+const mark = (
+  atMs: number,
+  kind: ClientTimelineEvent['kind'],
+  text = kind as string,
+  count = 1,
+): ClientTimelineEvent => ({
   atMs,
   client: 'checkout',
   kind,
@@ -36,7 +41,7 @@ it('an outage lasts from the first error, through finding the new leader, to the
     // A note alone does not start an outage.
     { ...mark(2500, 'note'), partition: 'orders-1' },
   ];
-  const [outage, ...others] = outagesOf(marks, [election({ of: 'orders-1' }), election()]);
+  const [outage, ...others] = reconstructOutages(marks, [election({ of: 'orders-1' }), election()]);
   expect(others).toEqual([]);
   expect(outage).toMatchObject({
     errors: 4,
@@ -45,7 +50,7 @@ it('an outage lasts from the first error, through finding the new leader, to the
     recoveredAtMs: 2000,
     election: { epoch: 3 },
   });
-  expect(outage === undefined ? [] : phasesOf(outage, 9000)).toEqual([
+  expect(outage === undefined ? [] : splitOutageIntoPhases(outage, 9000)).toEqual([
     { name: 'unnoticed', fromMs: 1000, toMs: 1050 },
     { name: 'deciding', fromMs: 1050, toMs: 1900 },
     { name: 'learning', fromMs: 1900, toMs: 1950 },
@@ -55,11 +60,11 @@ it('an outage lasts from the first error, through finding the new leader, to the
 
 it('NOT_ENOUGH_REPLICAS errors form their own phase, with or without a leader change', () => {
   const refusal = { ...mark(2000, 'error', 'NOT_ENOUGH_REPLICAS for orders-0', 40), untilMs: 9000 };
-  const [afterDeath] = outagesOf(
+  const [afterDeath] = reconstructOutages(
     [mark(1050, 'error'), mark(1950, 'leader'), refusal, mark(9100, 'recovered')],
     [election()],
   );
-  expect(afterDeath === undefined ? [] : phasesOf(afterDeath, 9999)).toEqual([
+  expect(afterDeath === undefined ? [] : splitOutageIntoPhases(afterDeath, 9999)).toEqual([
     { name: 'unnoticed', fromMs: 1000, toMs: 1050 },
     { name: 'deciding', fromMs: 1050, toMs: 1900 },
     { name: 'learning', fromMs: 1900, toMs: 2000 },
@@ -67,26 +72,26 @@ it('NOT_ENOUGH_REPLICAS errors form their own phase, with or without a leader ch
     { name: 'writing', fromMs: 9000, toMs: 9100 },
   ]);
   // The leader is unchanged, so there is no discovery phase.
-  const [alone] = outagesOf([mark(1500, 'error'), refusal], []);
-  expect(alone === undefined ? [] : phasesOf(alone, 9000)).toEqual([
+  const [alone] = reconstructOutages([mark(1500, 'error'), refusal], []);
+  expect(alone === undefined ? [] : splitOutageIntoPhases(alone, 9000)).toEqual([
     { name: 'unanswered', fromMs: 1500, toMs: 2000 },
     { name: 'refused', fromMs: 2000, toMs: 9000 },
   ]);
 });
 
 it('an outage without an election or a recovery lasts until the end of the run', () => {
-  const outages = outagesOf(
+  const outages = reconstructOutages(
     [mark(500, 'error')],
     [election({ decidedAtMs: 90_000, faultAtMs: 89_000, of: 'orders-9' })],
   );
   expect(outages).toMatchObject([{ election: null, recoveredAtMs: null }]);
-  expect(outages[0] === undefined ? [] : phasesOf(outages[0], 800)).toEqual([
+  expect(outages[0] === undefined ? [] : splitOutageIntoPhases(outages[0], 800)).toEqual([
     { name: 'writing', fromMs: 500, toMs: 800 },
   ]);
 });
 
 it('outageAt returns the outage that contains the given time', () => {
   const marks = [mark(100, 'error'), mark(200, 'recovered'), mark(400, 'error'), mark(600, 'recovered')];
-  const outages = outagesOf(marks, []);
+  const outages = reconstructOutages(marks, []);
   expect([50, 150, 300, 500].map((atMs) => outageAt(outages, atMs)?.errorAtMs ?? null)).toEqual([null, 100, null, 400]);
 });

@@ -1,7 +1,7 @@
 // Reconstructs client outages, from the first error on a partition through metadata refreshes and leader discovery to
 // the next acknowledgement. Each is linked to the election that the client waited for.
 
-import type { ClientMark, ElectionRecord } from '../../contract/drill-views.ts';
+import type { ClientTimelineEvent, ElectionRecord } from '../../contract/drill-views.ts';
 
 export type Outage = {
   readonly client: string;
@@ -24,13 +24,13 @@ export type Outage = {
   readonly election: ElectionRecord | null;
 };
 
-export type Phase = {
+export type OutagePhase = {
   readonly name: 'unnoticed' | 'deciding' | 'learning' | 'unanswered' | 'refused' | 'writing';
   readonly fromMs: number;
   readonly toMs: number;
 };
 
-export const phaseWords: Readonly<Record<Phase['name'], string>> = {
+export const outagePhaseLabels: Readonly<Record<OutagePhase['name'], string>> = {
   unnoticed: 'not noticed by the client',
   deciding: 'no new leader elected',
   learning: 'new leader not yet known to the client',
@@ -42,8 +42,11 @@ export const phaseWords: Readonly<Record<Phase['name'], string>> = {
 /** An election can explain an outage only if it happened at most this long before the first error. */
 const electionWithinMs = 60_000;
 
-export function outagesOf(marks: readonly ClientMark[], elections: readonly ElectionRecord[]): readonly Outage[] {
-  const open = new Map<string, ClientMark[]>();
+export function reconstructOutages(
+  marks: readonly ClientTimelineEvent[],
+  elections: readonly ElectionRecord[],
+): readonly Outage[] {
+  const open = new Map<string, ClientTimelineEvent[]>();
   const outages: Outage[] = [];
   for (const mark of marks.toSorted((a, b) => a.atMs - b.atMs)) {
     if (mark.partition === undefined) continue;
@@ -60,12 +63,12 @@ export function outagesOf(marks: readonly ClientMark[], elections: readonly Elec
   return outages.sort((a, b) => a.errorAtMs - b.errorAtMs);
 }
 
-function outageOf(marks: readonly ClientMark[], elections: readonly ElectionRecord[]): Outage {
+function outageOf(marks: readonly ClientTimelineEvent[], elections: readonly ElectionRecord[]): Outage {
   const [first] = marks;
   const last = marks.at(-1);
   const leader = marks.find(({ kind }) => kind === 'leader');
   const refusals = marks.filter(({ text }) => text.startsWith('NOT_ENOUGH_REPLICAS'));
-  const total = (kinds: readonly ClientMark['kind'][]): number =>
+  const total = (kinds: readonly ClientTimelineEvent['kind'][]): number =>
     marks.filter(({ kind }) => kinds.includes(kind)).reduce((sum, { count }) => sum + count, 0);
   const errorAtMs = first?.atMs ?? 0;
   const recoveredAtMs = last?.kind === 'recovered' ? last.atMs : null;
@@ -108,7 +111,7 @@ function electionOf(
 }
 
 /** Splits an outage into phases, from the fault (if known) to the first acknowledgement. Omits empty phases. */
-export function phasesOf(outage: Outage, endMs: number): readonly Phase[] {
+export function splitOutageIntoPhases(outage: Outage, endMs: number): readonly OutagePhase[] {
   const { errorAtMs, election, leaderAtMs, refused, recoveredAtMs } = outage;
   const end = recoveredAtMs ?? endMs;
   const begin = Math.min(election?.faultAtMs ?? errorAtMs, errorAtMs);
@@ -116,7 +119,7 @@ export function phasesOf(outage: Outage, endMs: number): readonly Phase[] {
   const known = Math.min(Math.max(leaderAtMs ?? decided, decided), end);
   const refusedFrom = refused === null ? known : Math.min(Math.max(refused.fromMs, decided), end);
   const refusedTo = refused === null ? known : Math.min(Math.max(refused.toMs, refusedFrom), end);
-  const phases: Phase[] = [
+  const phases: OutagePhase[] = [
     { name: 'unnoticed', fromMs: begin, toMs: errorAtMs },
     { name: 'deciding', fromMs: errorAtMs, toMs: decided },
     // Without a new leader, there is no discovery phase.
@@ -136,6 +139,6 @@ export function outageAt(outages: readonly Outage[], atMs: number): Outage | nul
 }
 
 /** Returns the total duration of the phases. */
-export function phasesMs(phases: readonly Phase[]): number {
+export function totalPhaseDurationMs(phases: readonly OutagePhase[]): number {
   return (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0);
 }

@@ -1,7 +1,7 @@
 // Tests FaultyNetwork on real sockets. The broker under test connects to a peer with a known port, and accepts
 // connections from a peer and a client.
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { clearLink, type LinkCondition } from '../../core/link-conditions.ts';
+import { faultFreeLink, type LinkCondition } from '../../core/link-conditions.ts';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
 import { nodeRandom } from '../node/node-random.ts';
@@ -69,7 +69,7 @@ afterEach(async () => {
 const link = (
   change: { in?: Partial<LinkCondition>; out?: Partial<LinkCondition> },
   peer: number | 'clients' = peerId,
-) => network.apply([{ peer, in: { ...clearLink, ...change.in }, out: { ...clearLink, ...change.out } }]);
+) => network.apply([{ peer, in: { ...faultFreeLink, ...change.in }, out: { ...faultFreeLink, ...change.out } }]);
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => void clock.at(clock.monotonicMs() + ms, resolve));
 
 async function connect(timeoutMs = 2000): Promise<Side> {

@@ -2,7 +2,7 @@
 // connections that it opened and those that clients opened to it. The two ends of an inter-broker link therefore cover
 // it together, without root privileges or a proxy process.
 
-import { clearLink } from '../../core/link-conditions.ts';
+import { faultFreeLink } from '../../core/link-conditions.ts';
 import type { Clock, Connection, ConnectOptions, Listener, ListenOptions, Network, Random } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { ClientTls, ClientTlsContext, ServerTls, TlsContext } from '../tls.ts';
@@ -52,8 +52,8 @@ export class FaultyNetwork implements Network {
   apply(links: readonly LinkFaults[]): void {
     for (const [peer, lines] of [...this.#peers, ['clients', this.#clients] as const]) {
       const link = links.find((each) => each.peer === peer);
-      lines.out.change(link?.out ?? clearLink);
-      lines.in.change(link?.in ?? clearLink);
+      lines.out.change(link?.out ?? faultFreeLink);
+      lines.in.change(link?.in ?? faultFreeLink);
     }
   }
 

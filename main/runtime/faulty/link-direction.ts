@@ -1,7 +1,7 @@
 // One direction of the link to one peer. It computes when bytes sent now will arrive. All connections to that peer
 // share it, and therefore share any bandwidth limit.
 
-import { clearLink, type LinkCondition } from '../../core/link-conditions.ts';
+import { faultFreeLink, type LinkCondition } from '../../core/link-conditions.ts';
 import type { Clock, Random, Timer } from '../runtime.ts';
 
 /** The maximum TCP segment size on Ethernet. */
@@ -14,7 +14,7 @@ export class LinkDirection {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #watchers = new Set<() => void>();
-  #condition: LinkCondition = clearLink;
+  #condition: LinkCondition = faultFreeLink;
   #isClear = true;
   #isCut = false;
   /** While the link is flapping, the timer for its next phase. */

@@ -1,11 +1,11 @@
 // Memory for unread responses is bounded, and clients that keep reading are still served.
 
 import { expect, test } from 'vitest';
-import { ResponseMemory, type ResponseHolder } from './response-memory.ts';
+import { ResponseMemory, type ConnectionWithUnreadResponses } from './response-memory.ts';
 
 const mebibyte = 1024 * 1024;
 
-function holderIn(lost: string[], name: string): ResponseHolder {
+function holderIn(lost: string[], name: string): ConnectionWithUnreadResponses {
   return { lose: () => void lost.push(name) };
 }
 
@@ -13,9 +13,9 @@ test('closes the connection that has gone longest without reading when unread re
   const memory = new ResponseMemory();
   const lost: string[] = [];
   const [a, b, c] = ['a', 'b', 'c'].map((name) => holderIn(lost, name)) as [
-    ResponseHolder,
-    ResponseHolder,
-    ResponseHolder,
+    ConnectionWithUnreadResponses,
+    ConnectionWithUnreadResponses,
+    ConnectionWithUnreadResponses,
   ];
   memory.hold(a, 60 * mebibyte);
   memory.hold(b, 60 * mebibyte);

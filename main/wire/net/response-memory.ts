@@ -11,11 +11,11 @@ const share = 1 / 4;
 const recordBytesMin = 64 * 1024;
 
 /** A connection with unread responses. */
-export type ResponseHolder = { lose(): void };
+export type ConnectionWithUnreadResponses = { lose(): void };
 
 export class ResponseMemory {
   /** Unread bytes per connection. The connection that has gone longest without draining comes first. */
-  readonly #holders = new Map<ResponseHolder, number>();
+  readonly #holders = new Map<ConnectionWithUnreadResponses, number>();
   #heldBytes = 0;
 
   /** The number of record bytes that one response may contain now. A larger batch is sent on its own. */
@@ -24,7 +24,7 @@ export class ResponseMemory {
   }
 
   /** Sets the number of unread bytes for a connection. Zero means that the client has read everything. */
-  hold(holder: ResponseHolder, bytes: number): void {
+  hold(holder: ConnectionWithUnreadResponses, bytes: number): void {
     this.#heldBytes += bytes - (this.#holders.get(holder) ?? 0);
     if (bytes === 0) this.#holders.delete(holder);
     else this.#holders.set(holder, bytes);

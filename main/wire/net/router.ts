@@ -120,7 +120,7 @@ export class Router {
   async answer(frame: Buffer, source: RequestSource, receivedMs: number): Promise<Buffer | null> {
     const opened = this.open(frame, source, receivedMs);
     let encoded: EncodedChunks;
-    if (isOpened(opened)) {
+    if (isOpenedRequest(opened)) {
       const response = await opened.route.handler(opened.context, opened.body);
       if (response === null) return null;
       encoded = this.encode(opened, response);
@@ -157,7 +157,7 @@ export class Router {
   }
 }
 
-export function isOpened(request: OpenedRequest | EncodedChunks): request is OpenedRequest {
+export function isOpenedRequest(request: OpenedRequest | EncodedChunks): request is OpenedRequest {
   return 'route' in request;
 }
 

@@ -3,7 +3,7 @@
 // responses.
 
 import { errorMessage } from '../../core/error-message.ts';
-import { javaAddress } from '../../core/ip-address.ts';
+import { formatAddressLikeJava } from '../../core/ip-address.ts';
 import { FrameSplitter } from '../protocol/framing.ts';
 import { ProtocolError } from '../protocol/protocol-error.ts';
 import type { EncodedChunks } from '../protocol/schema.ts';
@@ -12,7 +12,7 @@ import type { Authentication, AuthenticationStep, Authenticator } from './authen
 import { anonymousPrincipal, type ClientSoftware } from './handler.ts';
 import {
   CloseConnection,
-  isOpened,
+  isOpenedRequest,
   RequestRefused,
   type OpenedRequest,
   type RequestSource,
@@ -124,7 +124,7 @@ export class ServerConnection implements RequestSource {
     this.#connection = connection;
     this.#environment = environment;
     this.connectionId = connectionId;
-    this.clientAddress = javaAddress(connection.remoteAddress);
+    this.clientAddress = formatAddressLikeJava(connection.remoteAddress);
     const { authentication, limits } = environment;
     this.#authenticator = authentication?.begin() ?? null;
     // With SASL, the principal comes from the login and not from the certificate.
@@ -248,7 +248,7 @@ export class ServerConnection implements RequestSource {
     try {
       if (this.#authenticator !== null && !this.#authenticate(this.#authenticator, frame)) return;
       const opened = router.open(frame, this, receivedMs);
-      if (!isOpened(opened)) {
+      if (!isOpenedRequest(opened)) {
         this.#outgoing.push(...opened.chunks);
         return;
       }

@@ -92,7 +92,7 @@ export class TransactionalProducer {
       const records = buildBatch({ ...this.#identity, baseSequence, isTransactional: true }, rows);
       const topicData = [{ name: topic, partitionData: [{ index: partition, records }] }];
       const request = { transactionalId, acks: -1, timeoutMs, topicData };
-      const code = produceErrorOf(await this.#transport.toLeader(topic, partition, request, version === 2 ? 12 : 9));
+      const code = produceErrorCode(await this.#transport.toLeader(topic, partition, request, version === 2 ? 12 : 9));
       return code === ErrorCode.DUPLICATE_SEQUENCE_NUMBER ? ErrorCode.NONE : code;
     });
     this.#sequences.set(name, baseSequence + values.length);
@@ -136,7 +136,7 @@ export class TransactionalProducer {
 }
 
 /** The error code of a response to a single-partition write, or null without a response. */
-export function produceErrorOf(response: ProduceResponse | null): number | null {
+export function produceErrorCode(response: ProduceResponse | null): number | null {
   return response?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
 }
 

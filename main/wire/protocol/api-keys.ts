@@ -293,7 +293,7 @@ export function findApi(key: number): Api | null {
   return apisByKey.get(key) ?? null;
 }
 
-export function apiOf(key: number): Api {
+export function requireApiByKey(key: number): Api {
   const api = apisByKey.get(key);
   if (api === undefined) throw new ProtocolError(`there is no API with key ${key}`);
   return api;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { apis } from './api-keys.ts';
-import { defaultsOf } from './codec.ts';
+import { structDefaults } from './codec.ts';
 import { consumerGroupMetadataValue } from './messages/group-coordinator-records.ts';
 import { fetchApi } from './messages/fetch.ts';
 import { joinGroupApi } from './messages/join-group.ts';
@@ -189,7 +189,7 @@ describe('encoding', () => {
   test('writes the default for an omitted field', () => {
     const body = fetchApi.request.encodeToBuffer(18, {});
     const decoded = fetchApi.request.decodeFrom(body, 18);
-    expect(decoded).toEqual(defaultsOf(fetchApi.request.fields));
+    expect(decoded).toEqual(structDefaults(fetchApi.request.fields));
     expect(decoded.maxBytes).toBe(0x7fffffff);
   });
 

@@ -6,7 +6,7 @@
 import { withFieldPath, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
 import type { Field, Fields, PrimitiveKind, UnknownTaggedField } from './fields.ts';
 import {
-  asFunctions,
+  toFunctionCodec,
   structReader,
   structWriter,
   type FunctionCodec,
@@ -35,15 +35,15 @@ function isStructFields(element: Field['element']): element is Fields {
 }
 
 /** The value of an absent field. Object defaults are frozen because messages share them. */
-export function defaultOf(field: Field): unknown {
+export function fieldDefault(field: Field): unknown {
   if (field.kind !== 'struct' || field.default === null) return field.default;
-  return Object.freeze(defaultsOf(isStructFields(field.element) ? field.element : {}));
+  return Object.freeze(structDefaults(isStructFields(field.element) ? field.element : {}));
 }
 
 /** Returns a struct with every field set to its default. */
-export function defaultsOf(fields: Fields): Values {
+export function structDefaults(fields: Fields): Values {
   const values: Values = {};
-  for (const [name, field] of Object.entries(fields)) values[name] = defaultOf(field);
+  for (const [name, field] of Object.entries(fields)) values[name] = fieldDefault(field);
   return values;
 }
 
@@ -97,13 +97,13 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
     if (!existsIn(field.versions, version)) {
       if (!field.ignorable) missing.push({ name, isDefault: compileIsDefault(field) });
     } else if (existsIn(field.tagged, version)) {
-      const inTag = asFunctions(compileField(field, version, flexible, true));
+      const inTag = toFunctionCodec(compileField(field, version, flexible, true));
       tagged.push({ name, isDefault: compileIsDefault(field), tag: field.tag, codec: inTag });
     } else {
       codec = compileField(field, version, flexible, false);
       bytesMin += codec.bytesMin;
     }
-    all.push({ name, default: defaultOf(field), codec });
+    all.push({ name, default: fieldDefault(field), codec });
   }
   tagged.sort((a, b) => a.tag - b.tag);
   const struct: Struct = {
@@ -254,7 +254,7 @@ const mayBeNull: ReadonlySet<PrimitiveKind> = new Set<PrimitiveKind>(['string', 
 /** Strings and bytes can encode null in any version. This rejects null where the schema does not allow it. */
 function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
   if (!mayBeNull.has(kind)) return nullable;
-  const codec = asFunctions(nullable);
+  const codec = toFunctionCodec(nullable);
   return {
     bytesMin: codec.bytesMin,
     read: (reader) => {
@@ -270,7 +270,7 @@ function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
 }
 
 function compileArray(field: Field, version: number, flexible: boolean, nullable: boolean): ValueCodec {
-  const element = asFunctions(elementCodec(field.element, version, flexible));
+  const element = toFunctionCodec(elementCodec(field.element, version, flexible));
   // In old versions an element can be empty. Like Kafka, count it as at least one byte.
   const elementBytesMin = Math.max(1, element.bytesMin);
   const readElement = element.read;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ApiKey, advertisedByKafka, apiOf, apis, findApi, latestStableVersion } from './api-keys.ts';
+import { ApiKey, advertisedByKafka, requireApiByKey, apis, findApi, latestStableVersion } from './api-keys.ts';
 import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from './errors.ts';
 import { encodeRequest, encodeResponse, readRequestHeader, readResponseHeader } from './headers.ts';
 import { apiVersionsApi } from './messages/api-versions.ts';
@@ -34,7 +34,7 @@ describe('headers', () => {
       bytes.writeInt16BE(key);
       expect(() => readRequestHeader(new WireReader(bytes))).toThrow(ProtocolError);
       expect(findApi(key)).toBeNull();
-      expect(() => apiOf(key)).toThrow(ProtocolError);
+      expect(() => requireApiByKey(key)).toThrow(ProtocolError);
     }
   });
 
@@ -65,7 +65,7 @@ describe('API and error tables', () => {
   test('lists every API once, in key order and under its name', () => {
     expect(apis.map((api) => api.key)).toEqual([...apis.map((api) => api.key)].sort((a, b) => a - b));
     expect(Object.entries(ApiKey)).toEqual(apis.map(({ name, key }) => [name, key]));
-    expect(latestStableVersion(apiOf(ApiKey.InitProducerId))).toBe(5);
+    expect(latestStableVersion(requireApiByKey(ApiKey.InitProducerId))).toBe(5);
   });
 
   test('Kafka advertises Produce from version 0, Metadata only on brokers and Vote only on controllers', () => {

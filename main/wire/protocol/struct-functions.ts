@@ -85,7 +85,7 @@ export function structWriter({ fields, readTagged, writeRest }: Struct): Write<V
 /**
  * Converts method names to functions, for values that are not inline struct fields, such as array elements and tags.
  */
-export function asFunctions(codec: ValueCodec): FunctionCodec {
+export function toFunctionCodec(codec: ValueCodec): FunctionCodec {
   const { bytesMin, read, write } = codec;
   if (typeof read !== 'string' && typeof write !== 'string') return { bytesMin, read, write };
   const source = new Source();

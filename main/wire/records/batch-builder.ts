@@ -2,7 +2,7 @@
 
 import { putInt64 } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
-import { isLater, timeBetween, type Timestamp } from '../../core/timestamp.ts';
+import { isLater, timestampDifference, type Timestamp } from '../../core/timestamp.ts';
 import { compress } from './compression/compression.ts';
 import { compressionIdOf, type CompressionType } from './compression-type.ts';
 import { sizeOfVarint, sizeOfVarlong, writeVarint, writeVarlong } from './varints.ts';
@@ -101,7 +101,7 @@ export class BatchBuilder {
     );
     const timestamp = this.options.logAppendTimeMs ?? recordTimestamp;
     this.baseTimestamp ??= timestamp;
-    const timestampDelta = timeBetween(timestamp, this.baseTimestamp);
+    const timestampDelta = timestampDifference(timestamp, this.baseTimestamp);
     const bodyBytes = 1 + sizeOfVarlong(timestampDelta) + sizeOfVarint(offsetDelta) + payloadBytes;
     this.reserve(5 + bodyBytes);
     this.end = writeVarint(this.buffer, this.end, bodyBytes);

@@ -4,7 +4,7 @@ import { nameOfBytes } from '../../core/header-name.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 import { decompress, type DecompressOptions } from './compression/compression.ts';
 import { corruptRecord, invalidRecord, type RecordsError } from './errors.ts';
-import { bigVarlongAt } from './varints.ts';
+import { readVarlongAsBigInt } from './varints.ts';
 import { readLegacyMessages, type LegacyMessage } from './legacy.ts';
 import { incrementSequence, type RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
 
@@ -126,7 +126,7 @@ export class RecordCursor {
     let at = this.position;
     while ((this.bytes[at] ?? 0) >= 0x80) at++;
     // The timestamp delta follows the length varint and the attributes byte.
-    const delta = bigVarlongAt(this.bytes, at + 2);
+    const delta = readVarlongAsBigInt(this.bytes, at + 2);
     const sum = BigInt.asIntN(64, (this.exactBaseTimestamp ?? BigInt(this.baseTimestamp)) + delta);
     return timestampOf(String(sum)) ?? this.timestamp;
   }

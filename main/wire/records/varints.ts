@@ -23,7 +23,7 @@ export function sizeOfVarlong(value: number | bigint): number {
 }
 
 /** Reads a signed varlong with all 64 bits. The bytes must already have been validated. */
-export function bigVarlongAt(bytes: Uint8Array, position: number): bigint {
+export function readVarlongAsBigInt(bytes: Uint8Array, position: number): bigint {
   let at = position;
   const zigzag = readBase128(() => bytes[at++] ?? 0) ?? 0n;
   return (zigzag >> 1n) ^ -(zigzag & 1n);

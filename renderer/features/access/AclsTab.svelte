@@ -14,7 +14,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { listed, plural } from '../../text/format.ts';
+  import { formatList, plural } from '../../text/format.ts';
   import AclDialog from './AclDialog.svelte';
   import { appliesToOperation, matchesResource, evaluateAcls } from './acl-match.ts';
   import { clusterName, operationsByResource } from './acl-purposes.ts';
@@ -125,8 +125,8 @@
     {/if}
     {#if verdict !== null}
       <span class="words" role="status"
-        >{verdict.allowed.length === 0 ? 'Only super users.' : `${listed(verdict.allowed)}, and super users.`}
-        {verdict.denied.length === 0 ? '' : `Denied: ${listed(verdict.denied)}.`}</span
+        >{verdict.allowed.length === 0 ? 'Only super users.' : `${formatList(verdict.allowed)}, and super users.`}
+        {verdict.denied.length === 0 ? '' : `Denied: ${formatList(verdict.denied)}.`}</span
       >
     {:else if name !== ''}<span class="words"
         >{plural(asked.length, 'entry', 'entries')} on it, on * and on prefixes.</span

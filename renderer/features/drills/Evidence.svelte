@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { formatCount } from '../../text/format.ts';
-  import { copiersOf, measureLabel, measureText } from '../../../main/rehearsal/timeline/measure-words.ts';
+  import { extractCopierMetrics, measureLabel, measureText } from '../../../main/rehearsal/timeline/measure-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = { verdict: DrillVerdict; onseek?: (atMs: number) => void };
@@ -45,7 +45,7 @@
     Total: 'From the fault to the first acknowledgement',
   };
 
-  const copiers = $derived(copiersOf(verdict.measures));
+  const copiers = $derived(extractCopierMetrics(verdict.measures));
   const ms = (value: number | null): string => (value === null ? '—' : `${formatCount(Math.round(value))} ms`);
 </script>
 

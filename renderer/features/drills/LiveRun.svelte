@@ -5,7 +5,7 @@
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import type { TimedEvent } from '../../../main/rehearsal/timeline/lane-types.ts';
-  import { controllerOf, lanesOf } from '../../../main/rehearsal/timeline/run-lanes.ts';
+  import { quorumLeaderAndEpoch, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
@@ -27,9 +27,9 @@
       .map((event): TimedEvent => ({ ...event, atMs: event.monotonicMs - run.originMs })),
   );
   /** The active controller when this view opened. Later changes come from the events. */
-  const controllerBefore = untrack(() => controllerOf(model.current.facts));
+  const controllerBefore = untrack(() => quorumLeaderAndEpoch(model.current.facts));
   const brokers = $derived(isElsewhere ? [] : model.current.brokers.map((broker) => broker.id));
-  const lanes = $derived(lanesOf({ ...run, events, brokers, controllerBefore, gaps: null }));
+  const lanes = $derived(buildRunLanes({ ...run, events, brokers, controllerBefore, gaps: null }));
   let stopping = $state(false);
 
   $effect(() => {

@@ -8,12 +8,12 @@
   import ZoomIn from '@lucide/svelte/icons/zoom-in';
   import ZoomOut from '@lucide/svelte/icons/zoom-out';
   import { untrack } from 'svelte';
-  import { type DrillRunRecord, type DrillRunSummary, isWaiting } from '../../../main/contract/drill-views.ts';
+  import { type DrillRunRecord, type DrillRunSummary, isWaitStep } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { laneInputOf, lanesOf } from '../../../main/rehearsal/timeline/run-lanes.ts';
+  import { laneInputFromRun, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
   import { RunReplay, narrateRun } from './run-timeline.ts';
-  import { outageAt, outagesOf } from '../../../main/rehearsal/timeline/waterfall.ts';
+  import { outageAt, reconstructOutages } from '../../../main/rehearsal/timeline/waterfall.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import { runStateLabels } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -64,17 +64,19 @@
   const other = $derived(otherId === '' ? null : beside.value);
   const replay = $derived(run === null ? null : new RunReplay(run));
   const stops = $derived(replay?.stops() ?? []);
-  const lanes = $derived(run === null ? [] : lanesOf(laneInputOf(run)));
-  const otherLanes = $derived(other === null ? [] : lanesOf(laneInputOf(other)));
+  const lanes = $derived(run === null ? [] : buildRunLanes(laneInputFromRun(run)));
+  const otherLanes = $derived(other === null ? [] : buildRunLanes(laneInputFromRun(other)));
   const nameOf = ({ title, startedWallMs }: DrillRunSummary | DrillRunRecord): string =>
     `${title}, ${formatDateTimeSeconds(startedWallMs)}`;
   /** The time axis always spans at least one second. */
   const lengthMs = $derived(Math.max(1000, run?.elapsedMs ?? 0, other?.elapsedMs ?? 0));
   /** By default, the replay starts at the first fault, or else at the first step that is not a wait. */
-  const turn = $derived(run?.steps.find(({ kind }) => kind === 'fault') ?? run?.steps.find((step) => !isWaiting(step)));
+  const turn = $derived(
+    run?.steps.find(({ kind }) => kind === 'fault') ?? run?.steps.find((step) => !isWaitStep(step)),
+  );
   const atMs = $derived(Math.min(Number(router.query('at') || (turn?.startMs ?? 0)), run?.elapsedMs ?? 0));
   const model = $derived(replay?.at(atMs) ?? null);
-  const outages = $derived(run === null ? [] : outagesOf(run.marks, run.verdict?.elections ?? []));
+  const outages = $derived(run === null ? [] : reconstructOutages(run.marks, run.verdict?.elections ?? []));
   const waited = $derived(outageAt(outages, atMs)?.election ?? null);
   const story = $derived(run === null ? [] : narrateRun(run));
   const moment = $derived(story.findLast((each) => each.atMs <= atMs)?.sentence ?? 'Before the first step.');

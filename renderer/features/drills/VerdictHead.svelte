@@ -5,7 +5,7 @@
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { formatCount, formatDuration, unknown } from '../../text/format.ts';
-  import { timeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
+  import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
   import Outcome from '../../ui/Outcome.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tiles, { type Tile } from '../../ui/Tiles.svelte';
@@ -79,7 +79,7 @@
   const outage = $derived(longestOutage(verdict));
   /** Show the drill's lesson only if the drill passed. An incident has its own report instead. */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
-  const timeouts = $derived(timeoutsText(verdict.shortTimeouts));
+  const timeouts = $derived(shortenedTimeoutsText(verdict.shortTimeouts));
 </script>
 
 <section aria-label="Verdict" data-testid="verdict">

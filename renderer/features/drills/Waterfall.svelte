@@ -2,10 +2,10 @@
 <script lang="ts">
   import {
     type Outage,
-    type Phase,
-    phasesMs,
-    phasesOf,
-    phaseWords,
+    type OutagePhase,
+    totalPhaseDurationMs,
+    splitOutageIntoPhases,
+    outagePhaseLabels,
   } from '../../../main/rehearsal/timeline/waterfall.ts';
   import { formatDuration, unknown } from '../../text/format.ts';
 
@@ -14,18 +14,22 @@
 
   /** Maximum number of rows. A caption reports any that are omitted. */
   const rowsMax = 60;
-  const rows = $derived(outages.slice(0, rowsMax).map((outage) => ({ outage, phases: phasesOf(outage, lengthMs) })));
-  const longest = $derived(Math.max(1, ...rows.map(({ phases }) => phasesMs(phases))));
+  const rows = $derived(
+    outages.slice(0, rowsMax).map((outage) => ({ outage, phases: splitOutageIntoPhases(outage, lengthMs) })),
+  );
+  const longest = $derived(Math.max(1, ...rows.map(({ phases }) => totalPhaseDurationMs(phases))));
   const seconds = (atMs: number): string => `${(atMs / 1000).toFixed(2)} s`;
-  const spoken = (phases: readonly Phase[]): string =>
-    phases.map(({ name, fromMs, toMs }) => `${phaseWords[name]} for ${formatDuration(toMs - fromMs)}`).join(', ');
+  const spoken = (phases: readonly OutagePhase[]): string =>
+    phases
+      .map(({ name, fromMs, toMs }) => `${outagePhaseLabels[name]} for ${formatDuration(toMs - fromMs)}`)
+      .join(', ');
 </script>
 
 {#if rows.length > 0}
   <section>
     <h2>Client recovery</h2>
     <p class="legend" aria-hidden="true">
-      {#each Object.entries(phaseWords) as [name, words] (name)}<span><i class={name}></i>{words}</span>{/each}
+      {#each Object.entries(outagePhaseLabels) as [name, words] (name)}<span><i class={name}></i>{words}</span>{/each}
     </p>
     <div class="scroll">
       <table>
@@ -61,14 +65,16 @@
                       class={phase.name}
                       style:left="{((phase.fromMs - begin) / longest) * 100}%"
                       style:width="{Math.max(0.4, ((phase.toMs - phase.fromMs) / longest) * 100)}%"
-                      data-tip="{phaseWords[phase.name]}: {formatDuration(phase.toMs - phase.fromMs)}&#10;{seconds(
-                        phase.fromMs,
-                      )} to {seconds(phase.toMs)}"
+                      data-tip="{outagePhaseLabels[phase.name]}: {formatDuration(
+                        phase.toMs - phase.fromMs,
+                      )}&#10;{seconds(phase.fromMs)} to {seconds(phase.toMs)}"
                     ></i>
                   {/each}
                 </span>
               </td>
-              <td class="end">{outage.recoveredAtMs === null ? 'never' : formatDuration(phasesMs(phases))}</td>
+              <td class="end"
+                >{outage.recoveredAtMs === null ? 'never' : formatDuration(totalPhaseDurationMs(phases))}</td
+              >
               <td>
                 {#if outage.election}
                   {@const { decidedAtMs, epoch, leader } = outage.election}

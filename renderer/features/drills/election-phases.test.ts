@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ElectionRecord, Gap } from '../../../main/contract/drill-views.ts';
+import type { ElectionRecord, ClientOutage } from '../../../main/contract/drill-views.ts';
 import { longestOutage } from './election-phases.ts';
 
 const quorum: ElectionRecord = {
@@ -31,7 +31,7 @@ const partition: ElectionRecord = {
   refusedMs: null,
   totalMs: 2647,
 };
-const wait: Gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1142, toMs: 4788 };
+const wait: ClientOutage = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1142, toMs: 4788 };
 
 it('the election phases add up to the longest producer wait, including a controller election', () => {
   const outage = longestOutage({ elections: [quorum, partition], gaps: [{ ...wait, toMs: 1500 }, wait] });

@@ -1,8 +1,8 @@
 // Reconstructs the cluster's state at any point in a drill run.
 
-import { type DrillRunRecord, isWaiting } from '../../../main/contract/drill-views.ts';
+import { type DrillRunRecord, isWaitStep } from '../../../main/contract/drill-views.ts';
 import type { TopicView } from '../../../main/contract/views.ts';
-import { laneInputOf, lanesOf } from '../../../main/rehearsal/timeline/run-lanes.ts';
+import { laneInputFromRun, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
 import { RunNarrator } from '../../../main/rehearsal/timeline/run-narrator.ts';
 import { type ClusterModel, modelOf, applyDelta } from '../../state/cluster-model.ts';
 
@@ -14,7 +14,7 @@ export function narrateRun(run: DrillRunRecord): readonly { readonly atMs: numbe
     return told === null || event.atMs < 0 ? [] : [{ atMs: event.atMs, sentence: told.sentence, weight: told.weight }];
   });
   const done = run.steps
-    .filter((step) => !isWaiting(step))
+    .filter((step) => !isWaitStep(step))
     .map(({ startMs, text }) => ({ atMs: startMs, sentence: `${text}.`, weight: 1 }));
   // Sort the most significant of simultaneous entries last, because the page shows the last one.
   return [...done, ...happened].sort((one, other) => one.atMs - other.atMs || one.weight - other.weight);
@@ -66,7 +66,7 @@ export class RunReplay {
    * the timeline.
    */
   stops(): readonly number[] {
-    const lanes = lanesOf(laneInputOf(this.#run));
+    const lanes = buildRunLanes(laneInputFromRun(this.#run));
     const moments = lanes.flatMap((lane) => [
       ...lane.marks.map((mark) => mark.atMs),
       ...lane.spans.map((span) => span.fromMs),

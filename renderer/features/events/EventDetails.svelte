@@ -8,7 +8,7 @@
   import type { Burst } from '../../state/bursts.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount } from '../../text/format.ts';
-  import { familyOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import { eventFamilyOf, describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
 
   const { burst }: { burst: Burst } = $props();
@@ -31,15 +31,15 @@
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ul tabindex="0" aria-label="Sentences">
-    {#each burst.events.slice(0, sentencesShownMax) as event (event.id)}<li>{sentenceOf(event)}</li>{/each}
+    {#each burst.events.slice(0, sentencesShownMax) as event (event.id)}<li>{describeJournalEvent(event)}</li>{/each}
     {#if burst.events.length > sentencesShownMax}<li class="caption">
         The first {sentencesShownMax} of {formatCount(burst.events.length)}.
       </li>{/if}
   </ul>
   <footer>
     {#if cause}
-      <button type="button" class="cause" onclick={() => screen.revealEvent(cause.id, familyOf(cause))}>
-        <CornerLeftUp size={14} /><span class="truncate">Because: {sentenceOf(cause)}</span>
+      <button type="button" class="cause" onclick={() => screen.revealEvent(cause.id, eventFamilyOf(cause))}>
+        <CornerLeftUp size={14} /><span class="truncate">Because: {describeJournalEvent(cause)}</span>
       </button>
     {:else if first.cause !== null}
       <span class="caption">Because of {first.cause}</span>

@@ -3,7 +3,7 @@
   import type { JournalEvent } from '../../../main/contract/views.ts';
   import { formatDateTime } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { eventStyleOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import { eventStyleOf, describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { timeOf } from '../../state/bursts.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -45,7 +45,7 @@
   <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="body" tabindex="0" role="region" aria-label="Event details">
-    <p class="sentence">{sentenceOf(event)}</p>
+    <p class="sentence">{describeJournalEvent(event)}</p>
     <section>
       <h3>Why</h3>
       {#if chain.length === 1}
@@ -57,7 +57,7 @@
           {#each chain.slice(1) as cause (cause.id)}
             <li>
               <button type="button" onclick={() => onjump(cause.id)}>
-                <span>{sentenceOf(cause)}</span>
+                <span>{describeJournalEvent(cause)}</span>
                 <small>{formatDuration(Math.max(0, timeOf(event) - timeOf(cause)))} before · {cause.source}</small>
               </button>
             </li>
@@ -73,7 +73,7 @@
           {#each effects.slice(0, effectsMax) as effect (effect.id)}
             <li>
               <button type="button" onclick={() => onjump(effect.id)}>
-                <span>{sentenceOf(effect)}</span>
+                <span>{describeJournalEvent(effect)}</span>
                 <small>{formatDuration(Math.max(0, timeOf(effect) - timeOf(event)))} after · {effect.source}</small>
               </button>
             </li>

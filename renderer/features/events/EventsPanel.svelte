@@ -13,10 +13,10 @@
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
   import {
-    families,
-    familyNames,
+    eventFamilies,
+    eventFamilyNames,
     eventStyleOf,
-    type Tone,
+    type EventTone,
   } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import Menu from '../../ui/Menu.svelte';
   import Panel from '../../ui/Panel.svelte';
@@ -30,7 +30,7 @@
   const { screen } = getPage();
   const model = getModel();
   const rowHeight = 44;
-  const toneLooks: Readonly<Record<Tone, { shape: GlyphShape; tone: GlyphTone }>> = {
+  const toneLooks: Readonly<Record<EventTone, { shape: GlyphShape; tone: GlyphTone }>> = {
     bad: { shape: 'cross', tone: 'lost' },
     warn: { shape: 'half', tone: 'degraded' },
     good: { shape: 'disc', tone: 'ok' },
@@ -101,16 +101,16 @@
   }
 
   const filterItems = $derived([
-    ...families.map((family) => ({
+    ...eventFamilies.map((family) => ({
       kind: 'check' as const,
-      label: familyNames[family],
+      label: eventFamilyNames[family],
       checked: screen.families.has(family),
       toggle: () => screen.toggleFamily(family),
     })),
     { kind: 'separator' as const },
     { kind: 'action' as const, label: 'Show all', run: () => screen.showAllFamilies() },
   ]);
-  const allShown = $derived(screen.families.size === families.length);
+  const allShown = $derived(screen.families.size === eventFamilies.length);
 </script>
 
 <Panel
@@ -127,10 +127,10 @@
           {...props}
           class="filter"
           class:narrowed={!allShown}
-          aria-label="Filter events: {screen.families.size} of {families.length} kinds shown"
+          aria-label="Filter events: {screen.families.size} of {eventFamilies.length} kinds shown"
         >
           <ListFilter size={14} />
-          {allShown ? 'All kinds' : `${screen.families.size} of ${families.length} kinds`}
+          {allShown ? 'All kinds' : `${screen.families.size} of ${eventFamilies.length} kinds`}
         </button>
       {/snippet}
     </Menu>

@@ -6,7 +6,7 @@
   import { narrate } from './narrator.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatAge } from '../../text/format.ts';
-  import { familyOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import { eventFamilyOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import Button from '../../ui/Button.svelte';
 
   const { cluster, screen } = getPage();
@@ -23,8 +23,10 @@
   {#if narration}
     <p class="truncate" aria-live="polite">{narration.sentence}</p>
     <span class="caption age" data-tip={formatTimestamp(narration.event.wallMs)}>{formatAge(ageMs)}</span>
-    <Button look="quiet" size="small" onclick={() => screen.revealEvent(narration.event.id, familyOf(narration.event))}
-      >Show in events</Button
+    <Button
+      look="quiet"
+      size="small"
+      onclick={() => screen.revealEvent(narration.event.id, eventFamilyOf(narration.event))}>Show in events</Button
     >
   {/if}
 </div>

@@ -3,12 +3,12 @@
 
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import type { Burst } from '../../state/bursts.ts';
-import { formatCount, listed, plural } from '../../text/format.ts';
-import { brokers, eventStyleOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import { formatCount, formatList, plural } from '../../text/format.ts';
+import { brokers, eventStyleOf, describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
 export function burstSentence(burst: Burst): string {
   const [first, ...rest] = burst.events;
-  return rest.length === 0 ? sentenceOf(first) : sumOf(burst.events);
+  return rest.length === 0 ? describeJournalEvent(first) : sumOf(burst.events);
 }
 
 function sumOf(events: Burst['events']): string {
@@ -58,7 +58,7 @@ function otherSum(events: Burst['events']): string {
       const wanted = first.preVote ? 'pre-vote' : 'vote';
       return asked.length === 1
         ? `Node ${first.from} asks node ${asked[0] ?? ''} for its ${wanted} in epoch ${first.epoch}.`
-        : `Node ${first.from} asks nodes ${listed(asked)} for their ${wanted}s in epoch ${first.epoch}.`;
+        : `Node ${first.from} asks nodes ${formatList(asked)} for their ${wanted}s in epoch ${first.epoch}.`;
     }
     case 'quorum.voteAnswered':
       return `Node ${first.voter} refuses node ${first.candidate} ${formatCount(events.length)} times in epoch ${first.epoch}: ${first.reason}.`;
@@ -83,7 +83,7 @@ function newLeaders(events: Burst['events'], partitions: string): string {
   if (only && taken.length === 1) {
     return `Broker ${only[0]} now leads ${partitions} more${before.size === 1 && previous >= 0 ? `, which broker ${previous} led before` : ''}.`;
   }
-  return `${partitions} have a new leader: ${listed(taken.map(([id, count]) => `broker ${id} took ${count}`))}.`;
+  return `${partitions} have a new leader: ${formatList(taken.map(([id, count]) => `broker ${id} took ${count}`))}.`;
 }
 
 function changed(events: readonly JournalEvent[]): readonly number[] {
@@ -123,7 +123,7 @@ function brokerIds(events: readonly JournalEvent[]): readonly number[] {
 /** Returns the names of the consumer groups in the events, followed by the singular (`one`) or plural (`many`) verb. */
 function groups(events: readonly JournalEvent[], one = '', many = one): string {
   const ids = [...new Set(events.flatMap(({ entry }) => ('groupId' in entry ? [entry.groupId] : [])))];
-  return (ids.length === 1 ? `Group ${ids[0] ?? ''} ${one}` : `Groups ${listed(ids)} ${many}`).trimEnd();
+  return (ids.length === 1 ? `Group ${ids[0] ?? ''} ${one}` : `Groups ${formatList(ids)} ${many}`).trimEnd();
 }
 
 function distinct(ids: readonly number[]): readonly number[] {

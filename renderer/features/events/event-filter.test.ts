@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { JournalEvent } from '../../../main/contract/views.ts';
-import { families } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import { eventFamilies } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 import { causesOf, exportCsv, filterEvents } from './event-filter.ts';
 
 const event = (sequence: number, entry: JournalEvent['entry'], cause: string | null = null): JournalEvent => ({
@@ -18,7 +18,7 @@ const shrunk = event(
   'broker-1:1',
 );
 const killed = event(1, { kind: 'process.killed', brokerId: 2, pid: 7 }, 'broker.kill');
-const all = { text: '', families: new Set(families), source: '', withInternal: false };
+const all = { text: '', families: new Set(eventFamilies), source: '', withInternal: false };
 
 describe('filterEvents', () => {
   it('matches a partition name and requires every word to match', () => {

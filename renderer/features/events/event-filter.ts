@@ -2,12 +2,17 @@
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { countsAsInternal } from '../../../main/core/internal-topics.ts';
-import { familyOf, eventStyleOf, sentenceOf, type Family } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import {
+  eventFamilyOf,
+  eventStyleOf,
+  describeJournalEvent,
+  type EventFamily,
+} from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
 export type EventFilter = {
   /** Every word must appear in the event's description, kind, id, cause or partition name. */
   readonly text: string;
-  readonly families: ReadonlySet<Family>;
+  readonly families: ReadonlySet<EventFamily>;
   /** An event source such as `broker-2`, `supervisor` or `workload`, or an empty string for all. */
   readonly source: string;
   /** Includes events of internal topics. They are noisy, since such a topic can have fifty partitions. */
@@ -18,11 +23,11 @@ export function filterEvents(events: readonly JournalEvent[], filter: EventFilte
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
   return events.filter((event) => {
     if (filter.source !== '' && event.source !== filter.source) return false;
-    if (!filter.families.has(familyOf(event))) return false;
+    if (!filter.families.has(eventFamilyOf(event))) return false;
     if (!filter.withInternal && isOfInternalTopic(event)) return false;
     if (words.length === 0) return true;
     const text =
-      `${sentenceOf(event)} ${event.entry.kind} ${event.id} ${event.cause ?? ''} ${partitionOf(event)}`.toLowerCase();
+      `${describeJournalEvent(event)} ${event.entry.kind} ${event.id} ${event.cause ?? ''} ${partitionOf(event)}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
 }
@@ -64,7 +69,7 @@ export function exportCsv(events: readonly JournalEvent[]): string {
       event.entry.kind,
       eventStyleOf(event.entry).label,
       event.cause ?? '',
-      sentenceOf(event),
+      describeJournalEvent(event),
     ]
       .map(quoted)
       .join(','),

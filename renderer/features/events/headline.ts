@@ -1,9 +1,9 @@
 // Summarizes the cluster's state in one headline, with the most serious problem first.
 
-import { isUp } from '../../../main/contract/broker-status.ts';
+import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
-import type { Tone } from '../../../main/rehearsal/timeline/journal-sentences.ts';
-import { formatDuration, listed, plural } from '../../text/format.ts';
+import type { EventTone } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import { formatDuration, formatList, plural } from '../../text/format.ts';
 import { isUnreachable, lacksController } from '../../state/cluster-status.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { moveProgress, moveText } from '../topics/partition-moves.ts';
@@ -11,7 +11,7 @@ import { type BrokerStatus, brokerStatus, summarizePartitions, type TopicSummary
 
 export type Headline = {
   readonly sentence: string;
-  readonly tone: Tone;
+  readonly tone: EventTone;
   /**
    * Alternative text for screen readers when `sentence` contains a changing number, which they would keep announcing.
    */
@@ -42,7 +42,7 @@ export function headlineOf(model: ClusterModel, extrapolatedMs: number): Headlin
   if (facts.state === 'stopping') return { sentence: 'The cluster is shutting down.', tone: 'plain' };
   if (facts.state === 'failed') return bad('The cluster is not running.');
   const { offline, underReplicated, refusing } = countPartitions(model);
-  const down = brokers.filter((broker) => !isUp(broker));
+  const down = brokers.filter((broker) => !isBrokerUp(broker));
   const who = down.length === 0 ? '' : ` ${brokersText(down)}`;
   if (offline > 0) return bad(`${plural(offline, 'partition')} without a leader: no reads, no writes.${who}`);
   if (refusing > 0) {
@@ -82,7 +82,7 @@ function warn(sentence: string): Headline {
 }
 
 function brokersText(brokers: readonly BrokerView[]): string {
-  return `${listed(brokers.map((broker) => `broker ${broker.id} ${standings[brokerStatus(broker)]}`))}.`.replace(
+  return `${formatList(brokers.map((broker) => `broker ${broker.id} ${standings[brokerStatus(broker)]}`))}.`.replace(
     /^b/,
     'B',
   );

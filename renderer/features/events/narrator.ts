@@ -4,19 +4,19 @@ import type { JournalEvent } from '../../../main/contract/views.ts';
 import { burstSentence } from './burst-sentences.ts';
 import { formatDuration } from '../../text/format.ts';
 import {
-  families,
-  type Family,
+  eventFamilies,
+  type EventFamily,
   faultClause,
   eventStyleOf,
-  type Tone,
+  type EventTone,
 } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 import { type Burst, FaultFinder, msSinceFault, toBursts } from '../../state/bursts.ts';
 
 /** Number of recent events to consider. */
 const narratedEventsMax = 400;
-const everyFamily: ReadonlySet<Family> = new Set(families);
+const everyFamily: ReadonlySet<EventFamily> = new Set(eventFamilies);
 
-export type Narration = { readonly sentence: string; readonly event: JournalEvent; readonly tone: Tone };
+export type Narration = { readonly sentence: string; readonly event: JournalEvent; readonly tone: EventTone };
 
 export function narrate(events: readonly JournalEvent[]): Narration | null {
   const recent = events.slice(-narratedEventsMax);

@@ -1,7 +1,7 @@
 <!-- A bar that lists the active faults, with buttons to heal them. It is hidden when there are none. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
-  import { describeActive } from '../../../main/core/fault-text.ts';
+  import { describeActiveFault } from '../../../main/core/fault-text.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import Button from '../../ui/Button.svelte';
@@ -18,7 +18,7 @@
     <ul>
       {#each faults as active (active.id)}
         {@const { id } = active}
-        {@const text = describeActive(active)}
+        {@const text = describeActiveFault(active)}
         <li data-tip="{id}, since {formatTimestamp(active.sinceWallMs)}">
           <StateGlyph shape="triangle" tone="lost" size={10} />
           <span>{text}</span>

@@ -2,7 +2,7 @@
   The network fault editor. The user edits links in a grid, previews the effects, and applies all changes together.
 -->
 <script lang="ts">
-  import { clearLink, isNetworkFault, type LinkCondition } from '../../../main/core/link-conditions.ts';
+  import { faultFreeLink, isNetworkFault, type LinkCondition } from '../../../main/core/link-conditions.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { predictNetworkEffects } from './network-prediction.ts';
   import {
@@ -65,11 +65,11 @@
       label,
       hint,
       // A preset replaces the condition of every link.
-      run: () => (draft = new Map(links.map((link) => [linkKey(link), wanted.get(linkKey(link)) ?? clearLink]))),
+      run: () => (draft = new Map(links.map((link) => [linkKey(link), wanted.get(linkKey(link)) ?? faultFreeLink]))),
     })),
   );
 
-  const first = $derived(chosen[0] === undefined ? clearLink : conditionAt(chosen[0]));
+  const first = $derived(chosen[0] === undefined ? faultFreeLink : conditionAt(chosen[0]));
 
   function change(next: (link: LinkCondition) => LinkCondition): void {
     const all = bothWays ? [...chosen, ...chosen.map(({ from, to }) => ({ from: to, to: from }))] : chosen;
@@ -176,7 +176,7 @@
         isChanged={(link) => changedKeys.has(linkKey(link))}
         onchoose={(next) => (chosen = next)}
         ontoggle={toggle}
-        onmend={() => change(() => clearLink)}
+        onmend={() => change(() => faultFreeLink)}
       />
     </div>
     <div class="editor" role="group" aria-label="Chosen links">
@@ -184,7 +184,7 @@
         <Button size="small" tip="Space" disabled={chosen.length === 0} onclick={toggle}
           >{first.isCut ? 'Heal the cut' : 'Cut'}</Button
         >
-        <Button size="small" tip="Delete" disabled={chosen.length === 0} onclick={() => change(() => clearLink)}
+        <Button size="small" tip="Delete" disabled={chosen.length === 0} onclick={() => change(() => faultFreeLink)}
           >Heal</Button
         >
         <Switch label="Both ways" checked={bothWays} onchange={(on) => (bothWays = on)} />

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { clearLink, linkCondition, type LinkCondition } from '../../../main/core/link-conditions.ts';
+import { faultFreeLink, linkCondition, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
 import { conditionOf, type Link, linkKey, linksOf, planFaults } from './network-plan.ts';
 
 const ids = [1, 2, 3];
-const cut: LinkCondition = { ...clearLink, isCut: true };
+const cut: LinkCondition = { ...faultFreeLink, isCut: true };
 const active = (...faults: Fault[]): ActiveFault[] =>
   faults.map((fault, index) => ({ id: `fault-${index + 1}`, fault, sinceWallMs: 0, sinceMonotonicMs: 0 }));
 const draft = (...links: readonly (readonly [Link['from'], Link['to'], LinkCondition])[]) =>
@@ -32,7 +32,7 @@ test('healing one link of an isolated broker leaves its other links cut', () => 
     { kind: 'cut', brokerId: 1, peer: 'everyone', direction: 'both' },
     { kind: 'delay', brokerId: 2, peer: 3, direction: 'both', delayMs: 50, jitterMs: 0 },
   );
-  const wanted = draft([1, 2, clearLink], [2, 1, clearLink]);
+  const wanted = draft([1, 2, faultFreeLink], [2, 1, faultFreeLink]);
   const plan = planFaults(faults, wanted, ids);
   expect(plan.clear).toEqual(['fault-1']);
   const links = after(faults, plan);
@@ -50,10 +50,10 @@ test('applies several impairments to the same link', () => {
   };
   const plan = planFaults([], draft([1, 3, bad]), ids);
   expect(after([], plan).get('1 3')).toEqual(bad);
-  expect(after([], plan).get('3 1')).toEqual(clearLink);
+  expect(after([], plan).get('3 1')).toEqual(faultFreeLink);
 });
 
 test('plans no changes for a draft that matches the current faults', () => {
   const faults = active({ kind: 'cut', brokerId: 1, peer: 2, direction: 'out' });
-  expect(planFaults(faults, draft([1, 2, cut], [2, 1, clearLink]), ids)).toEqual({ clear: [], add: [] });
+  expect(planFaults(faults, draft([1, 2, cut], [2, 1, faultFreeLink]), ids)).toEqual({ clear: [], add: [] });
 });

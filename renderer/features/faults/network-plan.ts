@@ -4,7 +4,7 @@
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
 import {
   affectsLink,
-  clearLink,
+  faultFreeLink,
   linkFaults,
   isNetworkFault,
   type LinkFaultParameters,
@@ -68,7 +68,7 @@ export function planFaults(
   const wanted: { readonly link: Link; readonly what: LinkFaultParameters }[] = [];
   for (const link of links) {
     if (changed.includes(link)) {
-      wanted.push(...linkFaults(draft.get(linkKey(link)) ?? clearLink).map((what) => ({ link, what })));
+      wanted.push(...linkFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
       continue;
     }
     // A cleared fault may also have covered this unchanged link, so add it again for this link alone.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clearLink } from '../../../main/core/link-conditions.ts';
+import { faultFreeLink } from '../../../main/core/link-conditions.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import { modelOf } from '../../state/cluster-model.ts';
 import { aPartition, aView } from '../../state/fixtures.test-data.ts';
@@ -20,7 +20,8 @@ const model = modelOf(
     ],
   }),
 );
-const outlook = (draft: LinkDraft) => predictNetworkEffects(model, (link) => draft.get(linkKey(link)) ?? clearLink, 2);
+const outlook = (draft: LinkDraft) =>
+  predictNetworkEffects(model, (link) => draft.get(linkKey(link)) ?? faultFreeLink, 2);
 function preset(label: string): LinkDraft {
   const found = networkPresets(model).find((each) => each.label === label);
   if (found === undefined) throw new Error(`no preset ${label}`);
@@ -45,9 +46,9 @@ test('the quorum size includes a dead voter but not an added broker', () => {
   const nodes = [...[1, 2, 3].map(node), { ...node(6), role: 'observer' }];
   const quorum = { leaderId: 1, epoch: 1, highWatermark: 1, nodes };
   const cut = (...ends: number[]): LinkDraft =>
-    new Map(ends.map((to) => [linkKey({ from: 1, to }), { ...clearLink, isCut: true }] as const));
+    new Map(ends.map((to) => [linkKey({ from: 1, to }), { ...faultFreeLink, isCut: true }] as const));
   const look = (brokers: readonly BrokerView[], draft: LinkDraft) =>
-    predictNetworkEffects(modelOf(aView({ brokers, quorum })), (link) => draft.get(linkKey(link)) ?? clearLink, 2)
+    predictNetworkEffects(modelOf(aView({ brokers, quorum })), (link) => draft.get(linkKey(link)) ?? faultFreeLink, 2)
       .controllers;
   expect(look([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
   // With two of five voters down, only a node that reaches both of the others has a majority.
@@ -70,13 +71,13 @@ test('a controller that can receive but not send also loses its majority', () =>
 });
 
 test('without any majority, no leaders change and acks=all writes block', () => {
-  const cut = { ...clearLink, isCut: true };
+  const cut = { ...faultFreeLink, isCut: true };
   const apart = new Map([1, 2, 3].flatMap((from) => [1, 2, 3].map((to) => [linkKey({ from, to }), cut] as const)));
   expect(outlook(apart)).toMatchObject({ controllers: [], fenced: [], moved: 0, stuck: 2 });
 });
 
 test('predicts no election when a leader is unreachable only for clients', () => {
-  const draft = new Map([[linkKey({ from: 'clients', to: 2 }), { ...clearLink, isCut: true }]]);
+  const draft = new Map([[linkKey({ from: 'clients', to: 2 }), { ...faultFreeLink, isCut: true }]]);
   expect(outlook(draft)).toMatchObject({ unreachable: 1, moved: 0, keepsController: true });
 });
 

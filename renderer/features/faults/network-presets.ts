@@ -1,6 +1,6 @@
 // Common network failure scenarios, adapted to the current cluster.
 
-import { clearLink, type LinkCondition, type LinkEnd } from '../../../main/core/link-conditions.ts';
+import { faultFreeLink, type LinkCondition, type LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { linkKey, type LinkDraft } from './network-plan.ts';
 
@@ -10,7 +10,7 @@ export type NetworkPreset = {
   readonly draft: LinkDraft;
 };
 
-const cut: LinkCondition = { ...clearLink, isCut: true };
+const cut: LinkCondition = { ...faultFreeLink, isCut: true };
 const flapMs = 500;
 const slowMs = 100;
 const lossShare = 0.05;
@@ -70,7 +70,7 @@ export function networkPresets(model: ClusterModel): readonly NetworkPreset[] {
       label: 'Controller flaps',
       hint: `its links go down and up every ${flapMs} ms`,
       draft: both([controller], without(controller), {
-        ...clearLink,
+        ...faultFreeLink,
         flapping: [{ everyMs: flapMs, sinceMonotonicMs: 0 }],
       }),
     },
@@ -79,13 +79,13 @@ export function networkPresets(model: ClusterModel): readonly NetworkPreset[] {
       hint: `+ ${slowMs} ms each way`,
       draft: draftOf(
         ids.map((id): Sides => [[id], without(id)]),
-        { ...clearLink, delayMs: slowMs },
+        { ...faultFreeLink, delayMs: slowMs },
       ),
     },
     {
       label: 'Lossy for clients',
       hint: `${lossShare * 100} % of segments`,
-      draft: both(ids, ['clients'], { ...clearLink, loss: lossShare }),
+      draft: both(ids, ['clients'], { ...faultFreeLink, loss: lossShare }),
     },
   ];
 }

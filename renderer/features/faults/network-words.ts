@@ -1,10 +1,10 @@
 // Formats a link's condition for a grid cell, and the predicted effects of network faults, most severe first.
 
-import { cellText } from '../../../main/core/fault-text.ts';
+import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
 import { linkFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { NetworkPrediction } from './network-prediction.ts';
 import type { Link } from './network-plan.ts';
-import { formatDuration, listed, plural } from '../../text/format.ts';
+import { formatDuration, formatList, plural } from '../../text/format.ts';
 
 export function linkEndName(end: Link['from']): string {
   return end === 'clients' ? 'clients' : `broker ${end}`;
@@ -13,7 +13,7 @@ export function linkEndName(end: Link['from']): string {
 /** Returns the text of a link's grid cell, or an empty string if the link has no faults. */
 export function conditionText(link: LinkCondition): string {
   const faults = link.isCut ? [{ kind: 'cut' } as const] : linkFaults(link);
-  return faults.map(cellText).join(' ');
+  return faults.map(networkMatrixLabel).join(' ');
 }
 
 export function predictionSentences(outlook: NetworkPrediction, minInSync: number): readonly string[] {
@@ -23,14 +23,14 @@ export function predictionSentences(outlook: NetworkPrediction, minInSync: numbe
     controllers.length === 0
       ? 'No broker reaches a majority of the voters: no controller, no elections, no new topics.'
       : !keepsController &&
-        `The controller loses its majority: ${listed(controllers.map((id) => `broker ${id}`))} can be elected.`,
+        `The controller loses its majority: ${formatList(controllers.map((id) => `broker ${id}`))} can be elected.`,
     leaderless > 0 && `${plural(leaderless, 'partition')} without a leader: no replica in sync can be reached.`,
     stuck > 0 &&
       `${plural(stuck, 'partition')} with replicas that can’t be removed from the ISR: acks=all waits and times out.`,
     belowMinInSync > 0 &&
       `${plural(belowMinInSync, 'partition')} below min.insync.replicas (${minInSync}): acks=all writes are rejected.`,
     fenced.length > 0 &&
-      `The controller gets no heartbeats from ${listed(fenced.map((id) => `broker ${id}`))}: fenced when the session ends.`,
+      `The controller gets no heartbeats from ${formatList(fenced.map((id) => `broker ${id}`))}: fenced when the session ends.`,
     moved > 0 && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
     unreachable > 0 &&
       `${plural(unreachable, 'partition')} with a leader that clients can’t reach: no election follows, and writes fail.`,

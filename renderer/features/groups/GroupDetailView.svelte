@@ -18,7 +18,7 @@
   import GroupMembers from './GroupMembers.svelte';
   import GroupRebalances from './GroupRebalances.svelte';
   import { drainText, groupKind, groupStatusStyle, lagText } from './group-rows.ts';
-  import { historyOf } from '../../../main/rehearsal/timeline/rebalances.ts';
+  import { buildGroupHistory } from '../../../main/rehearsal/timeline/rebalances.ts';
   import ResetOffsetsDialog from './ResetOffsetsDialog.svelte';
   import UndoOffsets from './UndoOffsets.svelte';
 
@@ -59,7 +59,7 @@
     const text = drainText(sample, group.members.length);
     return /\d/.test(text) ? `time to drain ${text}` : text;
   });
-  const history = $derived(historyOf(groupId, group.protocolType, events));
+  const history = $derived(buildGroupHistory(groupId, group.protocolType, events));
 
   // The dialog's state is in the URL, so that the command palette can open it.
   const resetOpen = $derived(router.query('reset') === 'open');

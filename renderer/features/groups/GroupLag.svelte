@@ -6,7 +6,7 @@
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Samples } from '../../state/samples.svelte.ts';
-  import { formatCount, formatRate, formatShort, unknown } from '../../text/format.ts';
+  import { formatCount, formatRate, formatCompactNumber, unknown } from '../../text/format.ts';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import Sparkline from '../../ui/Sparkline.svelte';
   import TimeChart from '../../ui/TimeChart.svelte';
@@ -74,7 +74,7 @@
     {everyMs}
     syncKey="group"
     whole
-    format={(value) => formatShort(Math.round(value))}
+    format={(value) => formatCompactNumber(Math.round(value))}
     series={[{ label: 'Lag', colour: 'accent', fill: true, values: samples.list.map((sample) => sample.lag) }]}
   />
   <TimeChart

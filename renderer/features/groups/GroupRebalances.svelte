@@ -9,7 +9,7 @@
   import {
     type GroupHistory,
     longestUnownedMs,
-    movedCount,
+    movedPartitionCount,
     type Rebalance,
   } from '../../../main/rehearsal/timeline/rebalances.ts';
   import NeedsLocal from '../shell/NeedsLocal.svelte';
@@ -94,7 +94,7 @@
           width: 64,
           align: 'end',
           tip: 'Partitions with a new owner; exact, from the coordinator',
-          text: (row) => formatCount(movedCount(row)),
+          text: (row) => formatCount(movedPartitionCount(row)),
         },
         {
           id: 'gap',

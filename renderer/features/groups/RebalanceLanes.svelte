@@ -3,20 +3,20 @@
   import { partitionsText } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import { formatClock, formatDuration, plural } from '../../text/format.ts';
   import {
-    axisOf,
-    overlapsPicture,
-    isWithin,
-    type RebalancePicture,
+    diagramTimeAxis,
+    overlapsDiagram,
+    isWithinTimeRange,
+    type RebalanceDiagram,
   } from '../../../main/rehearsal/timeline/rebalance-picture.ts';
   import type { OwnershipSpan, MemberLane, Rebalance } from '../../../main/rehearsal/timeline/rebalances.ts';
 
-  type Props = { picture: RebalancePicture; rebalance: Rebalance };
+  type Props = { picture: RebalanceDiagram; rebalance: Rebalance };
   const { picture, rebalance }: Props = $props();
 
   /** Maximum number of member lanes. A caption reports any that are omitted. */
   const lanesMax = 100;
   const lanes = $derived(picture.lanes.slice(0, lanesMax));
-  const axis = $derived(axisOf(picture, rebalance.wallMs));
+  const axis = $derived(diagramTimeAxis(picture, rebalance.wallMs));
   /** Omit a tick at the right edge, where its label would be clipped. */
   const ticks = $derived(axis.ticks.filter((tick) => axis.percentOf(rebalance.wallMs + tick) < 98));
   const settledMs = $derived(rebalance.tookMs === null ? null : rebalance.wallMs + rebalance.tookMs);
@@ -54,7 +54,7 @@
       <li>
         <span class="name truncate" data-tip={lane.memberId}>{lane.name}</span>
         <span class="lane">
-          {#each lane.holdings.filter((each) => overlapsPicture(picture, each)) as holding (holding.fromMs)}
+          {#each lane.holdings.filter((each) => overlapsDiagram(picture, each)) as holding (holding.fromMs)}
             <span
               class="bar"
               style:left="{axis.percentOf(holding.fromMs)}%"
@@ -65,12 +65,12 @@
               data-tip={tipOf(lane, holding)}><span class="truncate">{partitionsText(holding.partitions)}</span></span
             >
           {/each}
-          {#if isWithin(picture, lane.joinedMs)}<span
+          {#if isWithinTimeRange(picture, lane.joinedMs)}<span
               class="mark joined"
               style:left="{axis.percentOf(lane.joinedMs)}%"
               data-tip="{lane.name} joined, {since(lane.joinedMs)}">joined</span
             >{/if}
-          {#if isWithin(picture, lane.removed?.atMs)}<span
+          {#if isWithinTimeRange(picture, lane.removed?.atMs)}<span
               class="mark removed"
               style:left="{axis.percentOf(lane.removed.atMs)}%"
               data-tip="{lane.name} is out, {since(lane.removed.atMs)}: {lane.removed.reason}">out</span

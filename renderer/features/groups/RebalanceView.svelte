@@ -9,11 +9,11 @@
   import PanelHead from '../../ui/PanelHead.svelte';
   import RebalanceLanes from './RebalanceLanes.svelte';
   import { rebalanceKinds } from '../../../main/rehearsal/timeline/rebalance-kinds.ts';
-  import { pictureOf } from '../../../main/rehearsal/timeline/rebalance-picture.ts';
+  import { layOutRebalanceDiagram } from '../../../main/rehearsal/timeline/rebalance-picture.ts';
   import {
     longestUnownedMs,
     type MemberLane,
-    movedCount,
+    movedPartitionCount,
     type PartitionMove,
     type Rebalance,
   } from '../../../main/rehearsal/timeline/rebalances.ts';
@@ -22,7 +22,7 @@
   const { rebalance, lanes }: Props = $props();
   const { router } = getPage();
   const model = getModel();
-  const picture = $derived(pictureOf(rebalance, lanes, model.current.facts.wallMs));
+  const picture = $derived(layOutRebalanceDiagram(rebalance, lanes, model.current.facts.wallMs));
   const names = $derived(new Map(lanes.map((lane) => [lane.memberId, lane.name])));
   const kind = $derived(rebalance.kind === null ? null : rebalanceKinds[rebalance.kind]);
   const longest = $derived(longestUnownedMs(rebalance));
@@ -43,8 +43,8 @@
     {#snippet facts()}
       {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
       <p class="truncate" data-tip={rebalance.reason}>
-        {plural(movedCount(rebalance), 'partition')} moved{#if rebalance.released > 0}, {rebalance.released} given up for
-          the next round{/if}{#if longest !== null}; unassigned for up to <b>{formatDuration(longest)}</b>{/if}.
+        {plural(movedPartitionCount(rebalance), 'partition')} moved{#if rebalance.released > 0}, {rebalance.released} given
+          up for the next round{/if}{#if longest !== null}; unassigned for up to <b>{formatDuration(longest)}</b>{/if}.
         {kind?.sentence ?? ''}
       </p>
     {/snippet}

@@ -9,7 +9,7 @@
     type IncidentReport,
     outcomeText,
   } from '../../../main/contract/incident-views.ts';
-  import { lessonOf } from '../../../main/rehearsal/timeline/incident-lesson.ts';
+  import { incidentLessonText } from '../../../main/rehearsal/timeline/incident-lesson.ts';
   import { timeSinceFailureText } from './incident-words.ts';
   import Outcome from '../../ui/Outcome.svelte';
   import Tiles, { type Tile } from '../../ui/Tiles.svelte';
@@ -20,7 +20,7 @@
   const { onCall } = $derived(report);
   const said = $derived(onCall?.diagnoses.at(-1));
   const isWell = $derived(areClientsHealthy(report) && (onCall === null || onCall.diagnosedAtMs !== null));
-  const lesson = $derived(lessonOf(report));
+  const lesson = $derived(incidentLessonText(report));
   const after = (atMs: number | null | undefined): string | null => timeSinceFailureText(report, atMs ?? null);
   const tiles = $derived<readonly Tile[]>([
     {

@@ -1,6 +1,6 @@
 // Formats the targets, times and repeated log lines of an incident.
 
-import type { ClientMark } from '../../../main/contract/drill-views.ts';
+import type { ClientTimelineEvent } from '../../../main/contract/drill-views.ts';
 import type { IncidentReport, IncidentTargetKind } from '../../../main/contract/incident-views.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 
@@ -29,7 +29,7 @@ const recurringWithinMs = 2_500;
  * Describes how often a client logged a line and whether it still does. Returns an empty string for a single
  * occurrence.
  */
-export function repeatedText({ atMs, count, untilMs }: ClientMark, nowMs: number): string {
+export function repeatedText({ atMs, count, untilMs }: ClientTimelineEvent, nowMs: number): string {
   if (count === 1) return '';
   const times = `${formatCount(count)} times`;
   if (nowMs - untilMs < recurringWithinMs) return `${times}, still`;

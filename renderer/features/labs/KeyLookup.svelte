@@ -1,25 +1,25 @@
 <!-- Looks up a typed key's hash, partition and consumer, both in the current setup and with the fix. -->
 <script lang="ts">
-  import type { KeyLabSetup, Layout } from '../../../main/contract/lab-views.ts';
-  import { partitionsOf, rangeOwners } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
+  import { partitionsForKey, rangeOwners } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { type HashedKey, hashOfKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { partitionRanges } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import { getPage } from '../../state/context.ts';
-  import { listed, plural } from '../../text/format.ts';
+  import { formatList, plural } from '../../text/format.ts';
   import Field from '../../ui/Field.svelte';
   import { memberName } from './flow-picture.ts';
 
-  type Props = { setup: KeyLabSetup; keys: readonly HashedKey[]; cured: Layout };
+  type Props = { setup: KeyLabSetup; keys: readonly HashedKey[]; cured: KeyLabLayout };
   const { setup, keys, cured }: Props = $props();
   const { router } = getPage();
   const key = $derived(router.query('key'));
 
-  function placeText(layout: Layout): string {
-    const partitions = partitionsOf(setup, keys, layout, key);
+  function placeText(layout: KeyLabLayout): string {
+    const partitions = partitionsForKey(setup, keys, layout, key);
     if (partitions.length === 0) return 'any partition';
     const owners = rangeOwners(layout);
     const members = [...new Set(partitions.map((partition) => memberName(owners[partition] ?? 0)))];
-    const who = members.length > 2 ? plural(members.length, 'consumer') : listed(members);
+    const who = members.length > 2 ? plural(members.length, 'consumer') : formatList(members);
     return `partition${partitions.length === 1 ? '' : 's'} ${partitionRanges(partitions)}, ${who}`;
   }
 </script>

@@ -3,8 +3,12 @@
   workload.
 -->
 <script lang="ts">
-  import { loadOf, partitionsOf, findSufficientConsumers } from '../../../main/rehearsal/labs/models/key-load.ts';
-  import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
+  import {
+    computeKeyLoad,
+    partitionsForKey,
+    findSufficientConsumers,
+  } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { getPage } from '../../state/context.ts';
   import { moreConsumersSentence, describeDrawbacks } from './lab-sentences.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -22,10 +26,10 @@
   const setup = $derived(readSetup(query, kept.keyList));
   const streamText = $derived(JSON.stringify(setup.stream));
   // Depend on the stream's settings as a JSON string, so that keys are rehashed only when a setting changes.
-  const keys = $derived(keysOf(JSON.parse(streamText) as typeof setup.stream));
+  const keys = $derived(expandKeyStream(JSON.parse(streamText) as typeof setup.stream));
   const cured = $derived(readFixLayout(query, setup.layout));
-  const before = $derived(loadOf(setup, keys));
-  const after = $derived(loadOf(setup, keys, cured));
+  const before = $derived(computeKeyLoad(setup, keys));
+  const after = $derived(computeKeyLoad(setup, keys, cured));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
    * Splitting a hot key across partitions breaks its ordering, so suggest adding consumers when that alone would be
@@ -46,7 +50,7 @@
   const room = $derived(height - besides);
   const key = $derived(router.query('key'));
   const markedIn = (layout: typeof cured): ReadonlySet<number> =>
-    new Set(key === '' ? [] : partitionsOf(setup, keys, layout, key));
+    new Set(key === '' ? [] : partitionsForKey(setup, keys, layout, key));
   const onkey = (name: string): void => router.setQuery({ key: name === key ? null : name });
 </script>
 

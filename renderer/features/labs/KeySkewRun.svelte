@@ -1,7 +1,7 @@
 <!-- A live run of the key-skew lab: measured load and lag, a form to apply the fix mid-run, and the time to drain. -->
 <script lang="ts">
-  import { layoutsEqual, loadOf, skewOf } from '../../../main/rehearsal/labs/models/key-load.ts';
-  import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
+  import { layoutsEqual, computeKeyLoad, computeSkew } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount, formatDuration, formatPercent, formatRate, plural, unknown } from '../../text/format.ts';
@@ -23,14 +23,17 @@
 
   const setupText = $derived(JSON.stringify(run.setup));
   const setup = $derived(JSON.parse(setupText) as typeof run.setup);
-  const keys = $derived(keysOf(setup.stream));
+  const keys = $derived(expandKeyStream(setup.stream));
   const layoutText = $derived(JSON.stringify(run.layout));
-  const load = $derived(loadOf(setup, keys, JSON.parse(layoutText) as typeof run.layout));
+  const load = $derived(computeKeyLoad(setup, keys, JSON.parse(layoutText) as typeof run.layout));
   const measured = $derived(measuredLoad(run, load));
-  const skew = $derived(skewOf(run.partitions.map(({ perSecond }) => perSecond)));
+  const skew = $derived(computeSkew(run.partitions.map(({ perSecond }) => perSecond)));
   /** Scale to the computed loads before and after the fix, so that the scale does not change with every sample. */
   const most = $derived(
-    Math.max(...loadOf(setup, keys).partitions.map(({ share }) => share), ...load.partitions.map(({ share }) => share)),
+    Math.max(
+      ...computeKeyLoad(setup, keys).partitions.map(({ share }) => share),
+      ...load.partitions.map(({ share }) => share),
+    ),
   );
   const wanted = $derived(readFixLayout((name) => router.query(name), run.setup.layout));
   const isNew = $derived(!layoutsEqual(wanted, run.layout));

@@ -1,11 +1,11 @@
 <!-- Fields for the skew fix: the partition count, the consumer count and the keying strategy. -->
 <script lang="ts">
-  import type { Layout } from '../../../main/contract/lab-views.ts';
+  import type { KeyLabLayout } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
   import { keyingKinds } from './key-setup.ts';
   import NumberField from './NumberField.svelte';
 
-  const { layout }: { layout: Layout } = $props();
+  const { layout }: { layout: KeyLabLayout } = $props();
   const { router } = getPage();
   const words: Readonly<Record<(typeof keyingKinds)[number], string>> = {
     composite: 'hot keys split',

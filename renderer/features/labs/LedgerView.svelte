@@ -7,7 +7,7 @@
   import type { DrillRunRecord, LedgerBucket, LedgerRecord } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { formatCount, listed, unknown } from '../../text/format.ts';
+  import { formatCount, formatList, unknown } from '../../text/format.ts';
   import { bucketLabels, ledgerEquation } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -82,7 +82,7 @@
       width: 170,
       grow: isProgram,
       text: ({ offsets }) =>
-        offsets.length === 0 ? 'nowhere' : `${offsets.length === 1 ? 'offset' : 'offsets'} ${listed(offsets)}`,
+        offsets.length === 0 ? 'nowhere' : `${offsets.length === 1 ? 'offset' : 'offsets'} ${formatList(offsets)}`,
     },
     ...(isProgram
       ? []

@@ -1,6 +1,6 @@
 <!-- One of the two panes of the key-skew comparison. It shows a layout's settings, metrics, diagram and summary. -->
 <script lang="ts">
-  import type { KeyLabSetup, Layout } from '../../../main/contract/lab-views.ts';
+  import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
   import type { Snippet } from 'svelte';
   import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
@@ -16,7 +16,7 @@
   type Props = {
     title: string;
     setup: KeyLabSetup;
-    layout: Layout;
+    layout: KeyLabLayout;
     load: KeyLoad;
     most: number;
     room: number;

@@ -13,7 +13,7 @@
     type RebalanceEvent,
     rebalanceVariants,
   } from '../../../main/rehearsal/labs/models/rebalance-lab.ts';
-  import { timeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
+  import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
   import { rebalancesOfRun } from '../../../main/rehearsal/timeline/rebalance-comparison.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
@@ -49,7 +49,7 @@
   }
 
   const turns = $derived(last.value ? rebalancesOfRun(last.value) : []);
-  const timeouts = $derived(timeoutsText(last.value?.verdict?.shortTimeouts));
+  const timeouts = $derived(shortenedTimeoutsText(last.value?.verdict?.shortTimeouts));
 
   async function run(): Promise<void> {
     refusal = null;

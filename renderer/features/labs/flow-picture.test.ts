@@ -1,7 +1,7 @@
 import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-views.ts';
 import { expect, test } from 'vitest';
-import { loadOf } from '../../../main/rehearsal/labs/models/key-load.ts';
-import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { computeKeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
+import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { computedLoad, measuredLoad, layoutFlow } from './flow-picture.ts';
 
 const setup: KeyLabSetup = {
@@ -11,7 +11,7 @@ const setup: KeyLabSetup = {
   workMs: 5,
   layout: { partitions: 4, members: 2, keying: { kind: 'plain' } },
 };
-const load = loadOf(setup, keysOf(setup.stream));
+const load = computeKeyLoad(setup, expandKeyStream(setup.stream));
 
 test("stacks the keys vertically, and scales the bands to fill the busiest partition's row", () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));

@@ -1,7 +1,7 @@
 // Reads the key-skew lab's setup from the URL, so that a scenario can be shared as a link. The default is the Black
 // Friday scenario: twelve partitions, four consumers, and three products with 60 % of the orders.
 
-import type { KeyLabSetup, KeyStream, Keying, Layout } from '../../../main/contract/lab-views.ts';
+import type { KeyLabSetup, KeyStream, KeyingStrategy, KeyLabLayout } from '../../../main/contract/lab-views.ts';
 import { parseHotKeys, parseKeyList } from './key-list.ts';
 
 export const streamKinds = ['hot', 'zipf', 'uniform', 'list'] as const;
@@ -76,9 +76,9 @@ export const keyingKinds = ['composite', 'plain', 'none'] as const;
  * Reads the proposed fix from the URL parameters. By default, it keeps the current partition and consumer counts and
  * uses a composite key.
  */
-export function readFixLayout(query: Query, { partitions, members }: Layout): Layout {
+export function readFixLayout(query: Query, { partitions, members }: KeyLabLayout): KeyLabLayout {
   const kind = keyingKinds.find((each) => each === query('keying')) ?? 'composite';
-  const keying: Keying = kind === 'composite' ? { kind, suffixes: readNumber(query, 'suffixes') } : { kind };
+  const keying: KeyingStrategy = kind === 'composite' ? { kind, suffixes: readNumber(query, 'suffixes') } : { kind };
   return {
     partitions: query('toPartitions') === '' ? partitions : readNumber(query, 'partitions', 'toPartitions'),
     members: query('toMembers') === '' ? members : readNumber(query, 'members', 'toMembers'),

@@ -1,7 +1,7 @@
 import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-views.ts';
 import { expect, test } from 'vitest';
-import { loadOf, findSufficientConsumers } from '../../../main/rehearsal/labs/models/key-load.ts';
-import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { computeKeyLoad, findSufficientConsumers } from '../../../main/rehearsal/labs/models/key-load.ts';
+import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { loadSentence, moreConsumersSentence, describeDrawbacks, runSentence } from './lab-sentences.ts';
 
 const setup: KeyLabSetup = {
@@ -11,15 +11,15 @@ const setup: KeyLabSetup = {
   workMs: 5,
   layout: { partitions: 2, members: 2, keying: { kind: 'plain' } },
 };
-const keys = keysOf(setup.stream);
+const keys = expandKeyStream(setup.stream);
 
 test('loadSentence reports how fast an overloaded consumer falls behind', () => {
   // 400 records per second at 5 ms each need two seconds of work per second. One consumer handles 200.
-  expect(loadSentence(setup, loadOf(setup, keys))).toMatch(
+  expect(loadSentence(setup, computeKeyLoad(setup, keys))).toMatch(
     /^worker-\d needs 200 % of its time and falls behind by 200 records per second; all of them together are too slow\.$/,
   );
   const calm = { ...setup, workMs: 1 };
-  expect(loadSentence(calm, loadOf(calm, keys))).toBe(
+  expect(loadSentence(calm, computeKeyLoad(calm, keys))).toBe(
     'No consumer is busy for more than 40 % of its time: lag stays near zero.',
   );
 });
@@ -42,7 +42,7 @@ test('suggests more consumers instead of split keys if one consumer can handle t
   const hot = ['shoes', 'games', 'phones'].map((key) => ({ key, share: 0.2 }));
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
   const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
-  const cure = findSufficientConsumers(blackFriday, keysOf(blackFriday.stream), layout, 12);
+  const cure = findSufficientConsumers(blackFriday, expandKeyStream(blackFriday.stream), layout, 12);
   expect(cure && moreConsumersSentence(cure)).toBe(
     'Or keep the keys whole, with their order: with 12 consumers the busiest needs 47 % of its time.',
   );

@@ -1,6 +1,6 @@
 // The key-skew lab's explanations of a load, of the drawbacks of a fix, and of a run.
 
-import type { KeyLabRunView, KeyLabSetup, Layout } from '../../../main/contract/lab-views.ts';
+import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
 import {
   type KeyLoad,
   movedKeys,
@@ -8,7 +8,7 @@ import {
   sentKeys,
 } from '../../../main/rehearsal/labs/models/key-load.ts';
 import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { formatCount, formatDuration, formatPercent, listed, plural } from '../../text/format.ts';
+import { formatCount, formatDuration, formatPercent, formatList, plural } from '../../text/format.ts';
 
 const namedMax = 3;
 
@@ -29,7 +29,7 @@ export function loadSentence({ perSecond }: KeyLabSetup, { members }: KeyLoad): 
 }
 
 /** Describes the drawbacks of `layout` compared with the current setup, or returns null if there are none. */
-export function describeDrawbacks(setup: KeyLabSetup, keys: readonly HashedKey[], layout: Layout): string | null {
+export function describeDrawbacks(setup: KeyLabSetup, keys: readonly HashedKey[], layout: KeyLabLayout): string | null {
   const before = setup.layout;
   const sentences: string[] = [];
   if (layout.keying.kind === 'none')
@@ -42,7 +42,7 @@ export function describeDrawbacks(setup: KeyLabSetup, keys: readonly HashedKey[]
     sentences.push(
       split.size === 0
         ? 'No key is hot enough to be split.'
-        : `Records of ${listed([...names, ...(more > 0 ? [`${more} more`] : [])])} keep their order by composite key only. At the switch new records are read before the backlog. Compaction, joins and totals by key need the plain key.`,
+        : `Records of ${formatList([...names, ...(more > 0 ? [`${more} more`] : [])])} keep their order by composite key only. At the switch new records are read before the backlog. Compaction, joins and totals by key need the plain key.`,
     );
   }
   if (layout.members > layout.partitions) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { skewOf } from '../../../main/rehearsal/labs/models/key-load.ts';
+import { computeSkew } from '../../../main/rehearsal/labs/models/key-load.ts';
 import { busiestHalf, rankedLoads } from './load-curve.ts';
 
 const loads = (...shares: number[]) => shares.map((share, partition) => ({ partition, share }));
@@ -14,7 +14,7 @@ test('the area between the curve and an even distribution is half the Gini coeff
   const shares = [0.5, 0.1, 0.05, 0.35];
   const points = [0, ...rankedLoads(loads(...shares)).map(({ cumulative }) => cumulative)];
   const below = points.slice(1).reduce((sum, end, index) => sum + (end + (points[index] ?? 0)) / 2 / shares.length, 0);
-  expect(1 - 2 * below).toBeCloseTo(skewOf(shares).gini);
+  expect(1 - 2 * below).toBeCloseTo(computeSkew(shares).gini);
 });
 
 test('partitionsHoldingHalfTheLoad counts the fewest partitions that hold half of the records', () => {

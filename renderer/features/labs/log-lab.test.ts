@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isRehearsalResource } from '../../../main/core/own-clients.ts';
+import { isDrillOrLabResource } from '../../../main/core/own-clients.ts';
 import { keyCount, cleanupScenarios, tombstoneOf, updatesPerWrite, updatesFrom } from './log-lab.ts';
 
 test('a thousand updates of twenty keys fill a segment', () => {
@@ -18,5 +18,5 @@ test('a tombstone has a null value and the key of an earlier update', () => {
 });
 
 test("the lab's topics sort after user topics", () => {
-  expect(cleanupScenarios.filter(({ topic }) => !isRehearsalResource(topic))).toEqual([]);
+  expect(cleanupScenarios.filter(({ topic }) => !isDrillOrLabResource(topic))).toEqual([]);
 });

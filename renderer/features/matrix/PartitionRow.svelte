@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
   import { isOffline, isUnderReplicated, preferredLeader, refusesWrites, replicaOn } from '../../state/matrix-rows.ts';
-  import { formatCount, formatRate, isrText, listed } from '../../text/format.ts';
+  import { formatCount, formatRate, isrText, formatList } from '../../text/format.ts';
   import { createFlash } from '../../ui/flash.ts';
   import EpochMark from '../quorum/EpochMark.svelte';
   import ReplicaCell from './ReplicaCell.svelte';
@@ -89,7 +89,7 @@
     role="gridcell"
     aria-colindex={lastColumn + 1}
     id={cellId(lastColumn)}
-    aria-label="In sync: {listed(isr)} of {replicaCount}"
+    aria-label="In sync: {formatList(isr)} of {replicaCount}"
     class="isr"
     class:active={activeColumn === lastColumn}
     class:short={isUnderReplicated(partition)}

@@ -5,7 +5,7 @@
   import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
   import { getModel } from '../../state/context.ts';
   import { replicaLag } from '../../state/matrix-rows.ts';
-  import { formatBytes, formatCount, formatShort, unknown } from '../../text/format.ts';
+  import { formatBytes, formatCount, formatCompactNumber, unknown } from '../../text/format.ts';
   import {
     copyingReplicaStyle,
     deadLeaderStyle,
@@ -48,7 +48,7 @@
   }
   const behind = $derived(replica.state === 'leader' ? null : replicaLag(partition, replica));
   const trailing = $derived(
-    behind !== null && behind > 0 ? `−${behind < 10_000 ? formatCount(behind) : formatShort(behind)}` : '',
+    behind !== null && behind > 0 ? `−${behind < 10_000 ? formatCount(behind) : formatCompactNumber(behind)}` : '',
   );
   /** Brokers report at different times, so a follower can appear to be ahead of its leader. */
   const isNewer = $derived(!isElsewhere && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));

@@ -3,7 +3,7 @@
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import type { MessageFeed } from './message-feed.svelte.ts';
-  import { formatBytes, formatCount, listed, plural } from '../../text/format.ts';
+  import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
@@ -81,7 +81,9 @@
           'by hand': ', then cancelled.',
           'too large': `; the file ends at ${formatBytes(exportBytesMax)}.`,
         }[result.ended] +
-        (isList || feed.unanswered.length === 0 ? '' : ` Skipped (no leader): partition ${listed(feed.unanswered)}.`);
+        (isList || feed.unanswered.length === 0
+          ? ''
+          : ` Skipped (no leader): partition ${formatList(feed.unanswered)}.`);
     } finally {
       running = null;
     }

@@ -1,7 +1,7 @@
 <!-- The footer of the message list: counts, the range that was read, errors, and paging buttons. -->
 <script lang="ts">
   import type { MessageFeed } from './message-feed.svelte.ts';
-  import { formatBytes, formatCount, listed, plural } from '../../text/format.ts';
+  import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
   import { searchedRange } from './searched-range.ts';
   import Button from '../../ui/Button.svelte';
 
@@ -23,7 +23,7 @@
   const partitionsWithout = (some: readonly number[]): string =>
     some.length > 6
       ? plural(some.length, 'partition')
-      : `${some.length === 1 ? 'partition' : 'partitions'} ${listed(some)}`;
+      : `${some.length === 1 ? 'partition' : 'partitions'} ${formatList(some)}`;
   /** Exclude newer offsets from the range, since the Refresh button counts them. */
   const bounds = $derived.by(() => {
     if (live || waiting === 0) return feed.bounds;

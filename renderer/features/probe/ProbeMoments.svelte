@@ -2,17 +2,22 @@
   Lists the program's requests in order, with the result of each fault injected there. Each result links to its replay.
 -->
 <script lang="ts">
-  import type { ConversationStep, MomentResult } from '../../../main/contract/probe-views.ts';
-  import { costText, momentText, requestText, disturbanceLabel } from '../../../main/rehearsal/timeline/probe-words.ts';
+  import type { ApiUsageSummary, ProbeMomentResult } from '../../../main/contract/probe-views.ts';
+  import {
+    momentImpactText,
+    momentText,
+    requestText,
+    disturbanceLabel,
+  } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
-  type Props = { probeId: string; conversation: readonly ConversationStep[]; moments: readonly MomentResult[] };
+  type Props = { probeId: string; conversation: readonly ApiUsageSummary[]; moments: readonly ProbeMomentResult[] };
   const { probeId, conversation, moments }: Props = $props();
   const { router } = getPage();
 
-  type Tried = { readonly index: number; readonly result: MomentResult };
+  type Tried = { readonly index: number; readonly result: ProbeMomentResult };
   const tried = $derived(moments.map((result, index): Tried => ({ index, result })));
   const phases = $derived(
     (['start', 'work'] as const).map((phase) => ({
@@ -35,11 +40,11 @@
   <a
     class="mark {look.tone}"
     href={router.href('drills', ['runs', `probe.${probeId}.${index}`])}
-    data-tip="{momentText(result.moment)}: {costText(result)}. Opens the replay."
+    data-tip="{momentText(result.moment)}: {momentImpactText(result)}. Opens the replay."
     ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{disturbanceLabel(
       result.moment,
     )}{#if result.outcome === 'broken'}:
-      {costText({ ...result, slowestMs: null })}{/if}</a
+      {momentImpactText({ ...result, slowestMs: null })}{/if}</a
   >
 {/snippet}
 

@@ -7,7 +7,7 @@ import {
   formatDuration,
   formatPercent,
   formatPeriod,
-  formatShort,
+  formatCompactNumber,
   unknown,
 } from '../../text/format.ts';
 
@@ -33,7 +33,7 @@ export const measuredRows: readonly MeasuredRow[] = [
     tip: 'At full speed until all are acknowledged. Median of the rounds, and their range.',
     value: (result) => result.recordsPerSecond,
     ofRound: (round) => round.recordsPerSecond,
-    text: (value) => formatShort(Math.round(value)),
+    text: (value) => formatCompactNumber(Math.round(value)),
     better: 'more',
   },
   {

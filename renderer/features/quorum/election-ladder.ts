@@ -2,7 +2,7 @@
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { timeOf } from '../../state/bursts.ts';
-import { sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import { describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
 export type LadderStep = {
   readonly id: string;
@@ -104,7 +104,7 @@ function belongs({ entry }: JournalEvent, epoch: number): boolean {
 function stepOf(event: JournalEvent): LadderStep | null {
   const { id, entry } = event;
   const self = Number(event.source.replace('broker-', ''));
-  const base = { id, wallMs: timeOf(event), sentence: sentenceOf(event), reason: null };
+  const base = { id, wallMs: timeOf(event), sentence: describeJournalEvent(event), reason: null };
   switch (entry.kind) {
     case 'quorum.voteAsked':
       return {

@@ -1,7 +1,7 @@
 // Describes each metadata log record in one sentence.
 
 import type { MetadataLogEntry } from '../../../main/contract/quorum-views.ts';
-import { isrText, listed, plural } from '../../text/format.ts';
+import { isrText, formatList, plural } from '../../text/format.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -89,7 +89,7 @@ function configChange(fields: Fields): string {
 function votes(fields: Fields): string {
   const granting = fields['grantingVoters'];
   if (!Array.isArray(granting)) return plural(0, 'node');
-  return `nodes ${listed(granting.map((each: { voterId?: unknown }) => text(each.voterId)))}`;
+  return `nodes ${formatList(granting.map((each: { voterId?: unknown }) => text(each.voterId)))}`;
 }
 
 function numbers(value: unknown): readonly number[] {

@@ -4,10 +4,10 @@
   message stays visible until the user closes it, because its effects appear later.
 -->
 <script lang="ts">
-  import { describeHeld, describeHoldTarget } from '../../../main/core/fault-text.ts';
+  import { describeHeldMessage, describeHoldTarget } from '../../../main/core/fault-text.ts';
   import type { MessageTree as Message, RequestView } from '../../../main/contract/request-views.ts';
   import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
-  import { eventStyleOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import { eventStyleOf, describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
@@ -103,8 +103,8 @@
   {caught === null
     ? ended === null
       ? ''
-      : sentenceOf(ended.event)
-    : `Held: ${describeHeld(caught.fault, caught.held)}`}
+      : describeJournalEvent(ended.event)
+    : `Held: ${describeHeldMessage(caught.fault, caught.held)}`}
 </p>
 {#if holds.length > 0 || shown !== null}
   <section aria-label="Held messages" tabindex="-1" bind:this={region}>
@@ -113,7 +113,7 @@
         <li>
           {#if isCaught(hold)}
             <StateGlyph shape="square" tone="degraded" />
-            <strong class="what truncate">{describeHeld(hold.fault, hold.held)}</strong>
+            <strong class="what truncate">{describeHeldMessage(hold.fault, hold.held)}</strong>
             <span class="time"
               >held for {seconds(heldMs(hold))}, released automatically in {seconds(
                 hold.fault.forMs - heldMs(hold),
@@ -137,7 +137,7 @@
       {#if isOver && ended !== null}
         <li>
           <StateGlyph shape="disc" tone="muted" />
-          <strong class="what truncate">{sentenceOf(ended.event)}</strong>
+          <strong class="what truncate">{describeJournalEvent(ended.event)}</strong>
           <span class="time"></span>
           <CloseButton label="Close the held message" onclick={() => (closedId = ended.id)} />
         </li>
@@ -150,7 +150,7 @@
           {#if followed.length > 0 || asked.length > 0}
             <h2>Since then</h2>
             <ul class="followed">
-              {#each followed as event (event.id)}<li>{sentenceOf(event)}</li>{/each}
+              {#each followed as event (event.id)}<li>{describeJournalEvent(event)}</li>{/each}
               {#each asked as { api, brokerId, outcome, isFailed, count } (`${api} ${brokerId} ${outcome}`)}
                 <li>
                   {shown.held.clientId ?? 'The client'} asked broker {brokerId} for {api}{count > 1

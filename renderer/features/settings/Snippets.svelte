@@ -1,6 +1,6 @@
 <!-- Shows client code for this cluster, for a selected library, preset and topic. -->
 <script lang="ts">
-  import { securityOf } from '../../../main/contract/client-security.ts';
+  import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { snippet, snippetLanguages } from './client-snippets.ts';
@@ -29,7 +29,7 @@
           bootstrap: secured?.bootstrap ?? facts.bootstrap,
           topic,
           preset,
-          security: secured === null ? null : securityOf(secured),
+          security: secured === null ? null : defaultClientSecurity(secured),
           registry: registryOf(facts, secured),
         })
       : '',

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ClientLogin } from '../../../main/contract/client-logins.ts';
 import type { PresetView } from '../../../main/contract/producer-views.ts';
-import { securityOf } from '../../../main/contract/client-security.ts';
+import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
 import { snippet, snippetLanguages } from './client-snippets.ts';
 import { registryOf } from './registry-snippets.ts';
 
@@ -72,7 +72,7 @@ it('the Go snippet for an unsafe preset disables idempotence, which franz-go ena
 });
 
 it('configures TLS and SASL for every library', () => {
-  const security = securityOf({
+  const security = defaultClientSecurity({
     bootstrap: '127.0.0.1:19142',
     protocol: 'SASL_SSL',
     isBetweenNodes: false,
@@ -99,7 +99,13 @@ it('configures TLS and SASL for every library', () => {
 it('includes a client certificate only if the listener requests one', () => {
   const files = { authority: '/tls/ca.pem', client: '/tls/client-client.pem' };
   const tls = { clientAuth: 'none', files, certificateEndsMs: null } as const;
-  const security = securityOf({ bootstrap: '127.0.0.1:19142', protocol: 'SSL', isBetweenNodes: false, users: [], tls });
+  const security = defaultClientSecurity({
+    bootstrap: '127.0.0.1:19142',
+    protocol: 'SSL',
+    isBetweenNodes: false,
+    users: [],
+    tls,
+  });
   for (const { id } of snippetLanguages) {
     const code = snippet(id, { ...subject, security });
     expect(code, id).toContain('/tls/ca.pem');
@@ -162,7 +168,7 @@ it('uses the local registry URL and credentials that match the selected listener
     expect(code, id).not.toContain('PASSWORD');
   }
   const code = (id: 'java' | 'node' | 'python' | 'go' | 'properties') =>
-    snippet(id, { ...subject, security: securityOf(tlsListener), registry: registryOf(local, tlsListener) });
+    snippet(id, { ...subject, security: defaultClientSecurity(tlsListener), registry: registryOf(local, tlsListener) });
   expect(code('properties')).toContain('basic.auth.user.info=alice:PASSWORD');
   expect(code('properties')).toContain('schema.registry.ssl.truststore.location=/tls/ca.pem');
   expect(code('java')).toContain('settings.put("schema.registry.url", "https://127.0.0.1:19201");');

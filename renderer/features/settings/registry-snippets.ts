@@ -1,8 +1,8 @@
 // Generates the code that each client library needs to connect and authenticate to the schema registry.
 
-import { securityOf } from '../../../main/contract/client-security.ts';
+import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
 import type { RegistrySettings } from '../../../main/contract/registry-settings.ts';
-import type { ClusterView, SecuredView } from '../../../main/contract/views.ts';
+import type { ClusterView, SecuredListenerView } from '../../../main/contract/views.ts';
 
 export type RegistrySnippetOptions = Pick<RegistrySettings, 'login' | 'user' | 'token' | 'cloud'> & {
   readonly urls: readonly string[];
@@ -20,11 +20,11 @@ type Facts = Pick<ClusterView, 'external' | 'schemaRegistryUrl' | 'securedSchema
  * Returns the registry's URLs and credentials for a client of the given listener, or null if there is no registry. A
  * local registry uses the listener's credentials.
  */
-export function registryOf(facts: Facts, secured: SecuredView | null): RegistrySnippetOptions | null {
+export function registryOf(facts: Facts, secured: SecuredListenerView | null): RegistrySnippetOptions | null {
   const isLocal = facts.external === null;
   const url = (isLocal && secured !== null ? facts.securedSchemaRegistryUrl : null) ?? facts.schemaRegistryUrl ?? '';
   if (url === '') return null;
-  const security = secured === null ? null : securityOf(secured);
+  const security = secured === null ? null : defaultClientSecurity(secured);
   const isTls = url.startsWith('https:');
   const user = isLocal ? security?.login?.user : undefined;
   return {

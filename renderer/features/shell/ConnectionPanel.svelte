@@ -2,12 +2,12 @@
   Shows an external cluster's polling interval and the data that it does not report. It replaces the workload panel.
 -->
 <script lang="ts">
-  import type { ExternalFacts } from '../../../main/contract/views.ts';
+  import type { ExternalClusterStatus } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatAge, formatClock, formatDuration, plural } from '../../text/format.ts';
   import Panel from '../../ui/Panel.svelte';
 
-  const { external }: { external: ExternalFacts } = $props();
+  const { external }: { external: ExternalClusterStatus } = $props();
   const { cluster } = getPage();
   const ageMs = $derived(Math.max(0, cluster.engineNowMs - external.lookedWallMs));
 </script>

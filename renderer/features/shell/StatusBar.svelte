@@ -3,7 +3,7 @@
   import Crown from '@lucide/svelte/icons/crown';
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
-  import { isUp } from '../../../main/contract/broker-status.ts';
+  import { isBrokerUp } from '../../../main/contract/broker-status.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { brokerStatus, summarizePartitions } from '../../state/matrix-rows.ts';
   import { addRates, rateSum, rateText } from '../../state/rate-sum.ts';
@@ -16,7 +16,7 @@
   const { cluster, preferences } = getPage();
   const model = getModel();
   const brokers = $derived(model.current.brokers);
-  const up = $derived(brokers.filter(isUp).length);
+  const up = $derived(brokers.filter(isBrokerUp).length);
   const quorum = $derived(model.current.facts.quorum);
   const allMessages = $derived(rateSum(brokers.map(({ messagesInPerSecond }) => messagesInPerSecond)));
   /** Excludes internal topics, to match the Topics screen. */

@@ -6,7 +6,7 @@
   import { onDestroy, untrack } from 'svelte';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
-  import { topicTexts } from '../../../main/core/setting-texts/topics-and-groups.ts';
+  import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { readableValue, topicConfigNotes } from './topic-configs.ts';
@@ -110,7 +110,7 @@
     <h2 class="mono" id="config-name">{config.name}</h2>
     <CloseButton label="Close" onclick={onclose} />
   </header>
-  <p>{topicTexts[config.name] ?? config.documentation ?? 'Kafka has no description of it.'}</p>
+  <p>{topicSettingDescriptions[config.name] ?? config.documentation ?? 'Kafka has no description of it.'}</p>
   <form onsubmit={save} novalidate>
     <Field
       label="Value"

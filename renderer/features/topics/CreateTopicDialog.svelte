@@ -1,7 +1,7 @@
 <!-- Creates a topic. The broker validates the input, and each error is shown beside the field that caused it. -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
-  import { topicTexts } from '../../../main/core/setting-texts/topics-and-groups.ts';
+  import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -158,7 +158,7 @@
         {#each defaultRows as config (config.name)}
           <button
             type="button"
-            data-tip="{topicTexts[config.name] ?? ''}&#10;Press to override it"
+            data-tip="{topicSettingDescriptions[config.name] ?? ''}&#10;Press to override it"
             onclick={() => override(config.name, config.value ?? '')}
             ><span class="mono">{config.name}</span>
             <b>{readableValue(config.name, config.value) ?? config.value}</b></button

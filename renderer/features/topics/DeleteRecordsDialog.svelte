@@ -10,7 +10,7 @@
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatDateTimeInput } from '../../text/date-time.ts';
   import { parseDateTimeInput, zoneText } from '../../text/time-zone.ts';
-  import { listed, plural, pluralEstimate } from '../../text/format.ts';
+  import { formatList, plural, pluralEstimate } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
@@ -65,7 +65,7 @@
     const refusals = results.filter((result) => result.code !== 'NONE');
     const [refused] = refusals;
     if (refused) {
-      const names = listed(refusals.map(({ partition }) => partition));
+      const names = formatList(refusals.map(({ partition }) => partition));
       const which = refusals.length === 1 ? `partition ${names}` : `partitions ${names}`;
       const isOpen = refusals.some(({ code }) => code === 'NO_ANSWER');
       const outcome = isOpen

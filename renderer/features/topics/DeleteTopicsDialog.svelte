@@ -2,7 +2,7 @@
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { totalBytesText, totalRecordsText } from './deletion-sums.ts';
-  import { listed, plural } from '../../text/format.ts';
+  import { formatList, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
 
@@ -20,7 +20,7 @@
   });
   const few = (names: readonly string[]): string =>
     names.length <= namesMax
-      ? listed(names)
+      ? formatList(names)
       : `${names.slice(0, namesMax).join(', ')} and ${names.length - namesMax} more`;
   const close = (): void => void (screen.topicsToDelete = []);
 </script>

@@ -9,7 +9,7 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { moveProgress, moveText } from './partition-moves.ts';
-  import { formatByteRate, formatBytes, formatPercent, listed, plural } from '../../text/format.ts';
+  import { formatByteRate, formatBytes, formatPercent, formatList, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -96,7 +96,7 @@
         refusal = { code: first.code, message, advice: null };
       }
       const limits = limitedBefore.map((each) => `broker ${each.brokerId} ${formatByteRate(each.bytesPerSecond)}`);
-      note = limits.length === 0 ? '' : `Limits that were set elsewhere stay: ${listed(limits)}.`;
+      note = limits.length === 0 ? '' : `Limits that were set elsewhere stay: ${formatList(limits)}.`;
       return first === undefined;
     } catch (error) {
       refusal = toRefusal(error);

@@ -4,7 +4,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { isLeaderless, isOffline, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
   import { moveProgress } from './partition-moves.ts';
-  import { formatBytes, formatCount, formatPercent, formatRate, listed, unknown } from '../../text/format.ts';
+  import { formatBytes, formatCount, formatPercent, formatRate, formatList, unknown } from '../../text/format.ts';
   import { copyingReplicaStyle, deadLeaderStyle, replicaStatusStyles } from '../../state/status-styles.ts';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -32,8 +32,8 @@
   const moveTip = ({ adding, removing }: PartitionMove): string =>
     [
       'Moves',
-      ...(removing.length === 0 ? [] : [`from broker ${listed(removing)}`]),
-      ...(adding.length === 0 ? [] : [`to broker ${listed(adding)}`]),
+      ...(removing.length === 0 ? [] : [`from broker ${formatList(removing)}`]),
+      ...(adding.length === 0 ? [] : [`to broker ${formatList(adding)}`]),
     ].join(' ');
 
   const columns: readonly Column<PartitionView>[] = [

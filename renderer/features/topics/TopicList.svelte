@@ -1,14 +1,14 @@
 <!-- The searchable, sortable table of all topics. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
-  import { topicsDeletedMax } from '../../../main/contract/endpoints/cluster.ts';
+  import { topicsPerDeleteMax } from '../../../main/contract/endpoints/cluster.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { nameSortKey } from '../../state/cluster-model.ts';
   import { type HealthFilter, parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
   import { moveText } from './partition-moves.ts';
   import { rateText } from '../../state/rate-sum.ts';
   import { type TopicRow, TopicRows } from './topic-rows.ts';
-  import { formatCount, formatPercent, formatShort, plural } from '../../text/format.ts';
+  import { formatCount, formatPercent, formatCompactNumber, plural } from '../../text/format.ts';
   import { topicSum } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -182,7 +182,7 @@
 <PageHead title="Topics">
   {#snippet facts()}
     <span
-      >{shown.length < total ? `${formatCount(shown.length)} of ` : ''}{plural(Math.max(total, shown.length), 'topic')}, {formatShort(
+      >{shown.length < total ? `${formatCount(shown.length)} of ` : ''}{plural(Math.max(total, shown.length), 'topic')}, {formatCompactNumber(
         partitionCount,
       )} partitions</span
     >
@@ -201,8 +201,8 @@
     <Button
       size="small"
       look="danger"
-      disabled={deletable.length === 0 || deletable.length > topicsDeletedMax}
-      tip={deletable.length > topicsDeletedMax ? `At most ${formatCount(topicsDeletedMax)} at once` : undefined}
+      disabled={deletable.length === 0 || deletable.length > topicsPerDeleteMax}
+      tip={deletable.length > topicsPerDeleteMax ? `At most ${formatCount(topicsPerDeleteMax)} at once` : undefined}
       onclick={() => (screen.topicsToDelete = deletable)}>Delete…</Button
     >
     <Button size="small" onclick={() => (marked = new Set(shown.map((row) => row.topic)))}>Select all shown</Button>

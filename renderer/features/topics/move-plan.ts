@@ -1,10 +1,10 @@
 // Builds a reassignment plan, by hand or automatically, and computes its cost before it is submitted.
 
 import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
-import { isUp } from '../../../main/contract/broker-status.ts';
+import { isBrokerUp } from '../../../main/contract/broker-status.ts';
 import { partitionName } from '../../../main/core/ids.ts';
-import { planEven, planReplicationFactor } from '../../../main/core/replica-balance.ts';
-import { type PlacedPartition, planLeaving, type SpreadBroker } from '../../../main/core/replica-spread.ts';
+import { planBalancedReplicas, planReplicationFactor } from '../../../main/core/replica-balance.ts';
+import { type PartitionPlacement, planBrokerRemoval, type BrokerWithRack } from '../../../main/core/replica-spread.ts';
 
 /** Target replicas by `topic-partition`, with the preferred leader first. Contains only partitions that change. */
 export type MovePlan = ReadonlyMap<string, readonly number[]>;
@@ -53,22 +53,22 @@ export function planMoves(
   partitions: readonly PartitionView[],
   brokers: readonly BrokerView[],
 ): { readonly plan: MovePlan; readonly stuck: readonly string[] } {
-  const placed = partitions.map((each): PlacedPartition => ({
+  const placed = partitions.map((each): PartitionPlacement => ({
     topic: each.topic,
     partition: each.partition,
     replicas: replicasOf(each),
   }));
-  const up = brokers.filter(isUp).map(({ id, rack }): SpreadBroker => ({ id, rack }));
-  const asPlan = (moves: readonly PlacedPartition[]): MovePlan =>
+  const up = brokers.filter(isBrokerUp).map(({ id, rack }): BrokerWithRack => ({ id, rack }));
+  const asPlan = (moves: readonly PartitionPlacement[]): MovePlan =>
     new Map(moves.map(({ topic, partition, replicas }) => [partitionName(topic, partition), replicas]));
   switch (goal.kind) {
     case 'even':
-      return { plan: asPlan(planEven(placed, up)), stuck: [] };
+      return { plan: asPlan(planBalancedReplicas(placed, up)), stuck: [] };
     case 'factor':
       return { plan: asPlan(planReplicationFactor(placed, goal.factor, up)), stuck: [] };
     case 'empty': {
       const others = up.filter(({ id }) => id !== goal.brokerId);
-      const { moves, stuck } = planLeaving(placed, goal.brokerId, others);
+      const { moves, stuck } = planBrokerRemoval(placed, goal.brokerId, others);
       return { plan: asPlan(moves), stuck: stuck.map(({ topic, partition }) => partitionName(topic, partition)) };
     }
   }

@@ -2,7 +2,10 @@
   Finds and aborts hanging transactions (KIP-664), which are open on a partition but which no coordinator will end.
 -->
 <script lang="ts">
-  import type { HangingSearch, HangingTransaction } from '../../../main/contract/endpoints/transactions.ts';
+  import type {
+    HangingTransactionSearchResult,
+    HangingTransaction,
+  } from '../../../main/contract/endpoints/transactions.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
@@ -22,7 +25,7 @@
    * maximum transaction timeout.
    */
   let minutes = $state(15);
-  const found = new Loaded<HangingSearch>();
+  const found = new Loaded<HangingTransactionSearchResult>();
   const ask = (): Promise<void> =>
     found.load(cluster.bridge.request('transactions.hanging', { openForMs: Math.round(minutes * minuteMs) }));
   $effect(() => {

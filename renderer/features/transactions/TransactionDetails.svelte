@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import {
-    isOpenState,
+    isOpenTransactionState,
     type TransactionPartition,
     type TransactionView,
   } from '../../../main/contract/endpoints/transactions.ts';
@@ -34,7 +34,7 @@
   const partitions = new Loaded<readonly TransactionPartition[]>();
   $effect(() => {
     // `transaction` is replaced on every refresh of the list, so the partitions are reloaded at the same rate.
-    if (isOpenState(transaction.state))
+    if (isOpenTransactionState(transaction.state))
       void partitions.load(cluster.bridge.request('transactions.partitions', { transactionalId }));
     else partitions.value = null;
   });
@@ -89,7 +89,7 @@
       ]}
     />
   </div>
-  {#if isOpenState(transaction.state)}
+  {#if isOpenTransactionState(transaction.state)}
     <PanelHead
       title="Held back"
       meta={partitions.value === null || heldBackSum === null
@@ -164,7 +164,7 @@
   >
     <ul class="consequences">
       <li>
-        {isOpenState(transaction.state)
+        {isOpenTransactionState(transaction.state)
           ? 'Its open transaction is aborted. Its records stay in the log, but read_committed consumers never see them.'
           : 'It has no open transaction.'}
       </li>

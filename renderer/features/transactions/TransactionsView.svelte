@@ -1,12 +1,12 @@
 <!-- Lists all transactional ids that the coordinators know, with their state and how long they have been open. -->
 <script lang="ts">
-  import { isOpenState, type TransactionView } from '../../../main/contract/endpoints/transactions.ts';
+  import { isOpenTransactionState, type TransactionView } from '../../../main/contract/endpoints/transactions.ts';
   import type { Lane } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { partitionsText } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import { transactionLanes, withOpenTransactions } from '../../../main/rehearsal/timeline/transaction-lanes.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { formatCount, formatDuration, formatPeriod, listed, unknown } from '../../text/format.ts';
+  import { formatCount, formatDuration, formatPeriod, formatList, unknown } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -40,10 +40,11 @@
   const shown = $derived(router.query('show') === 'open' ? 'open' : 'all');
   const text = $derived(router.query('q').toLowerCase());
   const all = $derived(list.value?.transactions ?? []);
-  const openCount = $derived(all.filter(({ state }) => isOpenState(state)).length);
+  const openCount = $derived(all.filter(({ state }) => isOpenTransactionState(state)).length);
   const rows = $derived(
     all.filter(
-      (each) => each.transactionalId.toLowerCase().includes(text) && (shown === 'all' || isOpenState(each.state)),
+      (each) =>
+        each.transactionalId.toLowerCase().includes(text) && (shown === 'all' || isOpenTransactionState(each.state)),
     ),
   );
   const selected = $derived(all.find((each) => each.transactionalId === router.query('id')) ?? null);
@@ -57,7 +58,7 @@
     const beginMs = model.current.facts.wallMs - windowMs;
     const events = model.current.events.map((event) => ({ ...event, atMs: event.wallMs - beginMs }));
     const open = all
-      .filter(({ state }) => isOpenState(state))
+      .filter(({ state }) => isOpenTransactionState(state))
       .flatMap(({ transactionalId, startedWallMs }) =>
         startedWallMs === null ? [] : [{ transactionalId, fromMs: startedWallMs - beginMs }],
       );
@@ -107,7 +108,7 @@
   {/if}
   {#if list.value && list.value.silentBrokers.length > 0}
     <span class="silent"
-      ><StateGlyph shape="triangle" tone="degraded" size={10} />without those of broker {listed(
+      ><StateGlyph shape="triangle" tone="degraded" size={10} />without those of broker {formatList(
         list.value.silentBrokers,
       )}</span
     >
@@ -161,8 +162,9 @@
           width: 84,
           align: 'end',
           tip: 'Since its first partition; exact, from the coordinator',
-          text: (row) => (isOpenState(row.state) && ageOf(row) !== null ? formatDuration(ageOf(row) ?? 0) : unknown),
-          sortBy: (row) => (isOpenState(row.state) ? ageOf(row) : null),
+          text: (row) =>
+            isOpenTransactionState(row.state) && ageOf(row) !== null ? formatDuration(ageOf(row) ?? 0) : unknown,
+          sortBy: (row) => (isOpenTransactionState(row.state) ? ageOf(row) : null),
         },
         {
           id: 'timeout',

@@ -3,7 +3,7 @@
 
 import type { Gap, Mark } from './workload-gaps.ts';
 import type { WorkloadHistory } from '../../state/workload-history.ts';
-import { formatShort } from '../../text/format.ts';
+import { formatCompactNumber } from '../../text/format.ts';
 
 /** The chart's colors and font, read from the theme. */
 export type ChartTheme = Readonly<
@@ -75,7 +75,7 @@ function drawAxis(
   context.fillStyle = chart.look.text;
   context.textBaseline = 'top';
   context.textAlign = 'left';
-  context.fillText(formatShort(ceiling), 0, 0);
+  context.fillText(formatCompactNumber(ceiling), 0, 0);
   context.textBaseline = 'bottom';
   context.fillText(`${chart.spanMs / 1000} s ago`, 0, plotHeight + axisHeight);
   context.textAlign = 'right';

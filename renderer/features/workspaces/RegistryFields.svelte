@@ -4,7 +4,7 @@
   import { registryLogins } from '../../../main/contract/registry-settings.ts';
   import { registryLoginLabels } from '../../text/external-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
-  import { listed } from '../../text/format.ts';
+  import { formatList } from '../../text/format.ts';
   import Field from '../../ui/Field.svelte';
   import Switch from '../../ui/Switch.svelte';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
@@ -66,7 +66,7 @@
 {#if shared.length > 0}
   <Field
     label="Shared registry"
-    hint={chosen === null ? 'of another connection' : `used by ${listed(chosen.usedBy)}`}
+    hint={chosen === null ? 'of another connection' : `used by ${formatList(chosen.usedBy)}`}
     wide
   >
     {#snippet control(props)}
@@ -194,6 +194,6 @@
       {/snippet}
     </Field>
   {:else}
-    <p class="note wide">Changes of this registry apply to {listed(chosen.usedBy)}, too.</p>
+    <p class="note wide">Changes of this registry apply to {formatList(chosen.usedBy)}, too.</p>
   {/if}
 {/if}

@@ -4,7 +4,7 @@
 import {
   usesTls,
   disablesTls,
-  leadsToSameAddresses,
+  canReuseSavedSecrets,
   usesSasl,
   type Environment,
   type ExternalSettings,
@@ -17,7 +17,7 @@ import type { StoreFile } from '../../../main/serde/client-config/read-certifica
 import { textOfFile } from '../../../main/serde/file-text.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
-import { listed } from '../../text/format.ts';
+import { formatList } from '../../text/format.ts';
 import { parseExtensions, formatExtensions } from './extension-text.ts';
 import { RegistryDraft } from './registry-draft.svelte.ts';
 
@@ -79,7 +79,7 @@ export class ConnectionDraft {
   });
   /** The saved secrets that still apply. A secret is valid only for the addresses that it was saved for. */
   readonly kept = $derived.by(() =>
-    this.before !== null && leadsToSameAddresses(this.before, this.settings) ? this.saved : [],
+    this.before !== null && canReuseSavedSecrets(this.before, this.settings) ? this.saved : [],
   );
   readonly asksForPlainText = $derived.by(() => this.before !== null && disablesTls(this.before, this.settings));
   /** The secrets to update. An empty field keeps its saved value, and removing the certificate also removes its key. */
@@ -170,7 +170,7 @@ export class ConnectionDraft {
       read.delete(name);
       return this.#take(config, read);
     }
-    this.taken = { filled: '', left: [`${listed([...read.keys()])}: not the configuration of a Kafka client.`] };
+    this.taken = { filled: '', left: [`${formatList([...read.keys()])}: not the configuration of a Kafka client.`] };
   }
 
   async #take(config: ClientConfig, files: ReadonlyMap<string, Uint8Array>): Promise<void> {
@@ -190,9 +190,9 @@ export class ConnectionDraft {
       });
     }
     if (config.placeholders.length > 0)
-      left.push(`Fill in what the configuration leaves open: ${listed(config.placeholders)}.`);
+      left.push(`Fill in what the configuration leaves open: ${formatList(config.placeholders)}.`);
     left.push(...config.unsupported.map((each) => `Not supported: ${each}.`));
-    this.taken = { filled: `Filled in from the configuration: ${listed(what)}.`, left };
+    this.taken = { filled: `Filled in from the configuration: ${formatList(what)}.`, left };
   }
 
   async #takeCluster(config: ClientConfig, files: ReadonlyMap<string, Uint8Array>, left: string[]): Promise<void> {

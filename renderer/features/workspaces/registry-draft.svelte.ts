@@ -1,6 +1,6 @@
 // The state of the schema registry fields in the connection form.
 
-import { leadsToSameRegistry, type RegistrySettings } from '../../../main/contract/registry-settings.ts';
+import { canReuseRegistrySecrets, type RegistrySettings } from '../../../main/contract/registry-settings.ts';
 import type { ConnectionSecrets } from '../../../main/contract/connection-views.ts';
 import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
 import type { RegistryConfig } from '../../../main/serde/client-config/read-registry.ts';
@@ -68,7 +68,7 @@ export class RegistryDraft {
   });
   /** The saved secrets that still apply. A secret is valid only for the addresses that it was saved for. */
   readonly kept = $derived.by(() =>
-    this.#before && this.settings && leadsToSameRegistry(this.#before, this.settings) ? this.#saved : [],
+    this.#before && this.settings && canReuseRegistrySecrets(this.#before, this.settings) ? this.#saved : [],
   );
   readonly isWhole = $derived.by(() => {
     if (this.settings === undefined || this.joined !== null) return true;

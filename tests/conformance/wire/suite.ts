@@ -3,7 +3,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { apis, apiOf } from '../../../main/wire/protocol/api-keys.ts';
+import { apis, requireApiByKey } from '../../../main/wire/protocol/api-keys.ts';
 import {
   encodeRequest,
   encodeResponse,
@@ -125,7 +125,7 @@ function differs(actual: Buffer, expectedHex: string): string | null {
 }
 
 function checkWholeFrame(line: JsonObject): string | null {
-  const api = apiOf(line['key'] as number);
+  const api = requireApiByKey(line['key'] as number);
   const version = line['version'] as number;
   const correlationId = line['correlationId'] as number;
   const frame = Buffer.from(line['frame'] as string, 'hex');

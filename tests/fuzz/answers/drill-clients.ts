@@ -9,7 +9,7 @@ import { PacedProducer } from '../../../main/rehearsal/clients/paced-producer.ts
 import { readFinalLogs } from '../../../main/rehearsal/clients/read-back.ts';
 import { readTopic } from '../../../main/rehearsal/clients/read-topic.ts';
 import type { CopierPlan, GroupPlan, ProducerPlan } from '../../../main/rehearsal/clients/client-plans.ts';
-import { type PresetName, presetNamed } from '../../../main/rehearsal/clients/producer-presets.ts';
+import { type PresetName, findProducerPreset } from '../../../main/rehearsal/clients/producer-presets.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
@@ -41,7 +41,7 @@ async function run(random: Random): Promise<number> {
   const runtime = { clock: own.clock, random: own.random, network: corruptingNetwork(own.network, corrupter) };
   const bootstrap = [{ host: 'node-1', port: clientPortOf(1) }];
   const common = { runtime, random: own.random, bootstrap, addMark: () => undefined };
-  const { settings } = presetNamed(oneOf(random, presets)) ?? {};
+  const { settings } = findProducerPreset(oneOf(random, presets)) ?? {};
   if (settings === undefined) throw new Error('there is no such preset');
   const producerPlan: ProducerPlan = {
     name: 'orders',

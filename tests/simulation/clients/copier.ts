@@ -3,7 +3,7 @@
 // the same transactional id may start at any time. This one is then a zombie and must not be able to commit.
 
 import {
-  produceErrorOf,
+  produceErrorCode,
   TransactionalProducer,
   type CoordinatorKey,
 } from '../../../main/wire/net/transactional-producer.ts';
@@ -14,7 +14,7 @@ import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetc
 import { produceApi, type ProduceRequest } from '../../../main/wire/protocol/messages/produce.ts';
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import {
-  nameToText,
+  formatRecordName,
   type StoredRecord,
   type TransactionRecord,
 } from '../../../main/rehearsal/delivery-checks/history.ts';
@@ -224,7 +224,7 @@ export class Copier {
     for (const [partition, copies] of byPartition) {
       for (const { number } of copies) this.#history.sent(this.#client.name, number, output, partition);
       open.records.push(...copies);
-      const values = copies.map((copy) => Buffer.from(nameToText(copy)));
+      const values = copies.map((copy) => Buffer.from(formatRecordName(copy)));
       await this.#producer.produce(output, partition, values, this.#client.clock.wallMs());
       await this.#maybePauseWithin();
     }
@@ -245,7 +245,7 @@ export class Copier {
   async #toLeader(topic: string, partition: number, request: Writable<ProduceRequest>, version: number) {
     const leader = this.#client.leaderOf(topic, partition);
     const response = leader === null ? null : await this.#client.request(leader.id, produceApi, request, version);
-    if (produceErrorOf(response) !== ErrorCode.NONE) await this.#client.refresh(topic);
+    if (produceErrorCode(response) !== ErrorCode.NONE) await this.#client.refresh(topic);
     return response;
   }
 

@@ -8,8 +8,8 @@ import { textOfFile } from '../../../serde/file-text.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import type { SaslCredentials } from '../../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster-error.ts';
-import { readProfile } from './aws-profile.ts';
-import { mskToken, regionOf } from './msk-token.ts';
+import { readAwsProfile } from './aws-profile.ts';
+import { mskToken, awsRegionOfHost } from './msk-token.ts';
 import type { AwsCredentials } from './sigv4.ts';
 import { tokenSource } from './token-endpoint.ts';
 
@@ -24,7 +24,7 @@ export type CredentialSources = {
 type Login = { readonly user: string; readonly password: string };
 
 /** Returns null if the protocol does not use SASL. Throws ClusterError if credentials are missing. */
-export function credentialsOf(
+export function resolveSaslCredentials(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
   /** The first bootstrap host, and the connection's CA certificates in addition to the platform's. */
@@ -77,7 +77,7 @@ function awsLogin(
   host: string,
   places: CredentialSources,
 ): SaslCredentials {
-  const region = settings.awsRegion?.trim() || regionOf(host);
+  const region = settings.awsRegion?.trim() || awsRegionOfHost(host);
   if (region === null) {
     throw new ClusterError('NO_LOGIN', `${host} does not say in which region it is`, 'fill in the region');
   }
@@ -104,7 +104,7 @@ function awsCredentials(
           sessionToken: places.variable('AWS_SESSION_TOKEN') ?? null,
         }
       : loginFrom?.from === 'file'
-        ? readProfile(textFrom(loginFrom.path, places), loginFrom.profile || 'default', loginFrom.path)
+        ? readAwsProfile(textFrom(loginFrom.path, places), loginFrom.profile || 'default', loginFrom.path)
         : { accessKeyId: user, secretAccessKey: password ?? '', sessionToken: sessionToken || null };
   if (found.accessKeyId !== '' && found.secretAccessKey !== '') return found;
   const where = loginFrom?.from === 'environment' ? 'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY' : 'both';

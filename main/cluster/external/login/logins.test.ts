@@ -20,7 +20,7 @@ import { metadataApi } from '../../../wire/protocol/messages/metadata.ts';
 import { saslAuthenticateApi } from '../../../wire/protocol/messages/sasl-authenticate.ts';
 import { saslHandshakeApi } from '../../../wire/protocol/messages/sasl-handshake.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
-import { connectionOf } from '../connection-settings.ts';
+import { resolveConnectionSettings } from '../connection-settings.ts';
 import { testConnection } from '../connection-test.ts';
 
 const closing: (() => Promise<unknown>)[] = [];
@@ -105,7 +105,7 @@ type Place = { readonly variables?: Record<string, string>; readonly files?: Rec
 
 function connection(settings: ExternalSettings, secrets: Partial<ConnectionSecrets>, place: Place = {}) {
   const { variables = {}, files = {} } = place;
-  return connectionOf(
+  return resolveConnectionSettings(
     settings,
     { password: null, privateKey: null, ...secrets },
     {

@@ -18,6 +18,6 @@ export function mskToken(region: string, credentials: AwsCredentials, atMs: numb
  * Extracts the region from a host such as `b-1.shop.abc.c2.kafka.eu-west-1.amazonaws.com`, or returns null if it has
  * none.
  */
-export function regionOf(host: string): string | null {
+export function awsRegionOfHost(host: string): string | null {
   return /\.([a-z]{2}(?:-[a-z]+)+-\d+)\.amazonaws\.com(?:\.cn)?$/.exec(host.toLowerCase())?.[1] ?? null;
 }

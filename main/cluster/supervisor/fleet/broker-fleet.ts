@@ -4,8 +4,8 @@
 import { errorMessage } from '../../../core/error-message.ts';
 import type { ClusterOutputs } from '../../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../../contract/host.ts';
-import type { FleetChange } from '../../../contract/views.ts';
-import type { SpreadBroker } from '../../../core/replica-spread.ts';
+import type { BrokerChangeProgress } from '../../../contract/views.ts';
+import type { BrokerWithRack } from '../../../core/replica-spread.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../../wire/protocol/messages/describe-cluster.ts';
 import { unregisterBrokerApi } from '../../../wire/protocol/messages/unregister-broker.ts';
@@ -15,8 +15,8 @@ import { pollUntil } from '../../client/poll-until.ts';
 import { ClusterError, requireOk } from '../../cluster-error.ts';
 import { describeQuorum } from '../../quorum/quorum-admin.ts';
 import type { Supervisor } from '../supervisor.ts';
-import { LeavingCordon, type CordonStore } from './leaving-cordon.ts';
-import { brokerNotEmptyError, ReplicaHandover, roundsMax, type HandoverWatch } from './replica-handover.ts';
+import { LeavingBrokerCordon, type CordonStore } from './leaving-cordon.ts';
+import { brokerNotEmptyError, ReplicaHandover, handoverRoundsMax, type HandoverCallbacks } from './replica-handover.ts';
 
 export type FleetEndpoint = Extract<keyof ClusterOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
 
@@ -33,14 +33,14 @@ export type BrokerFleetOptions = {
   readonly cordons: CordonStore;
   /** Called when a broker process was started or removed. */
   readonly onProcess: () => void;
-  readonly onChange: (change: FleetChange | null) => void;
+  readonly onChange: (change: BrokerChangeProgress | null) => void;
 };
 
 export class BrokerFleet {
   readonly #options: BrokerFleetOptions;
   readonly #supervisor: Supervisor;
   readonly #client: ClusterClient;
-  readonly #cordon: LeavingCordon;
+  readonly #cordon: LeavingBrokerCordon;
   readonly #handover: ReplicaHandover;
   #move: Move | null = null;
   /** Resolves when the latest move has finished, successfully or not. */
@@ -57,7 +57,7 @@ export class BrokerFleet {
       bootstrap: brokers.map(({ port }) => ({ host, port })),
       clientId: 'highwater-ui-fleet',
     });
-    this.#cordon = new LeavingCordon(this.#client, runtime.clock, options.cordons);
+    this.#cordon = new LeavingBrokerCordon(this.#client, runtime.clock, options.cordons);
     this.#handover = new ReplicaHandover(this.#client, runtime.clock);
   }
 
@@ -156,7 +156,7 @@ export class BrokerFleet {
   }
 
   async #leave(brokerId: number, move: Move): Promise<void> {
-    for (let round = 0; round < roundsMax; round++) {
+    for (let round = 0; round < handoverRoundsMax; round++) {
       await this.#empty(brokerId, move);
       if (await this.#retire(brokerId)) return;
     }
@@ -240,11 +240,11 @@ export class BrokerFleet {
     return this.#handover.empty(brokerId, others, this.#followed(move));
   }
 
-  #followed(move: Move): HandoverWatch {
+  #followed(move: Move): HandoverCallbacks {
     return { isCancelled: () => move.isCancelled, onProgress: (progress) => this.#tell(move, progress) };
   }
 
-  #apart(brokerId: number): readonly [SpreadBroker, readonly SpreadBroker[]] {
+  #apart(brokerId: number): readonly [BrokerWithRack, readonly BrokerWithRack[]] {
     const brokers = this.#supervisor.topology.brokers.map(({ id, rack }) => ({ id, rack }));
     const one = brokers.find(({ id }) => id === brokerId) ?? { id: brokerId, rack: null };
     return [one, brokers.filter((each) => each !== one)];
@@ -282,7 +282,7 @@ export class BrokerFleet {
     }
   }
 
-  #tell({ brokerId, isLeaving }: Move, progress: Pick<FleetChange, 'done' | 'of'>, error?: unknown): void {
+  #tell({ brokerId, isLeaving }: Move, progress: Pick<BrokerChangeProgress, 'done' | 'of'>, error?: unknown): void {
     const problem = error === undefined ? null : errorMessage(error);
     this.#options.onChange({ brokerId, isLeaving, ...progress, problem });
   }

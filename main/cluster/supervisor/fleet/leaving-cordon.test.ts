@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../../broker/simulated/simulated-cluster.test-kit.ts';
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { alterBrokerConfig } from '../../admin/alter-broker-config.ts';
-import { resourceType } from '../../admin/config-views.ts';
+import { configResourceType } from '../../admin/config-views.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
-import { LeavingCordon, type CordonRecord } from './leaving-cordon.ts';
+import { LeavingBrokerCordon, type CordonRecord } from './leaving-cordon.ts';
 
 const name = 'cordoned.log.dirs';
 const id = 2;
@@ -20,7 +20,7 @@ async function started() {
   const memory = { read: () => noted, write: (record: CordonRecord) => void (noted = record) };
   const settle = <Found>(work: Promise<Found>): Promise<Found> => cluster.world.settle(work);
   return {
-    begin: () => new LeavingCordon(client, runtime.clock, memory),
+    begin: () => new LeavingBrokerCordon(client, runtime.clock, memory),
     settle,
     give: async (value: string | null) => {
       await settle(alterBrokerConfig(client, id, { name, value }));
@@ -28,7 +28,9 @@ async function started() {
     },
     given: async (): Promise<string | null | undefined> => {
       await cluster.world.runFor(1000);
-      const resources = [{ resourceType: resourceType.broker, resourceName: String(id), configurationKeys: [name] }];
+      const resources = [
+        { resourceType: configResourceType.broker, resourceName: String(id), configurationKeys: [name] },
+      ];
       const { results } = await settle(client.send(id, describeConfigsApi, { resources }));
       return results[0]?.configs[0]?.value;
     },

@@ -3,8 +3,8 @@
 
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
-import { alterBrokerConfig, findBroker } from '../../admin/alter-broker-config.ts';
-import { configView, resourceType } from '../../admin/config-views.ts';
+import { alterBrokerConfig, requireKnownBroker } from '../../admin/alter-broker-config.ts';
+import { configView, configResourceType } from '../../admin/config-views.ts';
 import type { ClusterClient } from '../../client/cluster-client.ts';
 import { pollUntil } from '../../client/poll-until.ts';
 import { requireOk } from '../../cluster-error.ts';
@@ -22,7 +22,7 @@ const setting = 'cordoned.log.dirs';
 const all = '*';
 const deleteOperation = 1;
 
-export class LeavingCordon {
+export class LeavingBrokerCordon {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #memory: CordonStore;
@@ -71,15 +71,17 @@ export class LeavingCordon {
     const names = [...(await this.#ownSettings(brokerId)).keys()];
     if (names.length === 0) return;
     const configs = names.map((name) => ({ name, value: null, configOperation: deleteOperation }));
-    const resources = [{ resourceType: resourceType.broker, resourceName: String(brokerId), configs }];
+    const resources = [{ resourceType: configResourceType.broker, resourceName: String(brokerId), configs }];
     const answer = await this.#client.send(brokerId, incrementalAlterConfigsApi, { resources, validateOnly: false });
     for (const { errorCode, errorMessage } of answer.responses) requireOk(errorCode, errorMessage);
   }
 
   /** Returns the dynamic configs set specifically for this broker. */
   async #ownSettings(brokerId: number): Promise<ReadonlyMap<string, string | null>> {
-    await findBroker(this.#client, brokerId);
-    const resources = [{ resourceType: resourceType.broker, resourceName: String(brokerId), configurationKeys: null }];
+    await requireKnownBroker(this.#client, brokerId);
+    const resources = [
+      { resourceType: configResourceType.broker, resourceName: String(brokerId), configurationKeys: null },
+    ];
     const answer = await this.#client.send(brokerId, describeConfigsApi, { resources, includeSynonyms: true });
     const result = answer.results[0];
     requireOk(result?.errorCode, result?.errorMessage ?? null);

@@ -1,9 +1,14 @@
 // Moves replicas onto a joining broker and off a leaving one. Every partition keeps its replication factor, even if
 // another client reassigns it concurrently.
 
-import type { FleetChange } from '../../../contract/views.ts';
+import type { BrokerChangeProgress } from '../../../contract/views.ts';
 import { partitionName } from '../../../core/ids.ts';
-import { planJoining, planLeaving, type PlacedPartition, type SpreadBroker } from '../../../core/replica-spread.ts';
+import {
+  planBrokerAddition,
+  planBrokerRemoval,
+  type PartitionPlacement,
+  type BrokerWithRack,
+} from '../../../core/replica-spread.ts';
 import { pause } from '../../../runtime/pause.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -17,7 +22,7 @@ const pollIntervalMs = 200;
 /** Limit on concurrent reassignments. More would only compete for bandwidth. */
 const movesAtOnceMax = 200;
 /** Emptying a broker is repeated because new topics may be placed on it meanwhile. It fails after this many rounds. */
-export const roundsMax = 10;
+export const handoverRoundsMax = 10;
 
 /** Errors that indicate a stale plan: the partition was deleted, has already moved, or has different replicas now. */
 const outdated: readonly number[] = [
@@ -26,13 +31,13 @@ const outdated: readonly number[] = [
   ErrorCode.INVALID_REPLICATION_FACTOR,
 ];
 
-export type HandoverWatch = {
+export type HandoverCallbacks = {
   isCancelled(): boolean;
-  onProgress(progress: Pick<FleetChange, 'done' | 'of'>): void;
+  onProgress(progress: Pick<BrokerChangeProgress, 'done' | 'of'>): void;
 };
 
 /** `replicas` is the target assignment, without the replicas being removed. */
-type MovingPartition = PlacedPartition & { readonly removing: readonly number[] };
+type MovingPartition = PartitionPlacement & { readonly removing: readonly number[] };
 
 export class ReplicaHandover {
   readonly #client: ClusterClient;
@@ -46,9 +51,9 @@ export class ReplicaHandover {
   /**
    * Moves a share of the replicas to a new broker, skipping partitions that are being reassigned. Throws ClusterError.
    */
-  async fill(joining: SpreadBroker, others: readonly SpreadBroker[], watch: HandoverWatch): Promise<void> {
+  async fill(joining: BrokerWithRack, others: readonly BrokerWithRack[], watch: HandoverCallbacks): Promise<void> {
     const moving = await this.#moving();
-    const plan = planJoining(await this.#targets(moving), joining, others);
+    const plan = planBrokerAddition(await this.#targets(moving), joining, others);
     await this.#carryOut(
       plan.filter((each) => !moving.has(nameOf(each))),
       watch,
@@ -59,10 +64,10 @@ export class ReplicaHandover {
    * Moves every replica off a broker. Existing reassignments off it are awaited, and those to it are redirected. Throws
    * ClusterError.
    */
-  async empty(brokerId: number, others: readonly SpreadBroker[], watch: HandoverWatch): Promise<void> {
-    for (let round = 0; round < roundsMax; round++) {
+  async empty(brokerId: number, others: readonly BrokerWithRack[], watch: HandoverCallbacks): Promise<void> {
+    for (let round = 0; round < handoverRoundsMax; round++) {
       const moving = await this.#moving();
-      const { moves, stuck } = planLeaving(await this.#targets(moving), brokerId, others);
+      const { moves, stuck } = planBrokerRemoval(await this.#targets(moving), brokerId, others);
       const [first] = stuck;
       if (first !== undefined) {
         throw new ClusterError(
@@ -89,7 +94,7 @@ export class ReplicaHandover {
     return (await this.#partitions()).some(({ replicas }) => replicas.includes(brokerId));
   }
 
-  async #carryOut(moves: readonly PlacedPartition[], watch: HandoverWatch): Promise<void> {
+  async #carryOut(moves: readonly PartitionPlacement[], watch: HandoverCallbacks): Promise<void> {
     for (let start = 0; start < moves.length; start += movesAtOnceMax) {
       const some = moves.slice(start, start + movesAtOnceMax);
       const begun = await this.#reassign(some);
@@ -106,7 +111,7 @@ export class ReplicaHandover {
    * for the replica on the leaving broker. The replication factor may change here, because the user's reassignment may
    * have changed it.
    */
-  async #redirect(moves: readonly PlacedPartition[]): Promise<readonly PlacedPartition[]> {
+  async #redirect(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
     await this.#reassign(moves.map(cancelling));
     return this.#reassign(moves, { allowReplicationFactorChange: true });
   }
@@ -127,9 +132,9 @@ export class ReplicaHandover {
   }
 
   async #untilArrived(
-    moves: readonly PlacedPartition[],
-    watch: HandoverWatch,
-    progressOf: (done: number) => Pick<FleetChange, 'done' | 'of'>,
+    moves: readonly PartitionPlacement[],
+    watch: HandoverCallbacks,
+    progressOf: (done: number) => Pick<BrokerChangeProgress, 'done' | 'of'>,
   ): Promise<void> {
     for (;;) {
       const moving = await this.#moving();
@@ -141,7 +146,7 @@ export class ReplicaHandover {
     }
     // Brokers learn of the completion after the controller does, and until then list both the old and the new replicas.
     const wanted = new Map(moves.map((each) => [nameOf(each), each.replicas.join()]));
-    const isAsWanted = (each: PlacedPartition): boolean =>
+    const isAsWanted = (each: PartitionPlacement): boolean =>
       !wanted.has(nameOf(each)) || wanted.get(nameOf(each)) === each.replicas.join();
     await pollUntil(this.#clock, async () => (await this.#partitions()).every(isAsWanted));
   }
@@ -157,11 +162,11 @@ export class ReplicaHandover {
   }
 
   /** Returns every partition with the replicas that it will have after its reassignment. */
-  async #targets(moving: ReadonlyMap<string, MovingPartition>): Promise<PlacedPartition[]> {
+  async #targets(moving: ReadonlyMap<string, MovingPartition>): Promise<PartitionPlacement[]> {
     return (await this.#partitions()).map((each) => moving.get(nameOf(each)) ?? each);
   }
 
-  async #partitions(): Promise<PlacedPartition[]> {
+  async #partitions(): Promise<PartitionPlacement[]> {
     const { topics } = await this.#client.metadata(timeoutMs);
     return topics.flatMap(({ name, partitions }) =>
       name === null
@@ -171,10 +176,10 @@ export class ReplicaHandover {
   }
 }
 
-const nameOf = ({ topic, partition }: Pick<PlacedPartition, 'topic' | 'partition'>): string =>
+const nameOf = ({ topic, partition }: Pick<PartitionPlacement, 'topic' | 'partition'>): string =>
   partitionName(topic, partition);
 
-const cancelling = (move: PlacedPartition): ReassignmentTarget => ({ ...move, replicas: null });
+const cancelling = (move: PartitionPlacement): ReassignmentTarget => ({ ...move, replicas: null });
 
 export function brokerNotEmptyError(brokerId: number): ClusterError {
   return new ClusterError('BROKER_NOT_EMPTY', `broker ${brokerId} keeps receiving new replicas`, 'try again');

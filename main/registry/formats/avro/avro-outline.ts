@@ -1,7 +1,7 @@
 // Flattens an Avro schema into a list of fields, for describing changes. Pure.
 
 import { JsonNumber, printJson } from '../../../serde/json/json-tree.ts';
-import { distinctParts, OutlineWalk, type OutlinePart } from '../outline.ts';
+import { mergeOutlineEntries, OutlineExpansionLimiter, type OutlineEntry } from '../outline.ts';
 import {
   fullName,
   typeOf,
@@ -11,13 +11,13 @@ import {
   type Properties,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
-export function avroOutline(root: AvroType): readonly OutlinePart[] {
+export function avroOutline(root: AvroType): readonly OutlineEntry[] {
   const own = typeOf(root);
-  const parts = distinctParts(fieldsOf(own, '', new OutlineWalk()));
+  const parts = mergeOutlineEntries(fieldsOf(own, '', new OutlineExpansionLimiter()));
   return own.kind === 'record' ? parts : [part('the schema', own, null), ...parts];
 }
 
-function fieldsOf(type: AvroType, path: string, walk: OutlineWalk<Named>): readonly OutlinePart[] {
+function fieldsOf(type: AvroType, path: string, walk: OutlineExpansionLimiter<Named>): readonly OutlineEntry[] {
   const own = typeOf(type);
   const below = (name: string): string => (path === '' ? name : `${path}.${name}`);
   switch (own.kind) {
@@ -38,7 +38,7 @@ function fieldsOf(type: AvroType, path: string, walk: OutlineWalk<Named>): reado
   }
 }
 
-function part(name: string, type: AvroType, field: Field | null): OutlinePart {
+function part(name: string, type: AvroType, field: Field | null): OutlineEntry {
   const fallback = field?.default === undefined ? '' : `, default ${printJson(field.default)}`;
   return { key: name, name, text: `${typeText(type)}${fallback}`, unit: unitOf(type) };
 }

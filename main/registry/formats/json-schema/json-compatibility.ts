@@ -6,12 +6,12 @@ import {
   changedPattern,
   removedEnumValues,
   numberChanges,
-  problem,
+  createIncompatibility,
   tightenedLimits,
   type Incompatibilities,
-  type Path,
+  type SchemaPath,
 } from './keyword-changes.ts';
-import { matchCount } from './match-count.ts';
+import { maximumMatchingSize } from './match-count.ts';
 import type {
   ArrayNode,
   CombinedNode,
@@ -102,9 +102,9 @@ class Comparison {
   }
 
   /** `was` is the writer's schema and `is` the reader's. */
-  compare(was: Subschema, is: Subschema, path: Path): Incompatibilities {
+  compare(was: Subschema, is: Subschema, path: SchemaPath): Incompatibilities {
     if (this.#task === 'judges' && this.#compared.size > 0) {
-      return this.#fits(was, is) ? [] : [problem('DOES_NOT_FIT', path, 'a part does not fit')];
+      return this.#fits(was, is) ? [] : [createIncompatibility('DOES_NOT_FIT', path, 'a part does not fit')];
     }
     const [old, next] = [was.node(), is.node()];
     if (!note(this.#compared, old, next)) return [];
@@ -115,7 +115,7 @@ class Comparison {
     return this.#verdicts.fits(was, is);
   }
 
-  #nodes(old: SchemaNode, next: SchemaNode, path: Path, areBytes: boolean): Incompatibilities {
+  #nodes(old: SchemaNode, next: SchemaNode, path: SchemaPath, areBytes: boolean): Incompatibilities {
     if (old.kind === 'combined' && next.kind === 'combined') return this.#combined(old, next, path);
     if (next.kind === 'combined' && this.#becameCombined(old, next)) return [];
     if (old.kind === 'combined' && this.#wasCombined(old, next)) return [];
@@ -130,16 +130,16 @@ class Comparison {
     if (old.kind === 'const' && next.kind === 'const') {
       return old.value === next.value
         ? []
-        : [problem('ENUM_ARRAY_CHANGED', [...path, 'const'], 'the constant changed')];
+        : [createIncompatibility('ENUM_ARRAY_CHANGED', [...path, 'const'], 'the constant changed')];
     }
     if (old.kind === 'not' && next.kind === 'not') {
       // Everything that the reader forbids must also have been forbidden by the writer.
       if (this.#fits(next.schema, old.schema)) return [];
-      return [problem('NOT_TYPE_EXTENDED', [...path, 'not'], 'more is forbidden than before')];
+      return [createIncompatibility('NOT_TYPE_EXTENDED', [...path, 'not'], 'more is forbidden than before')];
     }
     return old.kind === next.kind
       ? []
-      : [problem('TYPE_CHANGED', path, `the type was ${old.kind} and is ${next.kind}`)];
+      : [createIncompatibility('TYPE_CHANGED', path, `the type was ${old.kind} and is ${next.kind}`)];
   }
 
   /** A schema that became a choice is compatible if one alternative accepts the old values. */
@@ -154,26 +154,32 @@ class Comparison {
     return wasSum && old.parts.some((part) => this.#fits(part, wrapped(next)));
   }
 
-  #combined(old: CombinedNode, next: CombinedNode, path: Path): Incompatibilities {
+  #combined(old: CombinedNode, next: CombinedNode, path: SchemaPath): Incompatibilities {
     const [was, is] = [distinct(old.parts), distinct(next.parts)];
     if (!isLooserCriterion(old, next)) {
-      return [problem('COMBINED_TYPE_CHANGED', path, `${old.criterion} became ${next.criterion}`)];
+      return [createIncompatibility('COMBINED_TYPE_CHANGED', path, `${old.criterion} became ${next.criterion}`)];
     }
-    const matched = matchCount(was, is, (one, other) => this.#fits(one, other));
+    const matched = maximumMatchingSize(was, is, (one, other) => this.#fits(one, other));
     return [
       ...(was.length < is.length && next.criterion === 'allOf'
-        ? [problem('PRODUCT_TYPE_EXTENDED', path, 'allOf asks for more than before')]
+        ? [createIncompatibility('PRODUCT_TYPE_EXTENDED', path, 'allOf asks for more than before')]
         : []),
       ...(was.length > is.length && old.criterion !== 'allOf'
-        ? [problem('SUM_TYPE_NARROWED', path, `${old.criterion} has fewer choices than before`)]
+        ? [createIncompatibility('SUM_TYPE_NARROWED', path, `${old.criterion} has fewer choices than before`)]
         : []),
       ...(matched < Math.min(was.length, is.length)
-        ? [problem('COMBINED_TYPE_SUBSCHEMAS_CHANGED', path, `a schema of ${old.criterion} fits none of those before`)]
+        ? [
+            createIncompatibility(
+              'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
+              path,
+              `a schema of ${old.criterion} fits none of those before`,
+            ),
+          ]
         : []),
     ];
   }
 
-  #objects(old: ObjectNode, next: ObjectNode, path: Path): Incompatibilities {
+  #objects(old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const names = new Set([...old.properties.keys(), ...next.properties.keys()]);
     return [
       ...[...names].flatMap((name) => newlyRequired(name, old, next, path)),
@@ -184,7 +190,7 @@ class Comparison {
     ];
   }
 
-  #property(name: string, old: ObjectNode, next: ObjectNode, path: Path): Incompatibilities {
+  #property(name: string, old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const [was, is] = [old.properties.get(name), next.properties.get(name)];
     if (was !== undefined && is !== undefined) return this.compare(was, is, path);
     if (was !== undefined) return this.#removed(name, was, next, path);
@@ -192,22 +198,25 @@ class Comparison {
   }
 
   /** A removed property in old data is now validated as an additional property. */
-  #removed(name: string, was: Subschema, next: ObjectNode, path: Path): Incompatibilities {
+  #removed(name: string, was: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const others = othersOf(next, name);
     if (others === 'anything') return [];
     if (others === 'nothing') {
       if (was.node().kind === 'never') return [];
       const message = `property "${name}" was removed, and additional properties are not allowed`;
-      return [problem('PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL', path, message)];
+      return [createIncompatibility('PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL', path, message)];
     }
     const found = this.compare(was, others, path);
     if (found.length === 0) return [];
     const message = `property "${name}" was removed and does not match the schema for additional properties`;
-    return [...found, problem('PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];
+    return [
+      ...found,
+      createIncompatibility('PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message),
+    ];
   }
 
   /** An added property may already appear in old data as an additional property. */
-  #added(name: string, old: ObjectNode, is: Subschema, isRequired: boolean, path: Path): Incompatibilities {
+  #added(name: string, old: ObjectNode, is: Subschema, isRequired: boolean, path: SchemaPath): Incompatibilities {
     const others = othersOf(old, name);
     const missing = isRequired && !is.hasDefault;
     if (others === 'anything') {
@@ -216,7 +225,11 @@ class Comparison {
       const hint = 'older data may hold it with any value, since other properties were allowed';
       const advice = 'Begin with "additionalProperties": false, or set the compatibility policy to LENIENT';
       return [
-        problem(`${kind}_ADDED_TO_OPEN_CONTENT_MODEL`, path, `property "${name}" was added, and ${hint}. ${advice}`),
+        createIncompatibility(
+          `${kind}_ADDED_TO_OPEN_CONTENT_MODEL`,
+          path,
+          `property "${name}" was added, and ${hint}. ${advice}`,
+        ),
       ];
     }
     const found = others === 'nothing' ? [] : this.compare(others, is, path);
@@ -225,10 +238,10 @@ class Comparison {
       ...found,
       ...(found.length === 0
         ? []
-        : [problem('PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)]),
+        : [createIncompatibility('PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)]),
       ...(missing
         ? [
-            problem(
+            createIncompatibility(
               'REQUIRED_PROPERTY_ADDED_TO_UNOPEN_CONTENT_MODEL',
               path,
               `older data lacks the required property "${name}"`,
@@ -238,16 +251,16 @@ class Comparison {
     ];
   }
 
-  #dependencies(old: ObjectNode, next: ObjectNode, path: Path): Incompatibilities {
+  #dependencies(old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
     return [...next.dependencies].flatMap(([name, is]) => {
       const [was, at] = [old.dependencies.get(name), [...path, name]];
-      const added = (kind: string) => [problem(kind, at, `a dependency for "${name}" was added`)];
+      const added = (kind: string) => [createIncompatibility(kind, at, `a dependency for "${name}" was added`)];
       if (!('node' in is)) {
         if (was === undefined || 'node' in was) return added('DEPENDENCY_ARRAY_ADDED');
         if (is.every((each) => was.includes(each))) return [];
         const isMore = was.every((each) => is.includes(each));
         return [
-          problem(
+          createIncompatibility(
             isMore ? 'DEPENDENCY_ARRAY_EXTENDED' : 'DEPENDENCY_ARRAY_CHANGED',
             at,
             `"${name}" needs other properties`,
@@ -258,16 +271,18 @@ class Comparison {
     });
   }
 
-  #rests(was: AdditionalConstraint, is: AdditionalConstraint, path: Path, kind: string): Incompatibilities {
+  #rests(was: AdditionalConstraint, is: AdditionalConstraint, path: SchemaPath, kind: string): Incompatibilities {
     if (is === 'anything' || was === 'nothing') return [];
     if (is === 'nothing')
-      return [problem(`${kind}_REMOVED`, path, 'additional properties or items are no longer allowed')];
+      return [createIncompatibility(`${kind}_REMOVED`, path, 'additional properties or items are no longer allowed')];
     if (was === 'anything')
-      return [problem(`${kind}_NARROWED`, path, 'additional properties or items can no longer have any value')];
+      return [
+        createIncompatibility(`${kind}_NARROWED`, path, 'additional properties or items can no longer have any value'),
+      ];
     return this.compare(was, is, path);
   }
 
-  #arrays(old: ArrayNode, next: ArrayNode, path: Path): Incompatibilities {
+  #arrays(old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
     const count = Math.max(old.tuple.length, next.tuple.length);
     const places = Array.from({ length: count }, (_, index) => this.#item(index, old, next, [...path, 'items', index]));
     const isUniqueNow = next.isUnique && !old.isUnique;
@@ -276,42 +291,50 @@ class Comparison {
       ...places.flat(),
       ...this.#rests(old.rest, next.rest, [...path, 'additionalItems'], 'ADDITIONAL_ITEMS'),
       ...tightenedLimits(old.limits, next.limits, path),
-      ...(isUniqueNow ? [problem('UNIQUE_ITEMS_ADDED', [...path, 'uniqueItems'], 'items must now be unique')] : []),
+      ...(isUniqueNow
+        ? [createIncompatibility('UNIQUE_ITEMS_ADDED', [...path, 'uniqueItems'], 'items must now be unique')]
+        : []),
     ];
   }
 
-  #items(was: Subschema | null, is: Subschema | null, path: Path): Incompatibilities {
+  #items(was: Subschema | null, is: Subschema | null, path: SchemaPath): Incompatibilities {
     if (is === null) return [];
-    return was === null ? [problem('SCHEMA_ADDED', path, 'items could be anything')] : this.compare(was, is, path);
+    return was === null
+      ? [createIncompatibility('SCHEMA_ADDED', path, 'items could be anything')]
+      : this.compare(was, is, path);
   }
 
   /** Applies the rules for properties to a tuple position. */
-  #item(index: number, old: ArrayNode, next: ArrayNode, path: Path): Incompatibilities {
+  #item(index: number, old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
     const [was, is] = [old.tuple[index], next.tuple[index]];
     if (was !== undefined && is !== undefined) return this.compare(was, is, path);
     if (was !== undefined) {
       if (next.rest === 'anything' || was.node().kind === 'never') return [];
       if (next.rest === 'nothing') {
         return [
-          problem('ITEM_REMOVED_FROM_CLOSED_CONTENT_MODEL', path, `item ${index} was removed, and no more are allowed`),
+          createIncompatibility(
+            'ITEM_REMOVED_FROM_CLOSED_CONTENT_MODEL',
+            path,
+            `item ${index} was removed, and no more are allowed`,
+          ),
         ];
       }
       const found = this.compare(was, next.rest, path);
       const message = `item ${index} does not match the schema for additional items`;
       return found.length === 0
         ? []
-        : [...found, problem('ITEM_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];
+        : [...found, createIncompatibility('ITEM_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];
     }
     if (is === undefined || old.rest === 'nothing') return [];
     if (old.rest === 'anything') {
       const message = `item ${index} could be anything`;
-      return is.node().kind === 'any' ? [] : [problem('ITEM_ADDED_TO_OPEN_CONTENT_MODEL', path, message)];
+      return is.node().kind === 'any' ? [] : [createIncompatibility('ITEM_ADDED_TO_OPEN_CONTENT_MODEL', path, message)];
     }
     const found = this.compare(old.rest, is, path);
     const message = `item ${index} is stricter than the previous schema for additional items`;
     return found.length === 0
       ? []
-      : [...found, problem('ITEM_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];
+      : [...found, createIncompatibility('ITEM_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];
   }
 }
 
@@ -332,12 +355,12 @@ function matches(pattern: string, name: string): boolean {
   }
 }
 
-function newlyRequired(name: string, old: ObjectNode, next: ObjectNode, path: Path): Incompatibilities {
+function newlyRequired(name: string, old: ObjectNode, next: ObjectNode, path: SchemaPath): Incompatibilities {
   const is = next.properties.get(name);
   if (is === undefined || !old.properties.has(name) || is.hasDefault) return [];
   if (!next.required.has(name) || old.required.has(name)) return [];
   return [
-    problem(
+    createIncompatibility(
       'REQUIRED_ATTRIBUTE_ADDED',
       [...path, 'required', name],
       `property "${name}" is required now, without a default`,

@@ -1,15 +1,19 @@
 // Flattens a JSON Schema into a list of properties, for describing changes. Pure.
 
-import { distinctParts, OutlineWalk, type OutlinePart } from '../outline.ts';
+import { mergeOutlineEntries, OutlineExpansionLimiter, type OutlineEntry } from '../outline.ts';
 import type { SchemaNode, Subschema } from './schema-node.ts';
 
-export function jsonOutline(root: Subschema): readonly OutlinePart[] {
+export function jsonOutline(root: Subschema): readonly OutlineEntry[] {
   const node = root.node();
   const itself = { key: '', name: 'the schema', text: nodeText(node), unit: null };
-  return distinctParts([itself, ...propertiesOf(node, '', new OutlineWalk())]);
+  return mergeOutlineEntries([itself, ...propertiesOf(node, '', new OutlineExpansionLimiter())]);
 }
 
-function propertiesOf(node: SchemaNode, path: string, walk: OutlineWalk<SchemaNode>): readonly OutlinePart[] {
+function propertiesOf(
+  node: SchemaNode,
+  path: string,
+  walk: OutlineExpansionLimiter<SchemaNode>,
+): readonly OutlineEntry[] {
   if (node.kind !== 'combined' && node.kind !== 'array' && node.kind !== 'object') return [];
   return walk.expand(node, () => {
     if (node.kind === 'combined') return node.parts.flatMap((part) => propertiesOf(part.node(), path, walk));

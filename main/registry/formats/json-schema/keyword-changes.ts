@@ -3,42 +3,46 @@
 import type { Incompatibility } from '../parsed-schema.ts';
 import type { Limits, NumberNode } from './schema-node.ts';
 
-export type Path = readonly (string | number)[];
+export type SchemaPath = readonly (string | number)[];
 export type Incompatibilities = readonly Incompatibility[];
 
-export function tightenedLimits(old: Limits, next: Limits, path: Path): Incompatibilities {
+export function tightenedLimits(old: Limits, next: Limits, path: SchemaPath): Incompatibilities {
   return [...next].flatMap(([keyword, is]) => {
     const was = old.get(keyword);
     // For example, maxLength becomes MAX_LENGTH.
     const name = keyword.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
     const at = [...path, keyword];
-    if (was === undefined) return [problem(`${name}_ADDED`, at, `${keyword} ${is} was added`)];
+    if (was === undefined) return [createIncompatibility(`${name}_ADDED`, at, `${keyword} ${is} was added`)];
     const isUpper = /max/i.test(keyword);
     if (isUpper ? is >= was : is <= was) return [];
-    return [problem(`${name}_${isUpper ? 'DECREASED' : 'INCREASED'}`, at, `${keyword} was ${was} and is ${is}`)];
+    return [
+      createIncompatibility(`${name}_${isUpper ? 'DECREASED' : 'INCREASED'}`, at, `${keyword} was ${was} and is ${is}`),
+    ];
   });
 }
 
-export function changedPattern(was: string | null, is: string | null, path: Path): Incompatibilities {
+export function changedPattern(was: string | null, is: string | null, path: SchemaPath): Incompatibilities {
   if (is === null || was === is) return [];
   const type = was === null ? 'PATTERN_ADDED' : 'PATTERN_CHANGED';
-  return [problem(type, [...path, 'pattern'], `strings must now match ${is}`)];
+  return [createIncompatibility(type, [...path, 'pattern'], `strings must now match ${is}`)];
 }
 
-export function numberChanges(old: NumberNode, next: NumberNode, path: Path): Incompatibilities {
+export function numberChanges(old: NumberNode, next: NumberNode, path: SchemaPath): Incompatibilities {
   return [
     ...tightenedLimits(old.limits, next.limits, path),
     ...multiples(old.multipleOf, next.multipleOf, [...path, 'multipleOf']),
-    ...(next.isInteger && !old.isInteger ? [problem('TYPE_NARROWED', path, 'numbers must now be integers')] : []),
+    ...(next.isInteger && !old.isInteger
+      ? [createIncompatibility('TYPE_NARROWED', path, 'numbers must now be integers')]
+      : []),
   ];
 }
 
-function multiples(was: string | null, is: string | null, path: Path): Incompatibilities {
+function multiples(was: string | null, is: string | null, path: SchemaPath): Incompatibilities {
   if (is === null) return [];
-  if (was === null) return [problem('MULTIPLE_OF_ADDED', path, `numbers must be multiples of ${is} now`)];
+  if (was === null) return [createIncompatibility('MULTIPLE_OF_ADDED', path, `numbers must be multiples of ${is} now`)];
   if (isMultiple(was, is)) return [];
   const type = isMultiple(is, was) ? 'MULTIPLE_OF_EXPANDED' : 'MULTIPLE_OF_CHANGED';
-  return [problem(type, path, `numbers were multiples of ${was} and must be multiples of ${is}`)];
+  return [createIncompatibility(type, path, `numbers were multiples of ${was} and must be multiples of ${is}`)];
 }
 
 /** Scales to integers to avoid rounding errors, so that 0.3 is a multiple of 0.1. */
@@ -48,13 +52,13 @@ function isMultiple(number: string, of: string): boolean {
   return whole(of) !== 0 && whole(number) % whole(of) === 0;
 }
 
-export function removedEnumValues(was: readonly string[], is: readonly string[], path: Path): Incompatibilities {
+export function removedEnumValues(was: readonly string[], is: readonly string[], path: SchemaPath): Incompatibilities {
   if (was.every((value) => is.includes(value))) return [];
   const type = is.every((value) => was.includes(value)) ? 'ENUM_ARRAY_NARROWED' : 'ENUM_ARRAY_CHANGED';
   const missing = was.filter((value) => !is.includes(value)).join(', ');
-  return [problem(type, [...path, 'enum'], `these values are no longer allowed: ${missing}`)];
+  return [createIncompatibility(type, [...path, 'enum'], `these values are no longer allowed: ${missing}`)];
 }
 
-export function problem(type: string, path: Path, message: string): Incompatibility {
+export function createIncompatibility(type: string, path: SchemaPath, message: string): Incompatibility {
   return { type, path: `#/${path.join('/')}`, message };
 }

@@ -78,7 +78,7 @@ const further: Readonly<Record<Draft, readonly string[]>> = {
   2020: ['contains', 'propertyNames', 'if', 'unevaluatedItems', 'unevaluatedProperties'],
 };
 
-export function draftOf(schema: Json): Draft {
+export function detectDraft(schema: Json): Draft {
   const named = isObject(schema) ? schema.get('$schema') : undefined;
   if (typeof named !== 'string') return 7;
   if (/draft\/20\d\d-\d\d\//.test(named)) return 2020;

@@ -4,7 +4,7 @@
  * Returns the size of a maximum bipartite matching. Most alternatives do not change between versions, so each is first
  * paired with the one that has the same text, or else the same position. Only the rest is compared with every other.
  */
-export function matchCount<Item extends { readonly text: string }>(
+export function maximumMatchingSize<Item extends { readonly text: string }>(
   was: readonly Item[],
   is: readonly Item[],
   fits: (a: Item, b: Item) => boolean,

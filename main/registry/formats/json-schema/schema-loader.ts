@@ -4,7 +4,7 @@
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
 import { JsonDocuments, type JsonLocation } from '../../../serde/schemas/json/json-documents.ts';
-import { validateKeywords, draftOf, type Draft } from './keyword-forms.ts';
+import { validateKeywords, detectDraft, type Draft } from './keyword-forms.ts';
 import {
   limitKeywords,
   type ArrayNode,
@@ -55,7 +55,7 @@ export class SchemaLoader {
   readonly #making = new Set<Json>();
 
   constructor(document: Json, { references, isNew }: ParseOptions) {
-    this.#draft = draftOf(document);
+    this.#draft = detectDraft(document);
     this.#isNew = isNew;
     this.#documents = new JsonDocuments(document, references);
   }

@@ -126,7 +126,7 @@ const shapes = {
   methodOptions: { deprecated: [33, 'flag?'], idempotency_level: [34, 'number?'] },
 } as const;
 
-export const labels = { optional: 1, required: 2, repeated: 3 } as const;
+export const fieldLabels = { optional: 1, required: 2, repeated: 3 } as const;
 
 export const fieldTypes = {
   double: 1,
@@ -150,13 +150,13 @@ export const fieldTypes = {
 } as const;
 
 type Shapes = typeof shapes;
-export type ShapeName = keyof Shapes;
-export type OptionsName = Extract<ShapeName, `${string}Options`>;
+export type DescriptorMessageName = keyof Shapes;
+export type OptionsMessageName = Extract<DescriptorMessageName, `${string}Options`>;
 type KindOf<Field> = Field extends readonly [number, infer Kind] ? Kind : never;
 type Scalars = { readonly text: string; readonly number: number; readonly flag: boolean };
 
 /** A decoded descriptor. Lists are always present, even if empty. */
-export type Descriptor<Name extends ShapeName> = {
+export type Descriptor<Name extends DescriptorMessageName> = {
   readonly [Field in keyof Shapes[Name]]: Read<KindOf<Shapes[Name][Field]>>;
 };
 type Read<Kind> = Kind extends `${infer Each}[]`
@@ -164,10 +164,14 @@ type Read<Kind> = Kind extends `${infer Each}[]`
   : Kind extends `${infer One}?`
     ? ReadOne<One> | undefined
     : ReadOne<Kind>;
-type ReadOne<Kind> = Kind extends keyof Scalars ? Scalars[Kind] : Kind extends ShapeName ? Descriptor<Kind> : never;
+type ReadOne<Kind> = Kind extends keyof Scalars
+  ? Scalars[Kind]
+  : Kind extends DescriptorMessageName
+    ? Descriptor<Kind>
+    : never;
 
 /** A descriptor to encode. Omitted fields are not written. */
-export type NewDescriptor<Name extends ShapeName> = {
+export type WritableDescriptor<Name extends DescriptorMessageName> = {
   readonly [Field in keyof Shapes[Name]]?: Written<KindOf<Shapes[Name][Field]>> | undefined;
 };
 type Written<Kind> = Kind extends `${infer Each}[]`
@@ -177,22 +181,22 @@ type Written<Kind> = Kind extends `${infer Each}[]`
     : WrittenOne<Kind>;
 type WrittenOne<Kind> = Kind extends keyof Scalars
   ? Scalars[Kind]
-  : Kind extends ShapeName
-    ? NewDescriptor<Kind>
+  : Kind extends DescriptorMessageName
+    ? WritableDescriptor<Kind>
     : never;
 
 type Field = {
   readonly name: string;
   readonly number: number;
-  readonly type: keyof Scalars | ShapeName;
+  readonly type: keyof Scalars | DescriptorMessageName;
   readonly many: boolean;
   readonly fallback: unknown;
 };
 const fallbacks: Readonly<Record<string, unknown>> = { text: '', number: 0, flag: false };
 
-const prepared = new Map<ShapeName, readonly Field[]>();
+const prepared = new Map<DescriptorMessageName, readonly Field[]>();
 
-function fieldsOf(shape: ShapeName): readonly Field[] {
+function fieldsOf(shape: DescriptorMessageName): readonly Field[] {
   const known = prepared.get(shape);
   if (known !== undefined) return known;
   const fields = Object.entries(shapes[shape]).map(
@@ -205,7 +209,7 @@ function fieldsOf(shape: ShapeName): readonly Field[] {
   return fields;
 }
 
-export function optionsOf(kind: OptionsName | 'features'): readonly Pick<Field, 'name' | 'type'>[] {
+export function standardOptionFields(kind: OptionsMessageName | 'features'): readonly Pick<Field, 'name' | 'type'>[] {
   return fieldsOf(kind);
 }
 
@@ -218,7 +222,7 @@ export function readDescriptorBytes(bytes: Uint8Array): Descriptor<'file'> {
   return read('file', bytes, 0) as Descriptor<'file'>;
 }
 
-function read(shape: ShapeName, bytes: Uint8Array, depth: number): Values {
+function read(shape: DescriptorMessageName, bytes: Uint8Array, depth: number): Values {
   const reader = new ByteReader(bytes);
   if (depth > deepest) reader.fail('messages are nested too deeply');
   const fields = fieldsOf(shape);
@@ -266,11 +270,11 @@ function unpacked(bytes: Uint8Array): readonly number[] {
   return numbers;
 }
 
-export function writeDescriptorBytes(file: NewDescriptor<'file'>): Uint8Array {
+export function writeDescriptorBytes(file: WritableDescriptor<'file'>): Uint8Array {
   return write('file', file);
 }
 
-function write(shape: ShapeName, values: Values): Uint8Array {
+function write(shape: DescriptorMessageName, values: Values): Uint8Array {
   const fields = fieldsOf(shape).toSorted((one, other) => one.number - other.number);
   return Buffer.concat(
     fields.flatMap(({ name, number, type }) => {

@@ -1,7 +1,7 @@
 // Converts options to and from descriptors. Custom options are dropped, because a descriptor has only their numbers and
 // not their names. Pure.
 
-import { optionsOf, type NewDescriptor, type OptionsName } from './descriptor-codec.ts';
+import { standardOptionFields, type WritableDescriptor, type OptionsMessageName } from './descriptor-codec.ts';
 import { featureOf } from '../../../serde/schemas/protobuf/proto-features.ts';
 import { optionText, type OptionValue, type ProtoOption } from '../../../serde/schemas/protobuf/proto-file.ts';
 
@@ -46,7 +46,7 @@ function readValue(name: string, value: Value): OptionValue | null {
 type Entry = readonly [name: string, value: Value];
 
 function writeFeatures(options: readonly ProtoOption[]): readonly Entry[] {
-  const features = optionsOf('features').flatMap(({ name }): readonly Entry[] => {
+  const features = standardOptionFields('features').flatMap(({ name }): readonly Entry[] => {
     const number = words[name]?.[featureOf(options, name) ?? ''];
     return number === undefined ? [] : [[name, number]];
   });
@@ -54,16 +54,16 @@ function writeFeatures(options: readonly ProtoOption[]): readonly Entry[] {
 }
 
 /** Returns undefined if none of the options is a standard one. */
-export function writeOptions<Name extends OptionsName>(
+export function writeOptions<Name extends OptionsMessageName>(
   kind: Name,
   options: readonly ProtoOption[],
-): NewDescriptor<Name> | undefined {
-  const known = optionsOf(kind).flatMap(({ name, type }): readonly Entry[] => {
+): WritableDescriptor<Name> | undefined {
+  const known = standardOptionFields(kind).flatMap(({ name, type }): readonly Entry[] => {
     if (type === 'features') return writeFeatures(options);
     const text = optionText(options, name);
     if (text === null) return [];
     const value = type === 'text' ? text : type === 'flag' ? text === 'true' : words[name]?.[text];
     return value === undefined ? [] : [[name, value] as const];
   });
-  return known.length === 0 ? undefined : (Object.fromEntries(known) as NewDescriptor<Name>);
+  return known.length === 0 ? undefined : (Object.fromEntries(known) as WritableDescriptor<Name>);
 }

@@ -1,7 +1,7 @@
 // Converts a compiled descriptor (FileDescriptorProto), which Python clients register, to a .proto syntax tree. Pure.
 
 import { SchemaProblem } from '../../../serde/schemas/byte-reader.ts';
-import { fieldTypes, labels, readDescriptorBytes, type Descriptor } from './descriptor-codec.ts';
+import { fieldTypes, fieldLabels, readDescriptorBytes, type Descriptor } from './descriptor-codec.ts';
 import { readOptions } from './descriptor-options.ts';
 import type {
   Extend,
@@ -77,9 +77,9 @@ function oneofOf(field: Descriptor<'field'>): number | null {
 }
 
 function labelOf(field: Descriptor<'field'>, isProto3: boolean): Field['label'] {
-  if (field.label === labels.repeated) return 'repeated';
+  if (field.label === fieldLabels.repeated) return 'repeated';
   if (isProto3) return field.isProto3Optional ? 'optional' : null;
-  return field.label === labels.required ? 'required' : 'optional';
+  return field.label === fieldLabels.required ? 'required' : 'optional';
 }
 
 function fieldOf(field: Descriptor<'field'>, label: Field['label'], isProto3: boolean): Field {

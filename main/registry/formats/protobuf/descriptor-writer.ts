@@ -1,6 +1,6 @@
 // Compiles a .proto file to a descriptor (FileDescriptorProto), so that clients need no parser. Pure.
 
-import { fieldTypes, labels, writeDescriptorBytes, type NewDescriptor } from './descriptor-codec.ts';
+import { fieldTypes, fieldLabels, writeDescriptorBytes, type WritableDescriptor } from './descriptor-codec.ts';
 import { writeOptions } from './descriptor-options.ts';
 import {
   mapTypeOf,
@@ -21,8 +21,8 @@ export function writeDescriptor(file: ProtoFile, names: ProtoNames): Uint8Array 
   return writeDescriptorBytes(new DescriptorWriter(file, names).file());
 }
 
-type NewMessage = NewDescriptor<'message'>;
-type NewField = NewDescriptor<'field'>;
+type NewMessage = WritableDescriptor<'message'>;
+type NewField = WritableDescriptor<'field'>;
 type Place = { readonly oneof?: number; readonly isProto3Optional?: boolean; readonly extendee?: string };
 
 class DescriptorWriter {
@@ -34,7 +34,7 @@ class DescriptorWriter {
     this.#names = names;
   }
 
-  file(): NewDescriptor<'file'> {
+  file(): WritableDescriptor<'file'> {
     const { syntax, packageName, imports, publicImports, types, services, extensions } = this.#file;
     const scope = this.#names.packageName;
     return {
@@ -101,7 +101,7 @@ class DescriptorWriter {
     return {
       name: field.name,
       number: field.number,
-      label: label === null ? undefined : labels[label],
+      label: label === null ? undefined : fieldLabels[label],
       ...this.#type(isMap ? entryName(field.name) : field.type, scope),
       extendee,
       fallback: optionText(field.options, 'default') ?? undefined,
@@ -133,7 +133,7 @@ class DescriptorWriter {
   }
 }
 
-function newEnum(type: ProtoEnum): NewDescriptor<'enum'> {
+function newEnum(type: ProtoEnum): WritableDescriptor<'enum'> {
   return {
     name: type.name,
     values: type.values.map(({ name, number, options }) => ({

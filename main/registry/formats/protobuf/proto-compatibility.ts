@@ -16,7 +16,7 @@ import {
   type ProtoNames,
 } from '../../../serde/schemas/protobuf/proto-names.ts';
 
-export type ProtoSide = { readonly file: ProtoFile; readonly names: ProtoNames };
+export type ProtoFileWithNames = { readonly file: ProtoFile; readonly names: ProtoNames };
 type Place = { readonly path: string; readonly reader: string; readonly writer: string };
 
 /** Groups of wire-compatible types. */
@@ -30,7 +30,10 @@ const wireGroups: readonly (readonly string[])[] = [
   ['double'],
 ];
 
-export function protoIncompatibilities(reader: ProtoSide, writer: ProtoSide): readonly Incompatibility[] {
+export function protoIncompatibilities(
+  reader: ProtoFileWithNames,
+  writer: ProtoFileWithNames,
+): readonly Incompatibility[] {
   const [was, is] = [writer.names.packageName, reader.names.packageName];
   const moved = was === is ? [] : [problem('PACKAGE_CHANGED', null, `the package was "${was}" and is "${is}"`)];
   const comparison = new Comparison(reader.names, writer.names);

@@ -15,7 +15,7 @@ import {
 import { qualifyName, isMapEntry, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
 
 /** Throws InvalidSchema if a type cannot be resolved. */
-export function normalProto(file: ProtoFile, names: ProtoNames): ProtoFile {
+export function normalizeProto(file: ProtoFile, names: ProtoNames): ProtoFile {
   const scope = names.packageName;
   return {
     ...file,

@@ -1,21 +1,21 @@
 // Flattens a .proto file into a list of types and fields, for describing changes. Pure.
 
-import type { OutlinePart } from '../outline.ts';
+import type { OutlineEntry } from '../outline.ts';
 import type { Field, ProtoFile, ProtoType } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { isMapEntry } from '../../../serde/schemas/protobuf/proto-names.ts';
 
-export function protoOutline({ types }: ProtoFile): readonly OutlinePart[] {
+export function protoOutline({ types }: ProtoFile): readonly OutlineEntry[] {
   return types.flatMap((type) => typeParts(type, ''));
 }
 
-function typeParts(type: ProtoType, around: string): readonly OutlinePart[] {
+function typeParts(type: ProtoType, around: string): readonly OutlineEntry[] {
   const path = `${around}${type.name}`;
   if (isMapEntry(type)) return [];
   if (type.kind === 'enum') {
     const values = type.values.map((value) => `${value.name} = ${value.number}`).join(', ');
     return [{ key: path, name: path, text: `enum (${values})`, unit: null }];
   }
-  const partOf = (field: Field, oneof: string | null): OutlinePart => {
+  const partOf = (field: Field, oneof: string | null): OutlineEntry => {
     const text = `${field.label === null ? '' : `${field.label} `}${field.type} = ${field.number}`;
     const inside = oneof === null ? '' : `, in the oneof ${oneof}`;
     return { key: `${path} ${field.number}`, name: `${path}.${field.name}`, text: `${text}${inside}`, unit: null };

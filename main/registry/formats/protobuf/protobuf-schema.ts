@@ -6,7 +6,7 @@ import { writeDescriptor } from './descriptor-writer.ts';
 import { protoIncompatibilities } from './proto-compatibility.ts';
 import type { ProtoFile } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
-import { normalProto } from './proto-normal.ts';
+import { normalizeProto } from './proto-normal.ts';
 import { protoOutline } from './proto-outline.ts';
 import { parseProto } from '../../../serde/schemas/protobuf/proto-parser.ts';
 import { protoText } from './proto-text.ts';
@@ -23,12 +23,12 @@ class ProtobufSchema implements ParsedSchema {
     this.#references = references.map(({ schema }) => fileOf(schema));
     this.#names = new ProtoNames(this.#file, this.#references);
     // Normalizing throws if a type cannot be resolved.
-    if (isNew) normalProto(this.#file, this.#names);
+    if (isNew) normalizeProto(this.#file, this.#names);
     this.canonical = protoText(this.#file);
   }
 
   normalized(): string {
-    return protoText(normalProto(this.#file, this.#names));
+    return protoText(normalizeProto(this.#file, this.#names));
   }
 
   formatted(format: string): string {

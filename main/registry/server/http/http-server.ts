@@ -6,7 +6,7 @@ import type { ServerOptions } from 'node:https';
 import { isIP } from 'node:net';
 import { errorMessage } from '../../../core/error-message.ts';
 import { printJson } from '../../../serde/json/json-tree.ts';
-import { errorCodes, RegistryError, registryErrorOf } from '../../registry-error.ts';
+import { errorCodes, RegistryError, toRegistryError } from '../../registry-error.ts';
 import { RawTextResponse, type RouteResponse } from './route.ts';
 import type { RegistryRequest } from './routes.ts';
 
@@ -87,7 +87,7 @@ async function respond(
 }
 
 function refusalOf(error: unknown): { readonly status: number; readonly code: number; readonly message: string } {
-  return registryErrorOf(error) ?? { status: 500, code: errorCodes.failed, message: errorMessage(error) };
+  return toRegistryError(error) ?? { status: 500, code: errorCodes.failed, message: errorMessage(error) };
 }
 
 /** Picks the supported content type that the client prefers. */

@@ -12,7 +12,7 @@ import {
 import { schemaTypes, type SchemaType } from '../../formats/parsed-schema.ts';
 import { RegistryError } from '../../registry-error.ts';
 import type { SubmittedSchema } from '../operations/registration.ts';
-import { numberOf, readMetadata, readReferences } from '../state/records.ts';
+import { readNumberField, readMetadata, readReferences } from '../state/records.ts';
 import type { VersionFilter } from '../state/registry-state.ts';
 
 const versionMax = 2 ** 31 - 1;
@@ -107,14 +107,14 @@ export class RouteRequest {
     if (references !== null && !(isArray(references) && references.every(isObject))) {
       throw new RegistryError('badRequest', '"references" must be a list of {"name", "subject", "version"}');
     }
-    const id = numberOf(body, 'id') ?? -1;
+    const id = readNumberField(body, 'id') ?? -1;
     return {
       schema,
       schemaType: type,
       references: readReferences(references),
       metadata: readMetadata(body.get('metadata')),
       id: id < 0 ? null : id,
-      version: numberOf(body, 'version') ?? 0,
+      version: readNumberField(body, 'version') ?? 0,
     };
   }
 }

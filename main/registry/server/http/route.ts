@@ -1,11 +1,11 @@
 // Route definitions and path matching. Pure.
 
 import type { Printable } from '../../../serde/json/json-tree.ts';
-import type { Decision } from '../operations/settings.ts';
+import type { WriteDecision } from '../operations/settings.ts';
 import type { RouteRequest } from './route-request.ts';
 
 /** Runs `decide` after all earlier writes have finished, and resolves once its records are written. */
-export type Write = <RouteResponse>(decide: () => Decision<RouteResponse>) => Promise<RouteResponse>;
+export type RegistryWriter = <RouteResponse>(decide: () => WriteDecision<RouteResponse>) => Promise<RouteResponse>;
 
 export type RouteResponse = Printable | RawTextResponse;
 
@@ -25,8 +25,8 @@ export class RawTextResponse {
 }
 
 /** Returns the path parameters, or null if the route does not match. */
-export function parametersOf(route: Route, parts: readonly string[]): Map<string, string> | null {
-  const expected = partsOf(route.path);
+export function matchRouteParameters(route: Route, parts: readonly string[]): Map<string, string> | null {
+  const expected = pathSegments(route.path);
   if (expected.length !== parts.length) return null;
   const parameters = new Map<string, string>();
   for (const [index, part] of parts.entries()) {
@@ -37,6 +37,6 @@ export function parametersOf(route: Route, parts: readonly string[]): Map<string
   return parameters;
 }
 
-export function partsOf(path: string): readonly string[] {
+export function pathSegments(path: string): readonly string[] {
   return path.split('/').filter((part) => part !== '');
 }

@@ -4,7 +4,7 @@ import { RegistryError } from '../../registry-error.ts';
 import type { Registry } from '../operations/registry.ts';
 import { joinSubject } from '../../subjects.ts';
 import { RouteRequest } from './route-request.ts';
-import { parametersOf, partsOf, type RouteResponse, type Route, type Write } from './route.ts';
+import { matchRouteParameters, pathSegments, type RouteResponse, type Route, type RegistryWriter } from './route.ts';
 import { compatibilityRoutes, schemaRoutes } from './schema-routes.ts';
 import { settingRoutes } from './setting-routes.ts';
 import { subjectRoutes } from './subject-routes.ts';
@@ -12,7 +12,7 @@ import { subjectRoutes } from './subject-routes.ts';
 /** The reported API version. Some clients use it to decide which endpoints to call. */
 const apiVersion = '8.5.0-0';
 
-export function registryRoutes(registry: Registry, write: Write, clusterId: () => string): readonly Route[] {
+export function registryRoutes(registry: Registry, write: RegistryWriter, clusterId: () => string): readonly Route[] {
   return [
     { method: 'GET', path: '/', answer: () => ({}) },
     { method: 'GET', path: '/schemas/types', answer: () => registry.schemaTypes },
@@ -39,12 +39,12 @@ export async function dispatchRequest(
   { method, url, body }: RegistryRequest,
 ): Promise<RouteResponse> {
   const { pathname, searchParams } = new URL(url, 'http://localhost');
-  const all = partsOf(pathname).map(decoded);
+  const all = pathSegments(pathname).map(decoded);
   // /contexts/.NAME/subjects means /subjects within that context.
   const context = all[0] === 'contexts' && all.length > 2 ? (all[1] ?? null) : null;
   const parts = context === null ? all : all.slice(2);
   const matching = routes.flatMap((route) => {
-    const parameters = parametersOf(route, parts);
+    const parameters = matchRouteParameters(route, parts);
     return parameters === null ? [] : [{ route, parameters }];
   });
   if (matching.length === 0) throw new RegistryError('notFound', `there is nothing at ${pathname}`);

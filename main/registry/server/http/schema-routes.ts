@@ -2,10 +2,10 @@
 
 import type { Printable } from '../../../serde/json/json-tree.ts';
 import { errorCodes, RegistryError } from '../../registry-error.ts';
-import { conflictTexts } from '../operations/compatibility.ts';
+import { conflictMessages } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
-import { contextOf, normalSubject, splitSubject } from '../../subjects.ts';
+import { subjectContext, canonicalSubject, splitSubject } from '../../subjects.ts';
 import type { RouteRequest } from './route-request.ts';
 import { RawTextResponse, type Route } from './route.ts';
 import { matchesSubjectPrefix } from './subject-prefix.ts';
@@ -16,7 +16,7 @@ const schemasMax = 1000;
 
 export function schemaRoutes(registry: Registry): readonly Route[] {
   const { state } = registry;
-  const withId = (call: RouteRequest) => registry.withId(call.id, normalSubject(call.text('subject')));
+  const withId = (call: RouteRequest) => registry.withId(call.id, canonicalSubject(call.text('subject')));
   const first = (call: RouteRequest): SchemaVersion => {
     const [version] = withId(call);
     if (version === undefined) throw new RegistryError('schemaNotFound', `there is no schema with id ${call.id}`);
@@ -81,7 +81,7 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
       method: 'GET',
       path: '/schemas/guids/{guid}/ids',
       answer: (call) =>
-        registry.withGuid(call.parameter('guid')).map(({ subject, id }) => ({ context: contextOf(subject), id })),
+        registry.withGuid(call.parameter('guid')).map(({ subject, id }) => ({ context: subjectContext(subject), id })),
     },
   ];
 }
@@ -89,10 +89,10 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
 export function compatibilityRoutes(registry: Registry): readonly Route[] {
   const answer = (call: RouteRequest, previous: readonly SchemaVersion[]): Printable => {
     const isVerbose = call.isSet('verbose');
-    const subject = normalSubject(call.parameter('subject'));
+    const subject = canonicalSubject(call.parameter('subject'));
     try {
       const conflict = registry.registration.conflictWith(subject, call.schema, previous, call.isSet('normalize'));
-      const messages = conflict === null ? [] : conflictTexts(conflict);
+      const messages = conflict === null ? [] : conflictMessages(conflict);
       return { is_compatible: messages.length === 0, messages: isVerbose ? messages : undefined };
     } catch (error) {
       if (!isVerbose || !(error instanceof RegistryError) || error.code !== errorCodes.invalidSchema) throw error;
@@ -105,7 +105,7 @@ export function compatibilityRoutes(registry: Registry): readonly Route[] {
       path: '/compatibility/subjects/{subject}/versions/{version}',
       answer: (call) => {
         const { version } = call;
-        const live = registry.state.versions(normalSubject(call.parameter('subject')), 'live');
+        const live = registry.state.versions(canonicalSubject(call.parameter('subject')), 'live');
         const chosen = version === -1 ? live.slice(-1) : live.filter((each) => each.version === version);
         if (chosen.length === 0 && version !== -1) {
           throw new RegistryError(
@@ -119,7 +119,7 @@ export function compatibilityRoutes(registry: Registry): readonly Route[] {
     {
       method: 'POST',
       path: '/compatibility/subjects/{subject}/versions',
-      answer: (call) => answer(call, registry.state.versions(normalSubject(call.parameter('subject')), 'live')),
+      answer: (call) => answer(call, registry.state.versions(canonicalSubject(call.parameter('subject')), 'live')),
     },
   ];
 }

@@ -4,20 +4,20 @@ import { RegistryError } from '../../registry-error.ts';
 import { deleteContext } from '../operations/deletion.ts';
 import type { Registry } from '../operations/registry.ts';
 import {
-  configInScope,
+  effectiveConfig,
   deleteConfig,
   deleteMode,
-  modeInScope,
+  effectiveMode,
   updateConfig,
   updateMode,
 } from '../operations/settings.ts';
-import { configValue, readConfig } from '../state/records.ts';
-import { normalSubject } from '../../subjects.ts';
+import { orderedConfigFields, readConfig } from '../state/records.ts';
+import { canonicalSubject } from '../../subjects.ts';
 import type { RouteRequest } from './route-request.ts';
-import type { Route, Write } from './route.ts';
-import { changedConfig } from './views.ts';
+import type { Route, RegistryWriter } from './route.ts';
+import { configUpdateResponse } from './views.ts';
 
-export function settingRoutes(registry: Registry, write: Write): readonly Route[] {
+export function settingRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
   const { state } = registry;
   const both = (path: string, routes: readonly Omit<Route, 'path'>[]): readonly Route[] =>
     [path, `${path}/{subject}`].flatMap((each) => routes.map((route) => ({ ...route, path: each })));
@@ -27,11 +27,15 @@ export function settingRoutes(registry: Registry, write: Write): readonly Route[
         method: 'GET',
         answer: (call) => {
           const subject = settingOf(call);
-          if (subject === null || call.isSet('defaultToGlobal')) return configValue(configInScope(state, subject));
+          if (subject === null || call.isSet('defaultToGlobal'))
+            return orderedConfigFields(effectiveConfig(state, subject));
           const config = state.config(subject);
           if (config === null)
             throw new RegistryError('configNotFound', `subject "${subject}" has no config of its own`);
-          return configValue({ compatibilityLevel: configInScope(state, null).compatibilityLevel, ...config });
+          return orderedConfigFields({
+            compatibilityLevel: effectiveConfig(state, null).compatibilityLevel,
+            ...config,
+          });
         },
       },
       {
@@ -48,12 +52,12 @@ export function settingRoutes(registry: Registry, write: Write): readonly Route[
             .filter(([key, value]) => value === null && key !== 'compatibilityLevel')
             .map(([key]) => (key === 'compatibility' ? 'compatibilityLevel' : key));
           const config = await write(() => updateConfig(state, settingOf(call), { changes, cleared }));
-          return changedConfig(config);
+          return configUpdateResponse(config);
         },
       },
       {
         method: 'DELETE',
-        answer: async (call) => configValue(await write(() => deleteConfig(state, settingOf(call)))),
+        answer: async (call) => orderedConfigFields(await write(() => deleteConfig(state, settingOf(call)))),
       },
     ]),
     ...both('/mode', [
@@ -65,7 +69,7 @@ export function settingRoutes(registry: Registry, write: Write): readonly Route[
           if (own === null && subject !== null && !call.isSet('defaultToGlobal')) {
             throw new RegistryError('modeNotFound', `subject "${subject}" has no mode of its own`);
           }
-          return { mode: own ?? modeInScope(state, subject) };
+          return { mode: own ?? effectiveMode(state, subject) };
         },
       },
       {
@@ -98,6 +102,6 @@ export function settingRoutes(registry: Registry, write: Write): readonly Route[
 
 /** Returns the subject or context that a setting applies to, or null for the global setting. */
 function settingOf(call: RouteRequest): string | null {
-  const subject = normalSubject(call.parameter('subject'));
+  const subject = canonicalSubject(call.parameter('subject'));
   return subject === '' ? null : subject;
 }

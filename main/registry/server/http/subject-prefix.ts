@@ -1,17 +1,17 @@
 // Filters subjects by the `subjectPrefix` parameter. Pure.
 
-import { contextOf, everyContext, splitSubject } from '../../subjects.ts';
+import { subjectContext, allContextsPrefix, splitSubject } from '../../subjects.ts';
 
 /** `:.:` matches only the default context. An empty prefix or `:*:` matches all contexts. */
 export function matchesSubjectPrefix(prefix: string): (subject: string) => boolean {
-  if (prefix.startsWith(everyContext)) {
-    const inContext = prefix.slice(everyContext.length);
+  if (prefix.startsWith(allContextsPrefix)) {
+    const inContext = prefix.slice(allContextsPrefix.length);
     return (subject) => splitSubject(subject).subject.startsWith(inContext);
   }
   const { context, subject: start } = splitSubject(prefix);
   const isOfContext = prefix.startsWith(':.');
   return (subject) =>
     isOfContext
-      ? contextOf(subject) === context && splitSubject(subject).subject.startsWith(start)
+      ? subjectContext(subject) === context && splitSubject(subject).subject.startsWith(start)
       : subject.startsWith(prefix);
 }

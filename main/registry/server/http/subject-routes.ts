@@ -4,15 +4,15 @@ import { RegistryError } from '../../registry-error.ts';
 import { deleteSubject, deleteVersion } from '../operations/deletion.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
-import { normalSubject, resolveSubject } from '../../subjects.ts';
+import { canonicalSubject, resolveSubject } from '../../subjects.ts';
 import type { RouteRequest } from './route-request.ts';
-import { RawTextResponse, type Route, type Write } from './route.ts';
+import { RawTextResponse, type Route, type RegistryWriter } from './route.ts';
 import { matchesSubjectPrefix } from './subject-prefix.ts';
-import { schemaParts, versionView } from './views.ts';
+import { schemaResponseFields, versionView } from './views.ts';
 
-export function subjectRoutes(registry: Registry, write: Write): readonly Route[] {
+export function subjectRoutes(registry: Registry, write: RegistryWriter): readonly Route[] {
   const { state, registration } = registry;
-  const subjectOf = (call: RouteRequest) => aliased(registry, normalSubject(call.parameter('subject')));
+  const subjectOf = (call: RouteRequest) => aliased(registry, canonicalSubject(call.parameter('subject')));
   const chosen = (call: RouteRequest) => registry.versionOf(subjectOf(call), call.version, call.isSet('deleted'));
   const view = (call: RouteRequest, version: SchemaVersion) =>
     versionView(version, { schema: registry.textOf(version, call.text('format')) });
@@ -41,7 +41,7 @@ export function subjectRoutes(registry: Registry, write: Write): readonly Route[
         const options = { normalize: call.isSet('normalize'), force: call.isSet('force') };
         const sent = call.schema;
         const { version, id, ...rest } = await write(() => registration.register(subjectOf(call), sent, options));
-        return { id, version, ...schemaParts(rest) };
+        return { id, version, ...schemaResponseFields(rest) };
       },
     },
     {
@@ -53,7 +53,7 @@ export function subjectRoutes(registry: Registry, write: Write): readonly Route[
         registry.versionsOf(subject, deleted ? 'all' : 'live');
         const found = registration.find(subject, call.schema, { normalize: call.isSet('normalize'), deleted });
         if (found === null) throw new RegistryError('schemaNotFound', `subject "${subject}" has no such schema`);
-        return { subject: found.subject, version: found.version, id: found.id, ...schemaParts(found) };
+        return { subject: found.subject, version: found.version, id: found.id, ...schemaResponseFields(found) };
       },
     },
     { method: 'GET', path: '/subjects/{subject}/versions/{version}', answer: (call) => view(call, chosen(call)) },

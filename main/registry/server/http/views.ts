@@ -1,13 +1,13 @@
 // Response bodies for schemas and settings, with the same fields in the same order as Confluent's registry. Pure.
 
 import type { Printable } from '../../../serde/json/json-tree.ts';
-import type { Registered } from '../operations/registration.ts';
-import { configValue, type StoredConfig } from '../state/records.ts';
+import type { RegisteredSchema } from '../operations/registration.ts';
+import { orderedConfigFields, type StoredConfig } from '../state/records.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 
-type Parts = Pick<Registered, 'guid' | 'schemaType' | 'references' | 'metadata' | 'schema'>;
+type Parts = Pick<RegisteredSchema, 'guid' | 'schemaType' | 'references' | 'metadata' | 'schema'>;
 
-export function schemaParts({ guid, schemaType, references, metadata, schema }: Parts) {
+export function schemaResponseFields({ guid, schemaType, references, metadata, schema }: Parts) {
   return {
     guid,
     schemaType,
@@ -22,7 +22,7 @@ type Changes = { readonly [key: string]: Printable };
 /** The full response for a stored version. `changes` overrides fields, and undefined omits one. */
 export function versionView(version: SchemaVersion, { maxId, ...changes }: Changes = {}): Printable {
   const { subject, version: number, id, ruleSet, writtenMs, deleted } = version;
-  const { schema, ...parts } = schemaParts(version);
+  const { schema, ...parts } = schemaResponseFields(version);
   return {
     subject,
     version: number,
@@ -38,8 +38,8 @@ export function versionView(version: SchemaVersion, { maxId, ...changes }: Chang
 }
 
 /** The response to a config update uses the request's field name, `compatibility`. */
-export function changedConfig({ compatibilityLevel, ...config }: StoredConfig): Printable {
-  const entries = Object.entries(configValue({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
+export function configUpdateResponse({ compatibilityLevel, ...config }: StoredConfig): Printable {
+  const entries = Object.entries(orderedConfigFields({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
   return new Map(
     entries.map(([key, value]) =>
       key === 'compatibilityLevel' ? ['compatibility', value === '' ? undefined : value] : [key, value],

@@ -20,13 +20,13 @@ import { batchesIn } from '../../../wire/records/record-batch.ts';
 import { recordsOf } from '../../../wire/records/record.ts';
 import { RegistryError } from '../../registry-error.ts';
 import type { RecordText } from '../state/records.ts';
-import { provideSchemasTopic } from './schemas-topic.ts';
+import { ensureSchemasTopic } from './schemas-topic.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
 
 export type LoggedRecord = RecordText & { readonly timestamp: number };
 
 /** The state machine that the records are applied to. */
-export type Replay = {
+export type SchemaLogStateMachine = {
   /** Receives records in log order. */
   apply(records: readonly LoggedRecord[]): void;
   /** Discards all state, because the log is about to be replayed from the start. */
@@ -53,13 +53,13 @@ type Producer = { readonly producerId: number; readonly producerEpoch: number; s
 export class SchemaLog {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #replay: Replay;
+  readonly #replay: SchemaLogStateMachine;
   /** All records before this offset have been applied. */
   #endOffset = 0;
   #producer: Producer | null = null;
   #isClosed = false;
 
-  constructor(client: ClusterClient, clock: Clock, replay: Replay) {
+  constructor(client: ClusterClient, clock: Clock, replay: SchemaLogStateMachine) {
     this.#client = client;
     this.#clock = clock;
     this.#replay = replay;
@@ -70,7 +70,7 @@ export class SchemaLog {
    * closed.
    */
   async open(): Promise<void> {
-    await provideSchemasTopic(this.#client, this.#clock);
+    await ensureSchemasTopic(this.#client, this.#clock);
     await this.#reload();
   }
 
@@ -112,7 +112,7 @@ export class SchemaLog {
       }
       if (producerLost.includes(errorCode)) this.#producer = null;
       else if (topicLost.includes(errorCode))
-        await provideSchemasTopic(this.#client, this.#clock).catch(() => undefined);
+        await ensureSchemasTopic(this.#client, this.#clock).catch(() => undefined);
       else if (!isRetriable(errorCode)) throw new RegistryError('storeFailed', `topic ${schemasTopic}: ${message}`);
       await pause(this.#clock, retryMs);
       await this.#client.refresh([schemasTopic]).catch(() => undefined);

@@ -1,7 +1,7 @@
 // The compacted, single-partition topic that stores a registry's state. It is created if missing, and an existing one
 // is reused.
 
-import { resourceType } from '../../../cluster/admin/config-views.ts';
+import { configResourceType } from '../../../cluster/admin/config-views.ts';
 import { pollUntil } from '../../../cluster/client/poll-until.ts';
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { ClusterError, requireOk } from '../../../cluster/cluster-error.ts';
@@ -17,7 +17,7 @@ const replicasMax = 3;
 const cleanupPolicy = 'cleanup.policy';
 
 /** Resolves once the topic has a leader. Throws ClusterError if the topic cannot be used for schemas. */
-export async function provideSchemasTopic(client: ClusterClient, clock: Clock): Promise<void> {
+export async function ensureSchemasTopic(client: ClusterClient, clock: Clock): Promise<void> {
   await client.refresh([schemasTopic]);
   if (client.topic(schemasTopic) === null) await create(client);
   else await requireCompaction(client);
@@ -49,7 +49,7 @@ async function create(client: ClusterClient): Promise<void> {
 
 /** Sets `cleanup.policy=compact`. Any other policy would delete schemas when retention expires. */
 async function requireCompaction(client: ClusterClient): Promise<void> {
-  const resource = { resourceType: resourceType.topic, resourceName: schemasTopic };
+  const resource = { resourceType: configResourceType.topic, resourceName: schemasTopic };
   const asked = { resources: [{ ...resource, configurationKeys: [cleanupPolicy] }] };
   const [described] = (await client.sendToAny(describeConfigsApi, asked, timeoutMs)).results;
   if (described?.configs.find(({ name }) => name === cleanupPolicy)?.value === 'compact') return;

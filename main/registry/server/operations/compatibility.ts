@@ -5,23 +5,23 @@ import type { Incompatibility, ParsedSchema } from '../../formats/parsed-schema.
 import type { Metadata, StoredConfig } from '../state/records.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import type { SchemaReader } from './schema-reader.ts';
-import { defaultLevel } from './settings.ts';
+import { defaultCompatibilityLevel } from './settings.ts';
 
 /** The newest version that a schema is incompatible with, and the reasons. */
-export type Conflict = {
+export type CompatibilityConflict = {
   readonly with: SchemaVersion;
   readonly level: string;
   readonly reasons: readonly Incompatibility[];
 };
 
 /** Returns null if the schema is compatible with every version that the level covers. */
-export function conflictOf(
+export function findCompatibilityConflict(
   next: { readonly parsed: ParsedSchema; readonly metadata: Metadata | null },
   previous: readonly SchemaVersion[],
   config: StoredConfig,
   reader: SchemaReader,
-): Conflict | null {
-  const { compatibilityLevel: level = defaultLevel, compatibilityGroup: group } = config;
+): CompatibilityConflict | null {
+  const { compatibilityLevel: level = defaultCompatibilityLevel, compatibilityGroup: group } = config;
   if (level === 'NONE') return null;
   const groupOf = (metadata: Metadata | null) => (group === undefined ? undefined : metadata?.properties?.get(group));
   const concerned = previous.filter(({ metadata }) => groupOf(metadata) === groupOf(next.metadata));
@@ -39,7 +39,7 @@ export function conflictOf(
 }
 
 /** Formats a conflict for a response. Tools parse `errorType`, and the rest is for people. */
-export function conflictTexts({ with: old, level, reasons }: Conflict): readonly string[] {
+export function conflictMessages({ with: old, level, reasons }: CompatibilityConflict): readonly string[] {
   const texts = reasons.map(({ type, path, message }) => {
     const where = path === null ? '' : ` at path '${path}'`;
     return `{errorType:'${type}', description:'${message}${where}'}`;

@@ -5,10 +5,14 @@ import { RegistryError } from '../../registry-error.ts';
 import type { RegistryRecord } from '../state/records.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
 import { defaultContext, joinSubject } from '../../subjects.ts';
-import { requireWritable, type Decision } from './settings.ts';
+import { requireWritable, type WriteDecision } from './settings.ts';
 
 /** The response is the deleted version number. */
-export function deleteVersion(state: RegistryState, version: SchemaVersion, isPermanent: boolean): Decision<number> {
+export function deleteVersion(
+  state: RegistryState,
+  version: SchemaVersion,
+  isPermanent: boolean,
+): WriteDecision<number> {
   const { subject, version: number } = version;
   if (!isPermanent && version.deleted) {
     const message = `version ${number} of "${subject}" is deleted already. Add ?permanent=true to delete it permanently`;
@@ -42,7 +46,7 @@ export function deleteSubject(
   state: RegistryState,
   subject: string,
   isPermanent: boolean,
-): Decision<readonly number[]> {
+): WriteDecision<readonly number[]> {
   const all = state.versions(subject, 'all');
   if (all.length === 0) throw new RegistryError('subjectNotFound', `there is no subject "${subject}"`);
   const live = all.filter(({ deleted }) => !deleted);
@@ -68,7 +72,7 @@ export function deleteSubject(
   return { records: [...records, ...withoutSettings(state, subject)], answer };
 }
 
-export function deleteContext(state: RegistryState, context: string): Decision<null> {
+export function deleteContext(state: RegistryState, context: string): WriteDecision<null> {
   if (state.subjectsUnder(joinSubject(context, '')).length > 0) {
     throw new RegistryError('contextNotEmpty', `context "${context}" still has subjects, perhaps deleted ones`);
   }

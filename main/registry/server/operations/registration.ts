@@ -3,19 +3,19 @@
 import type { ParsedSchema, SchemaReference, SchemaType } from '../../formats/parsed-schema.ts';
 import { printJson } from '../../../serde/json/json-tree.ts';
 import { RegistryError } from '../../registry-error.ts';
-import { guidOf } from '../state/guid.ts';
+import { computeSchemaGuid } from '../state/guid.ts';
 import {
-  metadataOf,
+  normalizeMetadata,
   type Metadata,
   type RegistryRecord,
   type StoredConfig,
   type StoredSchema,
 } from '../state/records.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
-import { contextOf, defaultContext, requireValidSubject } from '../../subjects.ts';
-import { conflictOf, conflictTexts, type Conflict } from './compatibility.ts';
+import { subjectContext, defaultContext, requireValidSubject } from '../../subjects.ts';
+import { findCompatibilityConflict, conflictMessages, type CompatibilityConflict } from './compatibility.ts';
 import type { SchemaReader } from './schema-reader.ts';
-import { configInScope, isImport, modeInScope, requireWritable, type Decision } from './settings.ts';
+import { effectiveConfig, isImportMode, effectiveMode, requireWritable, type WriteDecision } from './settings.ts';
 
 /** A schema as a client sends it. */
 export type SubmittedSchema = {
@@ -30,7 +30,7 @@ export type SubmittedSchema = {
   readonly version: number;
 };
 
-export type Registered = Omit<StoredSchema, 'deleted' | 'ruleSet'> & { readonly guid: string };
+export type RegisteredSchema = Omit<StoredSchema, 'deleted' | 'ruleSet'> & { readonly guid: string };
 
 type Prepared = {
   readonly parsed: ParsedSchema;
@@ -56,7 +56,7 @@ export class Registration {
     options: { normalize: boolean; deleted: boolean },
   ): SchemaVersion | null {
     if (sent.schema.trim() === '') return null;
-    const config = configInScope(this.#state, subject);
+    const config = effectiveConfig(this.#state, subject);
     const found = this.#findPrepared(
       subject,
       this.#prepare(subject, sent, config, options.normalize, false),
@@ -79,29 +79,29 @@ export class Registration {
     subject: string,
     sent: SubmittedSchema,
     options: { normalize: boolean; force: boolean },
-  ): Decision<Registered> {
+  ): WriteDecision<RegisteredSchema> {
     requireValidSubject(subject);
-    const config = configInScope(this.#state, subject);
+    const config = effectiveConfig(this.#state, subject);
     // An already registered schema is returned in any mode, including READONLY.
     if (sent.version === 0 && config.defaultMetadata === undefined && config.overrideMetadata === undefined) {
       const found = this.find(subject, sent, { normalize: options.normalize, deleted: false });
       if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], answer: found };
     }
-    const mode = modeInScope(this.#state, subject);
+    const mode = effectiveMode(this.#state, subject);
     this.#requirePermitted(subject, sent, mode);
     const versions = this.#state.versions(subject, 'all');
     const live = versions.filter(({ deleted }) => !deleted);
     const next = (versions.at(-1)?.version ?? 0) + 1;
-    const complete = isImport(mode) ? sent : completed(sent, live.at(-1) ?? null, config, next);
+    const complete = isImportMode(mode) ? sent : completed(sent, live.at(-1) ?? null, config, next);
     if (complete.schema.trim() === '') throw new RegistryError('invalidSchema', 'the schema is empty');
-    const isChecked = config.validateNewSchemas !== false && !isImport(mode);
-    const prepared = this.#prepare(subject, complete, config, options.normalize && !isImport(mode), isChecked);
+    const isChecked = config.validateNewSchemas !== false && !isImportMode(mode);
+    const prepared = this.#prepare(subject, complete, config, options.normalize && !isImportMode(mode), isChecked);
     if (sent.version === 0) {
       const found = this.#findPrepared(subject, prepared, false);
       if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], answer: found };
     }
-    if (!isImport(mode) && !options.force) this.#requireCompatible(subject, prepared, live, config);
-    if (sent.version > 0 && sent.version !== next && !isImport(mode)) {
+    if (!isImportMode(mode) && !options.force) this.#requireCompatible(subject, prepared, live, config);
+    if (sent.version > 0 && sent.version !== next && !isImportMode(mode)) {
       throw new RegistryError('invalidSchema', `version ${sent.version} is not the next one, which is ${next}`);
     }
     return this.#added(subject, prepared, { id: sent.id, version: sent.version > 0 ? sent.version : next });
@@ -113,11 +113,11 @@ export class Registration {
     sent: SubmittedSchema,
     previous: readonly SchemaVersion[],
     normalize: boolean,
-  ): Conflict | null {
-    const config = configInScope(this.#state, subject);
+  ): CompatibilityConflict | null {
+    const config = effectiveConfig(this.#state, subject);
     if (sent.schema.trim() === '') throw new RegistryError('invalidSchema', 'the schema is empty');
     const { parsed, stored } = this.#prepare(subject, sent, config, normalize, config.validateNewSchemas !== false);
-    return conflictOf({ parsed, metadata: stored.metadata }, previous, config, this.#reader);
+    return findCompatibilityConflict({ parsed, metadata: stored.metadata }, previous, config, this.#reader);
   }
 
   #prepare(subject: string, sent: SubmittedSchema, config: StoredConfig, normalize: boolean, isNew: boolean): Prepared {
@@ -131,7 +131,7 @@ export class Registration {
 
   #findPrepared(subject: string, { parsed, stored }: Prepared, deleted: boolean): SchemaVersion | null {
     const candidates = this.#state.versions(subject, deleted ? 'all' : 'live').toReversed();
-    const guid = guidOf(stored);
+    const guid = computeSchemaGuid(stored);
     const same = candidates.find((version) => version.guid === guid);
     if (same !== undefined) return same;
     // Look for an equivalent schema that is written differently or has its references inlined.
@@ -150,7 +150,7 @@ export class Registration {
 
   #requirePermitted(subject: string, { id }: SubmittedSchema, mode: string): void {
     requireWritable(this.#state, subject);
-    if (id !== null && !isImport(mode)) {
+    if (id !== null && !isImportMode(mode)) {
       throw new RegistryError(
         'notPermitted',
         `"${subject}" takes schemas with an id only in mode IMPORT. Its mode is ${mode}`,
@@ -163,16 +163,20 @@ export class Registration {
 
   #requireCompatible(subject: string, prepared: Prepared, live: readonly SchemaVersion[], config: StoredConfig): void {
     const { parsed, stored } = prepared;
-    const conflict = conflictOf({ parsed, metadata: stored.metadata }, live, config, this.#reader);
+    const conflict = findCompatibilityConflict({ parsed, metadata: stored.metadata }, live, config, this.#reader);
     if (conflict === null) return;
-    const reasons = conflictTexts(conflict).join(', ');
+    const reasons = conflictMessages(conflict).join(', ');
     const message = `the schema is not compatible with an earlier one of "${subject}": [${reasons}]`;
     throw new RegistryError('incompatible', message);
   }
 
-  #added(subject: string, { stored }: Prepared, given: { id: number | null; version: number }): Decision<Registered> {
-    const context = contextOf(subject);
-    const guid = guidOf(stored);
+  #added(
+    subject: string,
+    { stored }: Prepared,
+    given: { id: number | null; version: number },
+  ): WriteDecision<RegisteredSchema> {
+    const context = subjectContext(subject);
+    const guid = computeSchemaGuid(stored);
     const [known] = this.#state.withGuid(context, guid);
     const id = given.id ?? known?.id ?? this.#state.maxId(context) + 1;
     const [owner] = this.#state.withId(context, id);
@@ -223,7 +227,7 @@ function mergedMetadata({ defaultMetadata, overrideMetadata }: StoredConfig, own
 }
 
 function joined(first: Metadata | null, second: Metadata | null): Metadata | null {
-  return metadataOf({
+  return normalizeMetadata({
     tags: new Map([...(first?.tags ?? []), ...(second?.tags ?? [])]),
     properties: new Map([...(first?.properties ?? []), ...(second?.properties ?? [])]),
     sensitive: [...new Set([...(first?.sensitive ?? []), ...(second?.sensitive ?? [])])].sort(),
@@ -233,7 +237,7 @@ function joined(first: Metadata | null, second: Metadata | null): Metadata | nul
 function withoutVersion(metadata: Metadata | null): string {
   const properties = new Map(metadata?.properties);
   properties.delete(versionProperty);
-  return printJson(metadataOf({ tags: new Map(), sensitive: [], ...metadata, properties }));
+  return printJson(normalizeMetadata({ tags: new Map(), sensitive: [], ...metadata, properties }));
 }
 
 function sortedReferences(references: readonly SchemaReference[]): readonly SchemaReference[] {

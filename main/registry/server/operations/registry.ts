@@ -4,7 +4,7 @@
 import { schemaTypes, type ParsedSchema } from '../../formats/parsed-schema.ts';
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryState, SchemaVersion, VersionFilter } from '../state/registry-state.ts';
-import { contextOf, defaultContext, joinSubject, splitSubject } from '../../subjects.ts';
+import { subjectContext, defaultContext, joinSubject, splitSubject } from '../../subjects.ts';
 import { Registration } from './registration.ts';
 import { SchemaReader, type SchemaText } from './schema-reader.ts';
 
@@ -75,7 +75,7 @@ export class Registry {
   }
 
   maxIdInContextOf(version: SchemaVersion): number {
-    return this.state.maxId(contextOf(version.subject));
+    return this.state.maxId(subjectContext(version.subject));
   }
 
   /** Parses a stored version or a submitted schema. Throws RegistryError. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { StoredConfig } from '../state/records.ts';
 import { RegistryState } from '../state/registry-state.ts';
-import { deleteLevel } from './settings.ts';
+import { deleteCompatibilityLevel } from './settings.ts';
 
 test('deleteLevel keeps other settings, and removes the config if there are none', () => {
   const state = new RegistryState();
@@ -9,6 +9,10 @@ test('deleteLevel keeps other settings, and removes the config if there are none
   set('orders', { compatibilityLevel: 'NONE', normalize: true, compatibilityGroup: 'major' });
   set('payments', { compatibilityLevel: 'NONE' });
   const left = { normalize: true, compatibilityGroup: 'major' };
-  expect(deleteLevel(state, 'orders').records).toEqual([{ type: 'config', subject: 'orders', value: left }]);
-  expect(deleteLevel(state, 'payments').records).toEqual([{ type: 'config', subject: 'payments', value: null }]);
+  expect(deleteCompatibilityLevel(state, 'orders').records).toEqual([
+    { type: 'config', subject: 'orders', value: left },
+  ]);
+  expect(deleteCompatibilityLevel(state, 'payments').records).toEqual([
+    { type: 'config', subject: 'payments', value: null },
+  ]);
 });

@@ -3,9 +3,9 @@
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryRecord, StoredConfig } from '../state/records.ts';
 import type { RegistryState } from '../state/registry-state.ts';
-import { contextOf, defaultContext, globalContext, joinSubject, splitSubject } from '../../subjects.ts';
+import { subjectContext, defaultContext, globalContext, joinSubject, splitSubject } from '../../subjects.ts';
 
-export const levels = [
+export const compatibilityLevels = [
   'NONE',
   'BACKWARD',
   'BACKWARD_TRANSITIVE',
@@ -14,21 +14,21 @@ export const levels = [
   'FULL',
   'FULL_TRANSITIVE',
 ] as const;
-export type Level = (typeof levels)[number];
+export type CompatibilityLevel = (typeof compatibilityLevels)[number];
 const policies = ['STRICT', 'LENIENT'];
 const modes = ['READWRITE', 'READONLY', 'READONLY_OVERRIDE', 'IMPORT', 'FORWARD'];
 
-export const defaultLevel = 'BACKWARD';
+export const defaultCompatibilityLevel = 'BACKWARD';
 const defaultMode = 'READWRITE';
 
 /** The records that a request writes, and the response to send once they are stored. */
-export type Decision<Answer> = { readonly records: readonly RegistryRecord[]; readonly answer: Answer };
+export type WriteDecision<Answer> = { readonly records: readonly RegistryRecord[]; readonly answer: Answer };
 
 /**
  * The lookup order for a setting: the subject, its context, then all contexts. Null is the default context's setting.
  */
 function scopesOf(subject: string | null): readonly (string | null)[] {
-  const context = subject === null ? defaultContext : contextOf(subject);
+  const context = subject === null ? defaultContext : subjectContext(subject);
   return [subject, context === defaultContext ? null : joinSubject(context, ''), joinSubject(globalContext, '')];
 }
 
@@ -36,7 +36,7 @@ function scopesOf(subject: string | null): readonly (string | null)[] {
  * Returns the effective config, which always has a level. A subject's own config inherits most unset fields from the
  * global one, but an unset level falls back to BACKWARD.
  */
-export function configInScope(
+export function effectiveConfig(
   state: RegistryState,
   subject: string | null,
 ): StoredConfig & { compatibilityLevel: string } {
@@ -53,15 +53,15 @@ export function configInScope(
       compatibilityGroup,
     };
     const given = Object.fromEntries(Object.entries(inherited).filter(([, value]) => value !== undefined));
-    return { compatibilityLevel: defaultLevel, ...given, ...own };
+    return { compatibilityLevel: defaultCompatibilityLevel, ...given, ...own };
   }
   const config = scopesOf(subject)
     .map((scope) => state.config(scope))
     .find((found) => found !== null);
-  return { compatibilityLevel: defaultLevel, ...config };
+  return { compatibilityLevel: defaultCompatibilityLevel, ...config };
 }
 
-export function modeInScope(state: RegistryState, subject: string | null): string {
+export function effectiveMode(state: RegistryState, subject: string | null): string {
   return (
     scopesOf(subject)
       .map((scope) => state.mode(scope))
@@ -69,13 +69,13 @@ export function modeInScope(state: RegistryState, subject: string | null): strin
   );
 }
 
-export function isImport(mode: string): boolean {
+export function isImportMode(mode: string): boolean {
   return mode === 'IMPORT' || mode === 'FORWARD';
 }
 
 /** Throws if the subject or registry is read-only. */
 export function requireWritable(state: RegistryState, subject: string | null): void {
-  const mode = modeInScope(state, subject);
+  const mode = effectiveMode(state, subject);
   if (!mode.startsWith('READONLY')) return;
   throw new RegistryError('notPermitted', `${subject ?? 'the registry'} is read-only: its mode is ${mode}`);
 }
@@ -85,10 +85,13 @@ export function updateConfig(
   state: RegistryState,
   subject: string | null,
   { changes, cleared }: { readonly changes: StoredConfig; readonly cleared: readonly string[] },
-): Decision<StoredConfig> {
+): WriteDecision<StoredConfig> {
   const level = changes.compatibilityLevel?.toUpperCase();
-  if (level !== undefined && !(levels as readonly string[]).includes(level)) {
-    throw new RegistryError('invalidLevel', `${level} is not a compatibility level. There are ${levels.join(', ')}`);
+  if (level !== undefined && !(compatibilityLevels as readonly string[]).includes(level)) {
+    throw new RegistryError(
+      'invalidLevel',
+      `${level} is not a compatibility level. There are ${compatibilityLevels.join(', ')}`,
+    );
   }
   const policy = changes.compatibilityPolicy?.toUpperCase();
   if (policy !== undefined && !policies.includes(policy)) {
@@ -109,14 +112,14 @@ export function updateConfig(
 }
 
 /** Removes the compatibility level and keeps other settings. */
-export function deleteLevel(state: RegistryState, subject: string | null): Decision<StoredConfig> {
+export function deleteCompatibilityLevel(state: RegistryState, subject: string | null): WriteDecision<StoredConfig> {
   const others = Object.keys(state.config(subject) ?? {}).filter((key) => key !== 'compatibilityLevel');
   if (others.length === 0) return deleteConfig(state, subject);
   return updateConfig(state, subject, { changes: {}, cleared: ['compatibilityLevel'] });
 }
 
 /** The response is the previous config. */
-export function deleteConfig(state: RegistryState, subject: string | null): Decision<StoredConfig> {
+export function deleteConfig(state: RegistryState, subject: string | null): WriteDecision<StoredConfig> {
   const config = state.config(subject);
   if (config === null && subject !== null) {
     throw new RegistryError('subjectNotFound', `subject "${subject}" has no config of its own`);
@@ -124,7 +127,7 @@ export function deleteConfig(state: RegistryState, subject: string | null): Deci
   requireWritable(state, subject);
   return {
     records: config === null ? [] : [{ type: 'config', subject, value: null }],
-    answer: { compatibilityLevel: defaultLevel, ...config },
+    answer: { compatibilityLevel: defaultCompatibilityLevel, ...config },
   };
 }
 
@@ -133,13 +136,13 @@ export function updateMode(
   subject: string | null,
   wanted: string,
   force: boolean,
-): Decision<string> {
+): WriteDecision<string> {
   const mode = wanted.toUpperCase();
   if (!modes.includes(mode)) {
     throw new RegistryError('invalidMode', `${wanted} is not a mode. There are READWRITE, READONLY and IMPORT`);
   }
   const records: RegistryRecord[] = [];
-  if (mode === 'IMPORT' && modeInScope(state, subject) !== 'IMPORT' && !force) {
+  if (mode === 'IMPORT' && effectiveMode(state, subject) !== 'IMPORT' && !force) {
     // Imported ids and versions must not collide with existing ones.
     const subjects = state.subjectsUnder(subject);
     if (subjects.some((each) => state.latest(each) !== null)) {
@@ -158,13 +161,13 @@ export function updateMode(
 }
 
 /** `recursive` also removes the modes of all subjects in the context. */
-export function deleteMode(state: RegistryState, subject: string | null, recursive: boolean): Decision<string> {
+export function deleteMode(state: RegistryState, subject: string | null, recursive: boolean): WriteDecision<string> {
   const mode = state.mode(subject);
   if (mode === null && subject !== null) {
     throw new RegistryError('subjectNotFound', `subject "${subject}" has no mode of its own`);
   }
   const isContext = subject === null || splitSubject(subject).subject === '';
-  const below = recursive && isContext ? state.subjectsWithMode(contextOf(subject ?? '')) : [];
+  const below = recursive && isContext ? state.subjectsWithMode(subjectContext(subject ?? '')) : [];
   const own: readonly (string | null)[] = mode === null ? [] : [subject];
   return {
     records: [...below, ...own].map((each) => ({ type: 'mode', subject: each, value: null })),

@@ -11,7 +11,7 @@ const listsOfRules = ['migrationRules', 'domainRules', 'encodingRules'];
 /** A marker byte that distinguishes an empty part from an absent one. */
 const isThere = Buffer.of(1);
 
-export function guidOf({ schema, references, metadata, ruleSet = null }: Hashed): string {
+export function computeSchemaGuid({ schema, references, metadata, ruleSet = null }: Hashed): string {
   const hash = createHash('md5').update(schema);
   for (const { name, subject, version } of references) {
     const bytes = Buffer.alloc(4);

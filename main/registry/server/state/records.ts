@@ -73,7 +73,7 @@ export function writeRecord(record: RegistryRecord): RecordText {
     }
     case 'config': {
       const subject = record.subject ?? undefined;
-      const value = record.value && { subject, ...configValue(record.value) };
+      const value = record.value && { subject, ...orderedConfigFields(record.value) };
       return written({ keytype: 'CONFIG', subject, magic: 0 }, value);
     }
     case 'mode': {
@@ -124,7 +124,7 @@ function schemaValue(value: StoredSchema): Printed {
 }
 
 /** Orders the fields as Confluent's registry does. */
-export function configValue(config: StoredConfig): { readonly [key: string]: Printed } {
+export function orderedConfigFields(config: StoredConfig): { readonly [key: string]: Printed } {
   return {
     alias: config.alias,
     normalize: config.normalize,
@@ -155,7 +155,7 @@ function recordOf(keyParts: Json, valueParts: Json): RegistryRecord | null {
   const subject = textOf(keyParts, 'subject') ?? null;
   switch (keyParts.get('keytype')) {
     case 'SCHEMA': {
-      const version = numberOf(keyParts, 'version');
+      const version = readNumberField(keyParts, 'version');
       if (subject === null || version === undefined) return null;
       return { type: 'schema', subject, version, value: valueParts && storedSchema(valueParts, subject, version) };
     }
@@ -165,7 +165,7 @@ function recordOf(keyParts: Json, valueParts: Json): RegistryRecord | null {
       return { type: 'mode', subject, value: (valueParts && textOf(valueParts, 'mode')) ?? null };
     case 'DELETE_SUBJECT':
       if (subject === null) return null;
-      return { type: 'delete-subject', subject, value: (valueParts && numberOf(valueParts, 'version')) ?? null };
+      return { type: 'delete-subject', subject, value: (valueParts && readNumberField(valueParts, 'version')) ?? null };
     case 'CLEAR_SUBJECT':
       return valueParts === null ? null : { type: 'clear-subject', subject };
     case 'CONTEXT': {
@@ -183,7 +183,7 @@ function storedSchema(value: JsonObject, subject: string, version: number): Stor
   return {
     subject,
     version,
-    id: numberOf(value, 'id') ?? 0,
+    id: readNumberField(value, 'id') ?? 0,
     ...(md5 === undefined ? {} : { md5 }),
     // Records from before Confluent Schema Registry 8.0 omit the type for Avro.
     schemaType: type === 'JSON' || type === 'PROTOBUF' ? type : 'AVRO',
@@ -200,14 +200,14 @@ export function readReferences(value: Json | undefined): readonly SchemaReferenc
   return value.filter(isObject).map((reference) => ({
     name: textOf(reference, 'name') ?? '',
     subject: textOf(reference, 'subject') ?? '',
-    version: numberOf(reference, 'version') ?? -1,
+    version: readNumberField(reference, 'version') ?? -1,
   }));
 }
 
 export function readMetadata(value: Json | undefined): Metadata | null {
   if (!isObject(value)) return null;
   const [tags, properties, sensitive] = [value.get('tags'), value.get('properties'), value.get('sensitive')];
-  return metadataOf({
+  return normalizeMetadata({
     tags: sorted(isObject(tags) ? [...tags].map(([key, list]) => [key, sortedTexts(list)]) : []),
     properties: sorted(isObject(properties) ? [...properties].map(([key, text]) => [key, scalar(text)]) : []),
     sensitive: sortedTexts(sensitive ?? null),
@@ -215,7 +215,7 @@ export function readMetadata(value: Json | undefined): Metadata | null {
 }
 
 /** Drops empty parts, and returns null if all are empty. */
-export function metadataOf({ tags, properties, sensitive }: Required<Metadata>): Metadata | null {
+export function normalizeMetadata({ tags, properties, sensitive }: Required<Metadata>): Metadata | null {
   const metadata: Metadata = {
     ...(tags.size === 0 ? {} : { tags: sorted([...tags]) }),
     ...(properties.size === 0 ? {} : { properties: sorted([...properties]) }),
@@ -261,7 +261,7 @@ function textOf(value: JsonObject, key: string): string | undefined {
   return typeof text === 'string' ? text : undefined;
 }
 
-export function numberOf(value: JsonObject, key: string): number | undefined {
+export function readNumberField(value: JsonObject, key: string): number | undefined {
   const number = value.get(key);
   return number instanceof JsonNumber ? Number(number.text) : undefined;
 }

@@ -1,8 +1,8 @@
 // The registry's state: subjects, versions, ids and settings. It changes only by applying records in log order, so a
 // restarted registry reaches the same state by replaying the topic. Pure.
 
-import { contextOf, defaultContext, resolveSubject, splitSubject } from '../../subjects.ts';
-import { guidOf } from './guid.ts';
+import { subjectContext, defaultContext, resolveSubject, splitSubject } from '../../subjects.ts';
+import { computeSchemaGuid } from './guid.ts';
 import type { RegistryRecord, StoredConfig, StoredSchema } from './records.ts';
 
 /** A stored schema with its GUID and the timestamp of its record. */
@@ -90,7 +90,7 @@ export class RegistryState {
   subjectsUnder(name: string | null): readonly string[] {
     const { context, subject } = splitSubject(name ?? '');
     if (subject !== '') return this.#subjects.has(name ?? '') ? [name ?? ''] : [];
-    return this.subjects('all').filter((each) => contextOf(each) === context);
+    return this.subjects('all').filter((each) => subjectContext(each) === context);
   }
 
   /**
@@ -129,7 +129,7 @@ export class RegistryState {
   /** Returns the subjects in a context that have their own mode. */
   subjectsWithMode(context: string): readonly string[] {
     return [...this.#modes.keys()].filter(
-      (subject) => splitSubject(subject).subject !== '' && contextOf(subject) === context,
+      (subject) => splitSubject(subject).subject !== '' && subjectContext(subject) === context,
     );
   }
 
@@ -139,7 +139,7 @@ export class RegistryState {
   }
 
   #put(subject: string, version: number, value: StoredSchema | null, writtenMs: number): void {
-    const context = contextOf(subject);
+    const context = subjectContext(subject);
     const ids = this.#ids.get(context) ?? { maxId: 0, byId: new Map(), byGuid: new Map() };
     this.#ids.set(context, ids);
     const versions = this.#subjects.get(subject) ?? new Map<number, SchemaVersion>();
@@ -150,7 +150,7 @@ export class RegistryState {
       removeFrom(ids.byGuid, before.guid, before);
     }
     if (value !== null) {
-      const after = { ...value, guid: guidOf(value), writtenMs };
+      const after = { ...value, guid: computeSchemaGuid(value), writtenMs };
       versions.set(version, after);
       addTo(ids.byId, after.id, after);
       addTo(ids.byGuid, after.guid, after);

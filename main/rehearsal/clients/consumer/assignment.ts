@@ -4,10 +4,10 @@
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { offsetCommitApi } from '../../../wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../../wire/protocol/messages/offset-fetch.ts';
-import { offsetAt } from '../read-back.ts';
+import { listOffsetForTimestamp } from '../read-back.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import type { GroupSession } from './group-session.ts';
-import type { AddMark } from './member-marks.ts';
+import type { AddTimelineMark } from './member-marks.ts';
 
 export type AssignmentOptions = Pick<
   GroupMemberOptions,
@@ -15,7 +15,7 @@ export type AssignmentOptions = Pick<
 > & {
   readonly client: ClusterClient;
   readonly session: GroupSession;
-  readonly addMark: AddMark;
+  readonly addMark: AddTimelineMark;
 };
 
 const commitIntervalMs = 400;
@@ -149,7 +149,7 @@ export class Assignment {
 
   #offsetAt(partition: number, timestamp: number): Promise<number> {
     const { client, topic } = this.#options;
-    return offsetAt({ client, topic, partition }, client.leaderOf(topic, partition), timestamp);
+    return listOffsetForTimestamp({ client, topic, partition }, client.leaderOf(topic, partition), timestamp);
   }
 
   get #nowMs(): number {

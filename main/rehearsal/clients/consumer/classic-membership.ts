@@ -7,7 +7,7 @@ import { joinGroupApi, type JoinGroupResponse } from '../../../wire/protocol/mes
 import { leaveGroupApi } from '../../../wire/protocol/messages/leave-group.ts';
 import { syncGroupApi } from '../../../wire/protocol/messages/sync-group.ts';
 import { assignedPartitions, computeAssignments, encodeSubscription } from './classic-assignment.ts';
-import { Rejoin } from './group-session.ts';
+import { RejoinRequired } from './group-session.ts';
 import { partitionsText } from './member-marks.ts';
 import type { Membership, MembershipOptions } from './membership.ts';
 
@@ -67,7 +67,7 @@ export class ClassicMembership implements Membership {
     );
     if (answer.errorCode === ErrorCode.MEMBER_ID_REQUIRED) {
       session.memberId = answer.memberId;
-      throw new Rejoin();
+      throw new RejoinRequired();
     }
     session.check(answer.errorCode);
     const isNew = session.generation < 0;

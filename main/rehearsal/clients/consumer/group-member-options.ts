@@ -1,6 +1,6 @@
 // The configuration of a group member in a drill, and its callbacks to the group.
 
-import type { ClientMark } from '../../../contract/drill-views.ts';
+import type { ClientTimelineEvent } from '../../../contract/drill-views.ts';
 import type { Random, Runtime } from '../../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../../wire/net/node-connections.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
@@ -16,7 +16,7 @@ export type GroupMemberOptions = {
   /** The member's name, such as `billing-1`, which also labels its timeline lane. */
   readonly name: string;
   readonly history: HistoryEvent[];
-  addMark(mark: Omit<ClientMark, 'count' | 'untilMs'>): void;
+  addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
   /** Reports the partitions that the member owns after each change. */
   owns(partitions: readonly number[], generation: number): void;
   /** Reports processed records. `position` is the next fetch offset, which also skips control records. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
-import { GroupSession, Rejoin } from './group-session.ts';
+import { GroupSession, RejoinRequired } from './group-session.ts';
 
 function joined() {
   const told: string[] = [];
@@ -15,7 +15,7 @@ function joined() {
 
 test('keeps the member id and partitions on REBALANCE_IN_PROGRESS', () => {
   const { session, losses } = joined();
-  expect(() => session.check(ErrorCode.REBALANCE_IN_PROGRESS)).toThrow(Rejoin);
+  expect(() => session.check(ErrorCode.REBALANCE_IN_PROGRESS)).toThrow(RejoinRequired);
   expect(session).toMatchObject({ memberId: 'm', generation: 4, mustRejoin: true });
   expect(losses()).toBe(0);
 });
@@ -26,7 +26,7 @@ test('loses its partitions on ILLEGAL_GENERATION, and also its member id on UNKN
     [ErrorCode.UNKNOWN_MEMBER_ID, ''],
   ] as const) {
     const { session, losses } = joined();
-    expect(() => session.check(code)).toThrow(Rejoin);
+    expect(() => session.check(code)).toThrow(RejoinRequired);
     expect(session).toMatchObject({ memberId, generation: -1, mustRejoin: true });
     expect(losses()).toBe(1);
   }

@@ -1,10 +1,10 @@
 // A member's id and generation, and how the coordinator's error codes change them.
 
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
-import type { AddMark } from './member-marks.ts';
+import type { AddTimelineMark } from './member-marks.ts';
 
 /** Signals that the member must rejoin its group. This is not a failure. */
-export class Rejoin extends Error {
+export class RejoinRequired extends Error {
   override readonly name = 'Rejoin';
 }
 
@@ -14,11 +14,11 @@ export class GroupSession {
   generation = -1;
   /** Whether the member must contact the coordinator immediately, which may change its assignment. */
   mustRejoin = true;
-  readonly #addMark: AddMark;
+  readonly #addMark: AddTimelineMark;
   readonly #onLost: () => void;
 
   /** `onLost` is called when the membership is lost and other members may already own the partitions. */
-  constructor(addMark: AddMark, onLost: () => void) {
+  constructor(addMark: AddTimelineMark, onLost: () => void) {
     this.#addMark = addMark;
     this.#onLost = onLost;
   }
@@ -31,7 +31,7 @@ export class GroupSession {
       case ErrorCode.REBALANCE_IN_PROGRESS:
         this.mustRejoin = true;
         this.#addMark('rebalance', 'the group rebalances');
-        throw new Rejoin();
+        throw new RejoinRequired();
       case ErrorCode.UNKNOWN_MEMBER_ID:
       case ErrorCode.ILLEGAL_GENERATION:
       case ErrorCode.FENCED_INSTANCE_ID:
@@ -39,7 +39,7 @@ export class GroupSession {
         this.end(errorCode === ErrorCode.ILLEGAL_GENERATION ? this.memberId : '');
         this.#addMark('rebalance', `lost its membership (${errorName(errorCode)})`);
         this.#onLost();
-        throw new Rejoin();
+        throw new RejoinRequired();
       default:
         throw new Error(errorName(errorCode));
     }

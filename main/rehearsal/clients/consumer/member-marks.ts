@@ -1,8 +1,8 @@
 // Adds an event of a group member to the drill's timeline.
 
-import type { ClientMark } from '../../../contract/drill-views.ts';
+import type { ClientTimelineEvent } from '../../../contract/drill-views.ts';
 
-export type AddMark = (kind: ClientMark['kind'], text: string) => void;
+export type AddTimelineMark = (kind: ClientTimelineEvent['kind'], text: string) => void;
 
 /** Returns the error's message, or its code or name if the message is empty. */
 export function errorReason(error: unknown): string {

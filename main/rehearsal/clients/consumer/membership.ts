@@ -4,7 +4,7 @@ import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { Assignment } from './assignment.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import type { GroupSession } from './group-session.ts';
-import type { AddMark } from './member-marks.ts';
+import type { AddTimelineMark } from './member-marks.ts';
 
 export type Membership = {
   /** Sends any join or heartbeat that is due. Call it in a loop. Throws Rejoin, or the error of a failed request. */
@@ -18,5 +18,5 @@ export type MembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'random' | 
   readonly client: ClusterClient;
   readonly session: GroupSession;
   readonly assignment: Assignment;
-  readonly addMark: AddMark;
+  readonly addMark: AddTimelineMark;
 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { presetNamed, type ProducerSettings } from '../producer-presets.ts';
+import { findProducerPreset, type ProducerSettings } from '../producer-presets.ts';
 import { RecordAccumulator } from './record-accumulator.ts';
 
 const place = { topic: 'orders', partition: 0 };
@@ -7,7 +7,7 @@ const record = { key: null, value: Buffer.alloc(100), timestamp: 0 };
 
 function accumulatorWith(settings: Partial<ProducerSettings>): RecordAccumulator {
   const accumulator = new RecordAccumulator({
-    ...(presetNamed('durable')?.settings as ProducerSettings),
+    ...(findProducerPreset('durable')?.settings as ProducerSettings),
     compressionType: 'none',
     lingerMs: 20,
     ...settings,

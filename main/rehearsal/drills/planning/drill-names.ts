@@ -1,15 +1,15 @@
 // Validates the names used in a drill file: topics, clients, broker roles and names defined with `as`. An unknown name
 // is reported together with the valid ones.
 
-import { nearest } from '../../../core/nearest.ts';
-import type { DrillFile, FilePath } from '../drill-file.ts';
+import { closestName } from '../../../core/nearest.ts';
+import type { DrillFile, DrillValuePath } from '../drill-file.ts';
 import type { PartitionName } from '../drill-plan.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
 import { isMeasure, measureNames } from '../measures.ts';
 import { parseRole, type Role } from '../roles.ts';
 
 /** Reports a problem without stopping the planning, so that all problems are found in one pass. */
-export type ReportProblem = (path: FilePath, message: string) => void;
+export type ReportProblem = (path: DrillValuePath, message: string) => void;
 
 type ClientKind = 'producer' | 'group' | 'copier' | 'program' | 'registrar';
 
@@ -33,25 +33,25 @@ export class DrillNames {
   }
 
   /** Checks that the client exists and returns its name. */
-  client(kind: ClientKind, name: string, path: FilePath): string {
+  client(kind: ClientKind, name: string, path: DrillValuePath): string {
     const known = Object.keys(this.#file[`${kind}s`]);
     if (!known.includes(name)) this.#missing(kind, name, known, path);
     return name;
   }
 
-  anyClient(name: string, path: FilePath): string {
+  anyClient(name: string, path: DrillValuePath): string {
     const known = this.#clientNames;
     if (!known.includes(name)) this.#missing('client', name, known, path);
     return name;
   }
 
-  topic(name: string, path: FilePath): void {
+  topic(name: string, path: DrillValuePath): void {
     const known = Object.keys(this.#file.topics);
     if (!known.includes(name) && !this.#isSchemas(name)) this.#missing('topic', name, known, path);
   }
 
   /** Returns null, after reporting a problem, if the text is not a role or a known name. */
-  role(text: string, path: FilePath): Role | null {
+  role(text: string, path: DrillValuePath): Role | null {
     const role = parseRole(text);
     if (typeof role === 'string') {
       this.#problem(path, role);
@@ -71,14 +71,14 @@ export class DrillNames {
     return role;
   }
 
-  partition(text: string, path: FilePath): PartitionName {
+  partition(text: string, path: DrillValuePath): PartitionName {
     const dash = text.lastIndexOf('-');
     const name = { topic: text.slice(0, dash), partition: Number(text.slice(dash + 1)) };
     this.#requirePartition(name, path);
     return name;
   }
 
-  #requirePartition({ topic, partition }: PartitionName, path: FilePath): void {
+  #requirePartition({ topic, partition }: PartitionName, path: DrillValuePath): void {
     this.topic(topic, path);
     const count = this.#file.topics[topic]?.partitions ?? (this.#isSchemas(topic) ? 1 : undefined);
     if (count !== undefined && partition >= count) {
@@ -86,10 +86,10 @@ export class DrillNames {
     }
   }
 
-  measure(measure: string, path: FilePath): void {
+  measure(measure: string, path: DrillValuePath): void {
     const clients = this.#clientNames;
     if (isMeasure(measure, clients)) return;
-    const near = nearest(measure, measureNames);
+    const near = closestName(measure, measureNames);
     if (near !== null) return this.#problem(path, `there is no measure "${measure}"; did you mean "${near}"?`);
     this.#problem(
       path,
@@ -97,7 +97,7 @@ export class DrillNames {
     );
   }
 
-  #missing(what: string, name: string, known: readonly string[], path: FilePath): void {
+  #missing(what: string, name: string, known: readonly string[], path: DrillValuePath): void {
     const hint = known.length === 0 ? `this drill has no ${what}s` : `there are ${known.join(', ')}`;
     this.#problem(path, `there is no ${what} "${name}" (${hint})`);
   }

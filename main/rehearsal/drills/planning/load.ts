@@ -3,7 +3,7 @@
 import { compileValue } from '../../../cluster/messages/filter-expression.ts';
 import { errorMessage } from '../../../core/error-message.ts';
 import {
-  presetNamed,
+  findProducerPreset,
   presets,
   propertyNames,
   type ProducerSettings,
@@ -42,7 +42,7 @@ export function planTopics({ file, names, problem }: PlanningContext): TopicPlan
 export function planProducers({ file, names, problem }: PlanningContext): ProducerPlan[] {
   return Object.entries(file.producers).map(([name, producer]) => {
     names.topic(producer.topic, ['producers', name, 'topic']);
-    const preset = presetNamed(producer.preset);
+    const preset = findProducerPreset(producer.preset);
     if (preset === null) {
       const known = presets.map((each) => each.name).join(', ');
       problem(['producers', name, 'preset'], `there is no preset "${producer.preset}"; there are ${known}`);

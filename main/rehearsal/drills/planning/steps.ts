@@ -2,10 +2,10 @@
 
 import { faultProblem } from '../../../cluster/faults/fault-plan.ts';
 import { makeFault, faultKindDefinition } from '../../../core/fault-kinds.ts';
-import { actionNames, isActionName, type FilePath, type FileStep } from '../drill-file.ts';
+import { actionNames, isActionName, type DrillValuePath, type DrillFileStep } from '../drill-file.ts';
 import type { Action, Peer, Step } from '../drill-plan.ts';
 import { durationMs } from '../drill-values.ts';
-import { faultSteps, oldFaultSteps, type FaultStep } from '../fault-steps.ts';
+import { faultSteps, legacyFaultSteps, type FaultStep } from '../fault-steps.ts';
 import { stepText } from '../step-text.ts';
 import { stringifyValues, type PlanningContext } from './planning.ts';
 import { planWait } from './waits.ts';
@@ -15,11 +15,11 @@ const brokerVerbs = ['kill', 'stop', 'start', 'restart', 'pause', 'resume', 'pow
 /** Actions whose only argument is a group name. */
 const groupActions = ['addMember', 'stopMember', 'crashMember', 'hangMember', 'poison', 'sendDeadLetters'] as const;
 
-export function planSteps(steps: readonly FileStep[], path: FilePath, planning: PlanningContext): Step[] {
+export function planSteps(steps: readonly DrillFileStep[], path: DrillValuePath, planning: PlanningContext): Step[] {
   return steps.flatMap((step, index) => planStep(step, [...path, index], planning) ?? []);
 }
 
-function planStep(step: FileStep, path: FilePath, planning: PlanningContext): Step | null {
+function planStep(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Step | null {
   const { names, problem } = planning;
   const given = Object.keys(step).filter(isActionName);
   const [first] = given;
@@ -38,7 +38,7 @@ function planStep(step: FileStep, path: FilePath, planning: PlanningContext): St
   return { action, as: step.as ?? null, text: step.note ?? stepText(action) };
 }
 
-function planAction(step: FileStep, path: FilePath, planning: PlanningContext): Action | null {
+function planAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Action | null {
   for (const verb of brokerVerbs) {
     const who = step[verb];
     if (who === undefined) continue;
@@ -48,10 +48,10 @@ function planAction(step: FileStep, path: FilePath, planning: PlanningContext): 
   return faultAction(step, path, planning) ?? wideAction(step, path, planning) ?? loadAction(step, path, planning);
 }
 
-function faultAction(step: FileStep, path: FilePath, planning: PlanningContext): Action | null {
+function faultAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Action | null {
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
-  const given = Object.entries(step).find(([key]) => key in faultSteps || key in oldFaultSteps);
+  const given = Object.entries(step).find(([key]) => key in faultSteps || key in legacyFaultSteps);
   // `hold: 10s` is a duration, not a fault.
   if (typeof given?.[1] !== 'object') return null;
   const { kind: fault, broker, from: peers, direction, amounts } = given[1] as FaultStep;
@@ -75,11 +75,11 @@ function faultAction(step: FileStep, path: FilePath, planning: PlanningContext):
   return action;
 }
 
-function planPeer(name: string, path: FilePath, planning: PlanningContext): Peer | null {
+function planPeer(name: string, path: DrillValuePath, planning: PlanningContext): Peer | null {
   return name === 'clients' || name === 'brokers' ? name : planning.names.role(name, path);
 }
 
-function wideAction(step: FileStep, path: FilePath, planning: PlanningContext): Action | null {
+function wideAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Action | null {
   const time = isTime(step.wait) ? step.wait : step.hold;
   if (isTime(time)) return { kind: 'pause', forMs: durationMs(time) };
   if (step.wait !== undefined && !isTime(step.wait)) {
@@ -101,7 +101,7 @@ function wideAction(step: FileStep, path: FilePath, planning: PlanningContext): 
   return null;
 }
 
-function loadAction(step: FileStep, path: FilePath, planning: PlanningContext): Action | null {
+function loadAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Action | null {
   const { file, names, problem } = planning;
   for (const kind of ['startProducer', 'stopProducer'] as const) {
     const producer = step[kind];

@@ -1,12 +1,12 @@
 // Converts each wait of a drill file into one condition.
 
-import type { FilePath, FileWait } from '../drill-file.ts';
-import type { TimedWait, Wait } from '../drill-plan.ts';
+import type { DrillValuePath, DrillFileWait } from '../drill-file.ts';
+import type { TimedWait, WaitCondition } from '../drill-plan.ts';
 import { durationMs } from '../drill-values.ts';
-import { withinMsDefault } from '../step-text.ts';
+import { defaultWaitTimeoutMs } from '../step-text.ts';
 import type { PlanningContext } from './planning.ts';
 
-export function planWait(wait: FileWait, path: FilePath, planning: PlanningContext): TimedWait | null {
+export function planWait(wait: DrillFileWait, path: DrillValuePath, planning: PlanningContext): TimedWait | null {
   const given = Object.keys(wait).filter((key) => key !== 'within');
   if (given.length !== 1) {
     planning.problem(
@@ -15,12 +15,12 @@ export function planWait(wait: FileWait, path: FilePath, planning: PlanningConte
     );
     return null;
   }
-  const withinMs = wait.within === undefined ? withinMsDefault : durationMs(wait.within);
+  const withinMs = wait.within === undefined ? defaultWaitTimeoutMs : durationMs(wait.within);
   const condition = countWait(wait, path, planning) ?? stateWait(wait, path, planning);
   return condition === null ? null : { wait: condition, withinMs };
 }
 
-function countWait(wait: FileWait, path: FilePath, planning: PlanningContext): Wait | null {
+function countWait(wait: DrillFileWait, path: DrillValuePath, planning: PlanningContext): WaitCondition | null {
   const { names, problem } = planning;
   for (const kind of ['acknowledged', 'failed'] as const) {
     const value = wait[kind];
@@ -65,7 +65,7 @@ function countWait(wait: FileWait, path: FilePath, planning: PlanningContext): W
   return null;
 }
 
-function stateWait(wait: FileWait, path: FilePath, planning: PlanningContext): Wait | null {
+function stateWait(wait: DrillFileWait, path: DrillValuePath, planning: PlanningContext): WaitCondition | null {
   const { file, names } = planning;
   for (const kind of ['newLeader', 'offline'] as const) {
     const value = wait[kind];

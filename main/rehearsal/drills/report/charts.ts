@@ -3,7 +3,7 @@
 import type { DrillRunRecord, DrillSample } from '../../../contract/drill-views.ts';
 import { formatCount } from '../../timeline/format.ts';
 import type { Lane, LaneMark, LaneTone } from '../../timeline/lane-types.ts';
-import { laneInputOf, lanesOf } from '../../timeline/run-lanes.ts';
+import { laneInputFromRun, buildRunLanes } from '../../timeline/run-lanes.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 
 const width = 1040;
@@ -33,7 +33,7 @@ export function legendHtml(): string {
 /** The lanes of the Drills screen: steps, brokers, clients, transactions. */
 export function laneSvg(run: DrillRunRecord): string {
   const x = scale(run);
-  const lanes = lanesOf(laneInputOf(run));
+  const lanes = buildRunLanes(laneInputFromRun(run));
   const bottom = lanes.length * laneHeight;
   const faults = run.steps.filter(({ kind }) => kind === 'fault' || kind === 'repair');
   const lines = faults.map(({ startMs, kind, text: what }) => {

@@ -2,10 +2,17 @@
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration } from '../../timeline/format.ts';
-import { type Outage, outagesOf, type Phase, phasesMs, phasesOf, phaseWords } from '../../timeline/waterfall.ts';
+import {
+  type Outage,
+  reconstructOutages,
+  type OutagePhase,
+  totalPhaseDurationMs,
+  splitOutageIntoPhases,
+  outagePhaseLabels,
+} from '../../timeline/waterfall.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 
-export const clientsStyle = `
+export const clientOutagesCss = `
 .phases{position:relative;display:block;height:14px;min-width:260px}.phases i{position:absolute;top:0;bottom:0}
 i.unnoticed,i.deciding,i.learning,i.unanswered,i.refused,i.writing{box-sizing:border-box;border:1px solid transparent;border-radius:2px}
 .legend{display:flex;flex-wrap:wrap;gap:4px 16px;font-size:12px;color:var(--soft);margin:0 0 4px}
@@ -19,12 +26,16 @@ i.refused{border-color:var(--bad);background:var(--bad-soft)}i.writing{backgroun
 const rowsMax = 60;
 
 /** Returns an empty string if no client had an outage. */
-export function clientsHtml(run: DrillRunRecord): string {
-  const outages = outagesOf(run.marks, run.verdict?.elections ?? []);
+export function clientOutagesHtml(run: DrillRunRecord): string {
+  const outages = reconstructOutages(run.marks, run.verdict?.elections ?? []);
   if (outages.length === 0) return '';
-  const rows = outages.slice(0, rowsMax).map((outage) => ({ outage, phases: phasesOf(outage, run.elapsedMs) }));
-  const longestMs = Math.max(1, ...rows.map(({ phases }) => phasesMs(phases)));
-  const legend = Object.entries(phaseWords).map(([name, words]) => `<span><i class="${name}"></i>${words}</span>`);
+  const rows = outages
+    .slice(0, rowsMax)
+    .map((outage) => ({ outage, phases: splitOutageIntoPhases(outage, run.elapsedMs) }));
+  const longestMs = Math.max(1, ...rows.map(({ phases }) => totalPhaseDurationMs(phases)));
+  const legend = Object.entries(outagePhaseLabels).map(
+    ([name, words]) => `<span><i class="${name}"></i>${words}</span>`,
+  );
   const head =
     '<tr><th>client</th><th class="text">partition</th><th>first error, s</th><th>errors</th><th>metadata</th><th class="text">from the fault to the next acknowledgement</th><th>took</th><th class="text">waited for</th></tr>';
   const cut = outages.length > rowsMax ? `<p class="soft">The first ${rowsMax} of ${outages.length}.</p>` : '';
@@ -33,16 +44,18 @@ export function clientsHtml(run: DrillRunRecord): string {
 <div class="wide"><table>${head}${rows.map((row) => rowHtml(row.outage, row.phases, longestMs)).join('')}</table></div>${cut}`;
 }
 
-function rowHtml(outage: Outage, phases: readonly Phase[], longestMs: number): string {
+function rowHtml(outage: Outage, phases: readonly OutagePhase[], longestMs: number): string {
   const begin = phases[0]?.fromMs ?? 0;
   const bars = phases.map(({ name, fromMs, toMs }) => {
     const left = (((fromMs - begin) / longestMs) * 100).toFixed(2);
     const width = Math.max(0.4, ((toMs - fromMs) / longestMs) * 100).toFixed(2);
-    const tip = `${phaseWords[name]}: ${formatDuration(toMs - fromMs)}`;
+    const tip = `${outagePhaseLabels[name]}: ${formatDuration(toMs - fromMs)}`;
     return `<i class="${name}" style="left:${left}%;width:${width}%" title="${text(tip)}"></i>`;
   });
-  const spoken = phases.map(({ name, fromMs, toMs }) => `${phaseWords[name]} for ${formatDuration(toMs - fromMs)}`);
-  const took = outage.recoveredAtMs === null ? 'never' : formatDuration(phasesMs(phases));
+  const spoken = phases.map(
+    ({ name, fromMs, toMs }) => `${outagePhaseLabels[name]} for ${formatDuration(toMs - fromMs)}`,
+  );
+  const took = outage.recoveredAtMs === null ? 'never' : formatDuration(totalPhaseDurationMs(phases));
   const { election } = outage;
   const waited = election === null ? '–' : text(`election of broker ${election.leader}, epoch ${election.epoch}`);
   return `<tr><td>${text(outage.client)}</td><td class="text">${text(outage.partition)}</td><td title="${text(outage.error)}">${(outage.errorAtMs / 1000).toFixed(2)}</td><td>${text(outage.errors)}</td><td title="${text(outage.leaderText)}">${text(outage.refreshes)}</td><td class="text"><span class="phases" role="img" aria-label="${text(spoken.join(', '))}">${bars.join('')}</span></td><td>${text(took)}</td><td class="text">${waited}</td></tr>`;

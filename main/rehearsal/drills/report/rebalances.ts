@@ -4,9 +4,21 @@ import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
 import { partitionsText } from '../../timeline/partitions-text.ts';
 import { rebalanceKinds } from '../../timeline/rebalance-kinds.ts';
-import { axisOf, overlapsPicture, isWithin, type PictureAxis, pictureOf } from '../../timeline/rebalance-picture.ts';
-import { plainReason } from '../../timeline/run-narrator.ts';
-import { historyOf, longestUnownedMs, type MemberLane, movedCount, type Rebalance } from '../../timeline/rebalances.ts';
+import {
+  diagramTimeAxis,
+  overlapsDiagram,
+  isWithinTimeRange,
+  type DiagramAxis,
+  layOutRebalanceDiagram,
+} from '../../timeline/rebalance-picture.ts';
+import { simplifyRebalanceReason } from '../../timeline/run-narrator.ts';
+import {
+  buildGroupHistory,
+  longestUnownedMs,
+  type MemberLane,
+  movedPartitionCount,
+  type Rebalance,
+} from '../../timeline/rebalances.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 
 export const rebalancesStyle = `
@@ -33,7 +45,7 @@ export function rebalancesHtml(run: DrillRunRecord): string {
   const startMs = origin.wallMs - origin.atMs;
   const groups = (run.verdict?.groups ?? []).map(({ group, groupId = group }) => {
     const protocolType = protocolTypeOf(run, groupId);
-    const { rebalances, lanes } = historyOf(groupId, protocolType, run.events);
+    const { rebalances, lanes } = buildGroupHistory(groupId, protocolType, run.events);
     const shown = rebalances.toReversed().slice(0, rebalancesMax);
     if (shown.length === 0) return '';
     const drawn = shown.map((each) => rebalanceHtml(each, lanes, startMs, startMs + run.elapsedMs));
@@ -52,12 +64,12 @@ function protocolTypeOf({ snapshot, deltas }: DrillRunRecord, groupId: string): 
 
 /** Renders one rebalance. The caller opens the `<h3>` heading, which this completes. */
 function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], startMs: number, endMs: number): string {
-  const picture = pictureOf(rebalance, lanes, endMs);
-  const axis = axisOf(picture, rebalance.wallMs);
+  const picture = layOutRebalanceDiagram(rebalance, lanes, endMs);
+  const axis = diagramTimeAxis(picture, rebalance.wallMs);
   const { generation, kind, reason, released, tookMs, wallMs } = rebalance;
   const longest = longestUnownedMs(rebalance);
   const facts = [
-    `${plural(movedCount(rebalance), 'partition')} moved`,
+    `${plural(movedPartitionCount(rebalance), 'partition')} moved`,
     ...(released === 0 ? [] : [`${released} revoked for the next round`]),
     ...(longest === null ? [] : [`unassigned for up to ${formatDuration(longest)}`]),
     tookMs === null ? 'not finished when the run ended' : `stable after ${formatDuration(tookMs)}`,
@@ -70,14 +82,16 @@ function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], start
   const spans = span(axis, wallMs, tookMs === null ? picture.toMs : wallMs + tookMs, 'open', '', '');
   const members = picture.lanes.slice(0, lanesMax).map((lane) => {
     const held = lane.holdings
-      .filter((each) => overlapsPicture(picture, each))
+      .filter((each) => overlapsDiagram(picture, each))
       .map(({ fromMs, toMs, count, epoch, partitions }) => {
         const tip = `${lane.name} held ${plural(count, 'partition')}, epoch ${epoch}: ${partitionsText(partitions)}`;
         return span(axis, fromMs, toMs ?? picture.toMs, 'held', partitionsText(partitions), tip);
       });
     const marks = [
-      ...(isWithin(picture, lane.joinedMs) ? [mark(axis, lane.joinedMs, 'came', 'joined', `${lane.name} joined`)] : []),
-      ...(isWithin(picture, lane.removed?.atMs)
+      ...(isWithinTimeRange(picture, lane.joinedMs)
+        ? [mark(axis, lane.joinedMs, 'came', 'joined', `${lane.name} joined`)]
+        : []),
+      ...(isWithinTimeRange(picture, lane.removed?.atMs)
         ? [mark(axis, lane.removed.atMs, 'out', 'out', `${lane.name} is out: ${lane.removed.reason}`)]
         : []),
     ];
@@ -93,7 +107,7 @@ function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], start
       : '';
   const at = ((wallMs - startMs) / 1000).toFixed(2);
   return `generation ${text(generation)}, at ${at} s${kind === null ? '' : `, ${text(kind)}`}</h3>
-<p class="soft">${text(`${facts.join('; ')}.${how}${reason === '' ? '' : ` Why: ${plainReason(reason).replace(/\.$/, '')}.`}`)}</p>
+<p class="soft">${text(`${facts.join('; ')}.${how}${reason === '' ? '' : ` Why: ${simplifyRebalanceReason(reason).replace(/\.$/, '')}.`}`)}</p>
 <div class="rebalance"><div class="row axis"><span></span><span class="lane">${ticks.join('')}</span></div>${members.join('')}${row('unassigned', `${spans}${unowned.join('')}`, 'Revoked from one member and not yet assigned to another')}</div>${cut}`;
 }
 
@@ -101,13 +115,13 @@ function row(name: string, lane: string, tip: string): string {
   return `<div class="row"><span title="${text(tip)}">${text(name)}</span><span class="lane">${lane}</span></div>`;
 }
 
-function span(axis: PictureAxis, fromMs: number, toMs: number, kind: string, words: string, tip: string): string {
+function span(axis: DiagramAxis, fromMs: number, toMs: number, kind: string, words: string, tip: string): string {
   const left = axis.percentOf(fromMs);
   const width = Math.max(0.3, axis.percentOf(toMs) - left);
   const place = `left:${left.toFixed(2)}%;width:${width.toFixed(2)}%`;
   return `<span class="${kind}" style="${place}" title="${text(tip)}">${text(words)}</span>`;
 }
 
-function mark(axis: PictureAxis, atMs: number, kind: string, words: string, tip: string): string {
+function mark(axis: DiagramAxis, atMs: number, kind: string, words: string, tip: string): string {
   return `<span class="${kind}" style="left:${axis.percentOf(atMs).toFixed(2)}%" title="${text(tip)}">${words}</span>`;
 }

@@ -2,7 +2,7 @@
 
 import type { DrillRunRecord, DrillVerdict, ElectionRecord } from '../../../contract/drill-views.ts';
 import { plural } from '../../timeline/format.ts';
-import { measureText, timeoutsText } from '../../timeline/measure-words.ts';
+import { measureText, shortenedTimeoutsText } from '../../timeline/measure-words.ts';
 import { incidentText } from '../../incidents/incident-text.ts';
 import { RunNarrator } from '../../timeline/run-narrator.ts';
 
@@ -32,7 +32,7 @@ export function verdictText(verdict: DrillVerdict): string {
   for (const each of verdict.elections) lines.push(electionText(each));
   const { isrRecoveryMs, truncatedRecords } = verdict.measures;
   lines.push(`ISR complete again after ${ms(isrRecoveryMs ?? null)}; ${truncatedRecords ?? 0} records truncated`);
-  const timeouts = timeoutsText(verdict.shortTimeouts);
+  const timeouts = shortenedTimeoutsText(verdict.shortTimeouts);
   if (timeouts !== null) lines.push(timeouts);
   lines.push('');
   for (const { measure, expected, actual, passed } of verdict.expectations) {

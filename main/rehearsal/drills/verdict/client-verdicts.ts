@@ -1,19 +1,19 @@
 // Computes the verdict for each producer's records and each group's lag.
 
-import type { Gap, GroupVerdict, LostRecord, ProducerVerdict } from '../../../contract/drill-views.ts';
+import type { ClientOutage, GroupVerdict, LostRecord, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';
-import type { Evidence } from './evidence.ts';
-import { longestGapMs } from './gaps.ts';
-import type { Copies } from './ledger.ts';
+import type { RunEvidence } from './evidence.ts';
+import { longestOutageMs } from './gaps.ts';
+import type { OffsetsByRecord } from './ledger.ts';
 
 /** A group counts as drained when its lag has fallen to this fraction of its peak. */
 const drainedShare = 0.02;
 
-export function judgeProducer(
+export function computeProducerVerdict(
   producer: PacedProducer,
-  { logs, prefix, originMs }: Evidence,
-  read: { stored: Copies; isRead: boolean; gaps: readonly Gap[]; lostRecords: LostRecord[] },
+  { logs, prefix, originMs }: RunEvidence,
+  read: { stored: OffsetsByRecord; isRead: boolean; gaps: readonly ClientOutage[]; lostRecords: LostRecord[] },
 ): ProducerVerdict {
   const { name, settings, preset, topic } = producer.plan;
   const latencies: number[] = [];
@@ -46,7 +46,7 @@ export function judgeProducer(
     latencyP50Ms: tenth(at(0.5)),
     latencyP99Ms: tenth(at(0.99)),
     latencyMaxMs: tenth(latencies.at(-1) ?? null),
-    unavailableMs: longestGapMs(read.gaps.filter((gap) => gap.kind === 'writes' && gap.client === name)),
+    unavailableMs: longestOutageMs(read.gaps.filter((gap) => gap.kind === 'writes' && gap.client === name)),
   };
 }
 
@@ -66,9 +66,9 @@ function reorderedOf(producer: string, logs: readonly FinalLog[]): number {
   return count;
 }
 
-export function judgeGroups(
-  { clients, samples, prefix }: Evidence,
-  gaps: readonly Gap[],
+export function computeGroupVerdicts(
+  { clients, samples, prefix }: RunEvidence,
+  gaps: readonly ClientOutage[],
   brokenMs: number,
 ): GroupVerdict[] {
   return [...clients.groups].map(([name, group]) => {
@@ -92,7 +92,7 @@ export function judgeGroups(
       maxLag,
       maxLagAtMs,
       drainMs: drained === undefined || maxLagAtMs === null ? null : drained.atMs - maxLagAtMs,
-      unavailableMs: longestGapMs(gaps.filter((gap) => gap.kind === 'reads' && gap.client === name)),
+      unavailableMs: longestOutageMs(gaps.filter((gap) => gap.kind === 'reads' && gap.client === name)),
       rebalances: group.rebalances,
       partitionsMoved: group.partitionsMoved,
       unownedMs: Math.round(group.unownedMs),

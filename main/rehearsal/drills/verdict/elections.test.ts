@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
-import { electionsOf, isrFacts } from './elections.ts';
+import { findElections, computeIsrMetrics } from './elections.ts';
 
 test("splits an election's duration into phases using journal events and client acknowledgements", () => {
   const at = (monotonicMs: number, source: JournalEvent['source'], entry: JournalEntry): JournalEvent => {
@@ -35,18 +35,18 @@ test("splits an election's duration into phases using journal events and client 
     refusals: [],
     strays: [],
   };
-  expect(electionsOf(input)).toMatchObject([
+  expect(findElections(input)).toMatchObject([
     { of: 'payments-0', epoch: 4, detectionMs: 900, metadataMs: 20, discoveryMs: 200, totalMs: 1125, faultAtMs: 1000 },
   ]);
-  expect(isrFacts(input, new Map([['payments', 3]]))).toEqual({ shrinks: 1, recoveryMs: 2095, offlineMs: 0 });
+  expect(computeIsrMetrics(input, new Map([['payments', 3]]))).toEqual({ shrinks: 1, recoveryMs: 2095, offlineMs: 0 });
   // The old leader acknowledged one request before it rejected the next.
   const handedOver = { ...input, strays: [{ client, partition: 'payments-0', untilMs: 2130 }] };
-  expect(electionsOf(handedOver)).toMatchObject([{ discoveryMs: 1375, totalMs: 2300 }]);
+  expect(findElections(handedOver)).toMatchObject([{ discoveryMs: 1375, totalMs: 2300 }]);
   // The client found the new leader quickly, but it rejected writes until enough replicas were in sync.
   const refused = {
     ...input,
     acknowledgements: [{ client, partition: 'payments-0', atMs: 40_000 }],
     refusals: [{ partition: 'payments-0', fromMs: 1975, toMs: 39_900 }],
   };
-  expect(electionsOf(refused)).toMatchObject([{ discoveryMs: 50, refusedMs: 38_025, totalMs: 39_000 }]);
+  expect(findElections(refused)).toMatchObject([{ discoveryMs: 50, refusedMs: 38_025, totalMs: 39_000 }]);
 });

@@ -4,7 +4,7 @@
 import type { DrillStepRecord, ElectionRecord } from '../../../contract/drill-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 
 type Acknowledgement = { readonly client: string; readonly partition: string; readonly atMs: number };
 /** A client received NOT_LEADER_OR_FOLLOWER from a former leader. */
@@ -28,7 +28,7 @@ export type ElectionInput = {
 };
 
 /** Collects the election evidence for the drill's topics. */
-export function electionInput({ plan, prefix, originMs, events, steps, clients }: Evidence): ElectionInput {
+export function electionInput({ plan, prefix, originMs, events, steps, clients }: RunEvidence): ElectionInput {
   const acknowledgements: Acknowledgement[] = [];
   for (const [client, { plan: producer, sentRecords }] of clients.producers) {
     for (const { outcome, endMs, partition } of sentRecords) {
@@ -54,7 +54,7 @@ export function electionInput({ plan, prefix, originMs, events, steps, clients }
 }
 
 /** Returns the elections of the drill's partitions and of the active controller, ordered by decision time. */
-export function electionsOf(input: ElectionInput): ElectionRecord[] {
+export function findElections(input: ElectionInput): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')
     .map((step) => step.startMs);
@@ -162,13 +162,13 @@ function partitionElections(input: ElectionInput, faults: readonly number[]): El
     });
 }
 
-export type IsrFacts = { readonly shrinks: number; readonly recoveryMs: number | null; readonly offlineMs: number };
+export type IsrMetrics = { readonly shrinks: number; readonly recoveryMs: number | null; readonly offlineMs: number };
 
 /**
  * Returns the number of ISR shrinks, the longest time until an ISR was full again, and the longest time without a
  * leader.
  */
-export function isrFacts(input: ElectionInput, fullSize: ReadonlyMap<string, number>): IsrFacts {
+export function computeIsrMetrics(input: ElectionInput, fullSize: ReadonlyMap<string, number>): IsrMetrics {
   const missingSince = new Map<string, number>();
   const offlineSince = new Map<string, number>();
   let shrinks = 0;

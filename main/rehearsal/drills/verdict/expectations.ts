@@ -3,11 +3,11 @@
 import type { AnsweredQuestion, ExpectationResult } from '../../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../../contract/incident-views.ts';
 import { measureLabel, measureText } from '../../timeline/measure-words.ts';
-import type { Bound } from '../drill-file.ts';
-import type { Evidence } from './evidence.ts';
-import type { Figures } from './figures.ts';
+import type { ExpectationBound } from '../drill-file.ts';
+import type { RunEvidence } from './evidence.ts';
+import type { DrillMetrics } from './figures.ts';
 
-export function checkBound(measure: string, bound: Bound, measures: Figures): ExpectationResult {
+export function checkBound(measure: string, bound: ExpectationBound, measures: DrillMetrics): ExpectationResult {
   const actual = measures[measure] ?? null;
   const { atLeast, atMost } = typeof bound === 'number' ? { atLeast: bound, atMost: bound } : bound;
   const texts = [
@@ -21,7 +21,7 @@ export function checkBound(measure: string, bound: Bound, measures: Figures): Ex
 }
 
 /** The expectations that every incident has: the person on call finds the cause, and the clients recover. */
-export function incidentExpectations(report: IncidentReport, measures: Figures): readonly ExpectationResult[] {
+export function incidentExpectations(report: IncidentReport, measures: DrillMetrics): readonly ExpectationResult[] {
   const expect = (measure: string, expected: string, passed: boolean): ExpectationResult => {
     return { measure, expected, actual: measures[measure] ?? null, passed };
   };
@@ -30,7 +30,7 @@ export function incidentExpectations(report: IncidentReport, measures: Figures):
   return [...isFound, expect('repairMs', 'the clients recover', areClientsHealthy(report))];
 }
 
-export function answerQuestions({ plan, predictions }: Evidence, measures: Figures): AnsweredQuestion[] {
+export function answerQuestions({ plan, predictions }: RunEvidence, measures: DrillMetrics): AnsweredQuestion[] {
   return plan.questions.map(({ ask, answers, measure }, index) => {
     const value = measures[measure] ?? null;
     const fitting = answers.find((answer) => value !== null && (answer.upTo === undefined || value <= answer.upTo));

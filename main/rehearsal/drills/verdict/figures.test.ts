@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { withoutLogs } from './figures.ts';
+import { clearLogBasedMetrics } from './figures.ts';
 
 test('withoutLogs reports log-based figures as unknown, in total and per client', () => {
   const figures = { lost: 0, 'lost.checkout': 0, 'duplicated.checkout': 0, violations: 0, 'consumed.billing': 7 };
-  expect(withoutLogs(figures)).toEqual({
+  expect(clearLogBasedMetrics(figures)).toEqual({
     lost: null,
     'lost.checkout': null,
     'duplicated.checkout': null,

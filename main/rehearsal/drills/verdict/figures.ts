@@ -6,12 +6,12 @@ import type { IncidentReport } from '../../../contract/incident-views.ts';
 import type { GroupLoad } from '../../clients/group-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
-import { isrFacts, type ElectionInput } from './elections.ts';
-import type { Evidence } from './evidence.ts';
-import { countOvertaken } from './key-order.ts';
+import { computeIsrMetrics, type ElectionInput } from './elections.ts';
+import type { RunEvidence } from './evidence.ts';
+import { countOutOfKeyOrderRecords } from './key-order.ts';
 
 /** Null means not measured. */
-export type Figures = Readonly<Record<string, number | null>>;
+export type DrillMetrics = Readonly<Record<string, number | null>>;
 
 /** Measures that are aggregated over clients by maximum. All others are summed. */
 const highest: ReadonlySet<string> = new Set([
@@ -22,22 +22,22 @@ const highest: ReadonlySet<string> = new Set([
 const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered', 'failedButWritten', 'violations']);
 
 /** Sets the figures that depend on the final logs to null, for runs whose logs could not be read. */
-export function withoutLogs(figures: Figures): Figures {
+export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   return Object.fromEntries(
     Object.entries(figures).map(([name, value]) => [name, fromLogs.has(name.split('.', 1)[0] ?? '') ? null : value]),
   );
 }
 
 /** Computes the figures of each client and their totals. `brokenMs` is the time of the first fault. */
-export function clientFigures(
+export function computeClientMetrics(
   producers: readonly ProducerVerdict[],
   groups: readonly GroupVerdict[],
-  evidence: Evidence,
+  evidence: RunEvidence,
   brokenMs: number,
-): Figures {
+): DrillMetrics {
   const { clients, originMs } = evidence;
   const figures: Record<string, number | null> = {};
-  const add = (client: string, own: Figures): void => {
+  const add = (client: string, own: DrillMetrics): void => {
     for (const [name, value] of Object.entries(own)) {
       figures[`${name}.${client}`] = value;
       if (value === null) continue;
@@ -68,7 +68,7 @@ export function clientFigures(
   return figures;
 }
 
-function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefined): Figures {
+function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefined): DrillMetrics {
   const { sent, acknowledged, failed, failedButWritten, lost, duplicated, reordered } = verdict;
   let refusedAttempts = 0;
   for (const count of producer?.refusals.values() ?? []) refusedAttempts += count;
@@ -94,7 +94,11 @@ function hottestShare(sentRecords: readonly SentRecord[]): number | null {
   return sentRecords.length === 0 ? null : Math.max(...counts.values()) / sentRecords.length;
 }
 
-function ofGroup(verdict: GroupVerdict, group: GroupLoad | undefined, { clients, logs, prefix }: Evidence): Figures {
+function ofGroup(
+  verdict: GroupVerdict,
+  group: GroupLoad | undefined,
+  { clients, logs, prefix }: RunEvidence,
+): DrillMetrics {
   const { consumed, deliveredAgain, rebalances, partitionsMoved, maxLag, drainMs, unownedMs } = verdict;
   const seen = { consumed, deliveredAgain, rebalances, partitionsMoved, maxLag, drainMs, unownedMs };
   const readsUnavailableMs = verdict.unavailableMs;
@@ -105,20 +109,20 @@ function ofGroup(verdict: GroupVerdict, group: GroupLoad | undefined, { clients,
     ...seen,
     readsUnavailableMs,
     skipped: logs.length === 0 ? null : own.reduce((sum, log) => sum + group.skippedIn(log), 0),
-    overtaken: countOvertaken(reads as Extract<HistoryEvent, { type: 'read' }>[], clients.producers),
+    overtaken: countOutOfKeyOrderRecords(reads as Extract<HistoryEvent, { type: 'read' }>[], clients.producers),
     crashes: group.crashes,
     unownedTotalMs: Math.round(group.unownedTotalMs),
     partitionsUnowned: group.partitionsUnowned,
   };
 }
 
-export function clusterFigures(
+export function computeClusterMetrics(
   input: ElectionInput,
   elections: readonly ElectionRecord[],
-  { plan, prefix, events }: Evidence,
-): Figures {
+  { plan, prefix, events }: RunEvidence,
+): DrillMetrics {
   const fullSize = new Map(plan.topics.map((topic) => [prefix + topic.name, topic.replicationFactor]));
-  const isr = isrFacts(input, fullSize);
+  const isr = computeIsrMetrics(input, fullSize);
   return {
     ...electionFigures(elections),
     isrShrinks: isr.shrinks,
@@ -128,7 +132,7 @@ export function clusterFigures(
   };
 }
 
-function electionFigures(elections: readonly ElectionRecord[]): Figures {
+function electionFigures(elections: readonly ElectionRecord[]): DrillMetrics {
   const partitions = elections.filter((each) => each.of !== 'quorum');
   const quorum = elections.filter((each) => each.of === 'quorum');
   const most = (list: readonly ElectionRecord[], value: (each: ElectionRecord) => number | null) => {
@@ -148,7 +152,7 @@ function electionFigures(elections: readonly ElectionRecord[]): Figures {
   };
 }
 
-function truncatedRecords(events: Evidence['events'], topics: ReadonlySet<string>): number {
+function truncatedRecords(events: RunEvidence['events'], topics: ReadonlySet<string>): number {
   let count = 0;
   for (const { entry } of events) {
     if (entry.kind === 'replica.truncated' && topics.has(entry.topic)) count += entry.from - entry.to;
@@ -157,7 +161,7 @@ function truncatedRecords(events: Evidence['events'], topics: ReadonlySet<string
 }
 
 /** Returns durations since the incident began. Null means that the event never happened. */
-export function incidentFigures({ brokeAtMs, feltAtMs, wellAtMs, onCall }: IncidentReport): Figures {
+export function computeIncidentMetrics({ brokeAtMs, feltAtMs, wellAtMs, onCall }: IncidentReport): DrillMetrics {
   const since = (atMs: number | null | undefined) =>
     atMs === null || atMs === undefined || brokeAtMs === null ? null : Math.max(0, atMs - brokeAtMs);
   return {

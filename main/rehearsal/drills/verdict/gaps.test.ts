@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { DrillStepRecord } from '../../../contract/drill-views.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
 import { planDrill } from '../plan-drill.ts';
-import { firstFaultAtMs, writeGaps } from './gaps.ts';
+import { firstFaultAtMs, findWriteOutages } from './gaps.ts';
 
 const sending = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] = 'acknowledged'): SentRecord => {
   return {
@@ -29,7 +29,7 @@ test('merges overlapping long waits into one gap, and counts failures of any dur
     sending(2000, 2010),
     sending(3000, 3005, 'failed'),
   ];
-  const gaps = writeGaps('checkout', 'payments', sentRecords, 1000);
+  const gaps = findWriteOutages('checkout', 'payments', sentRecords, 1000);
   expect(gaps.map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual([
     [100, 950],
     [2000, 2005],
@@ -39,7 +39,7 @@ test('merges overlapping long waits into one gap, and counts failures of any dur
 test('merges consecutive immediate failures into one gap', () => {
   const refused = Array.from({ length: 80 }, (_, index) => sending(1000 + index * 1000, 1002 + index * 1000, 'failed'));
   const sentRecords = [sending(900, 905), ...refused, sending(81_000, 81_005), sending(82_000, 82_004, 'failed')];
-  const gaps = writeGaps('checkout', 'payments', sentRecords, 0);
+  const gaps = findWriteOutages('checkout', 'payments', sentRecords, 0);
   expect(gaps.map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual([
     [1000, 80_002],
     [82_000, 82_004],

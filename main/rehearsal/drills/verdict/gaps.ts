@@ -1,9 +1,9 @@
 // Computes the periods in which clients could not write or read.
 
-import type { Gap } from '../../../contract/drill-views.ts';
+import type { ClientOutage } from '../../../contract/drill-views.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
 import type { DrillPlan } from '../drill-plan.ts';
-import type { Evidence } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
 
 /** A record that takes at least this long to be acknowledged counts as write unavailability. */
 const unavailableFromMs = 250;
@@ -12,10 +12,10 @@ const unavailableFromMs = 250;
  * Returns the gaps in chronological order, clipped to start at `brokenMs`, since earlier waits are unrelated to the
  * fault.
  */
-export function gapsOf({ clients, originMs, prefix }: Evidence, brokenMs: number): Gap[] {
-  const gaps: Gap[] = [];
+export function findClientOutages({ clients, originMs, prefix }: RunEvidence, brokenMs: number): ClientOutage[] {
+  const gaps: ClientOutage[] = [];
   for (const { plan, sentRecords } of clients.producers.values()) {
-    gaps.push(...writeGaps(plan.name, prefix + plan.topic, sentRecords, originMs));
+    gaps.push(...findWriteOutages(plan.name, prefix + plan.topic, sentRecords, originMs));
   }
   for (const group of clients.groups.values()) {
     for (const gap of group.gaps) {
@@ -32,7 +32,7 @@ export function firstFaultAtMs({
   steps,
   plan,
 }: {
-  readonly steps: Evidence['steps'];
+  readonly steps: RunEvidence['steps'];
   readonly plan: Pick<DrillPlan, 'steps'>;
 }): number {
   const first = steps.find(({ kind, index }) => kind === 'fault' || losses.has(plan.steps[index]?.action.kind ?? ''));
@@ -40,7 +40,7 @@ export function firstFaultAtMs({
 }
 
 /** Returns the part of a gap after `atMs`, if any. */
-function clippedTo(atMs: number, gap: Gap): readonly Gap[] {
+function clippedTo(atMs: number, gap: ClientOutage): readonly ClientOutage[] {
   return gap.toMs <= atMs ? [] : [{ ...gap, fromMs: Math.max(gap.fromMs, Math.floor(atMs)) }];
 }
 
@@ -48,7 +48,12 @@ function clippedTo(atMs: number, gap: Gap): readonly Gap[] {
  * Returns, per partition, the union of the periods in which records waited too long or failed. Consecutive failures
  * form one gap, even if each record was rejected immediately.
  */
-export function writeGaps(client: string, topic: string, sentRecords: readonly SentRecord[], originMs: number): Gap[] {
+export function findWriteOutages(
+  client: string,
+  topic: string,
+  sentRecords: readonly SentRecord[],
+  originMs: number,
+): ClientOutage[] {
   const byPartition = new Map<number, { fromMs: number; toMs: number; isFailing: boolean }[]>();
   for (const { sentMs, endMs, outcome, partition } of sentRecords) {
     if (endMs === null) continue;
@@ -67,7 +72,7 @@ export function writeGaps(client: string, topic: string, sentRecords: readonly S
     } else spans.push({ fromMs: sentMs, toMs: endMs, isFailing });
   }
   return [...byPartition].flatMap(([partition, spans]) =>
-    spans.map(({ fromMs, toMs }): Gap => ({
+    spans.map(({ fromMs, toMs }): ClientOutage => ({
       client,
       kind: 'writes',
       partition: `${topic}-${partition}`,
@@ -77,6 +82,6 @@ export function writeGaps(client: string, topic: string, sentRecords: readonly S
   );
 }
 
-export function longestGapMs(gaps: readonly Gap[]): number {
+export function longestOutageMs(gaps: readonly ClientOutage[]): number {
   return gaps.reduce((most, gap) => Math.max(most, gap.toMs - gap.fromMs), 0);
 }

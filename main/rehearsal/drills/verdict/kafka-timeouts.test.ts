@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
-import { timeoutsText } from '../../timeline/measure-words.ts';
-import { shortTimeouts } from './kafka-timeouts.ts';
+import { shortenedTimeoutsText } from '../../timeline/measure-words.ts';
+import { findShortenedTimeouts } from './kafka-timeouts.ts';
 import { planDrill } from '../plan-drill.ts';
 
 const drill = (name: string) =>
@@ -26,21 +26,21 @@ const shrunk = (changed: number): JournalEntry => {
 
 test("reports Kafka's 9 s broker session timeout for a killed leader, but not the replica lag timeout", () => {
   const run = { plan: drill('leader-crash'), profile: 'laptop', events: told(fenced, shrunk(2)) } as const;
-  expect(shortTimeouts(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
-  expect(timeoutsText(shortTimeouts(run))).toBe(
+  expect(findShortenedTimeouts(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
+  expect(shortenedTimeoutsText(findShortenedTimeouts(run))).toBe(
     'The timeouts of this run are short. With Kafka’s defaults a silent broker is fenced after 9 s (broker.session.timeout.ms).',
   );
-  expect(shortTimeouts({ ...run, profile: 'kafka' })).toEqual([]);
-  expect(timeoutsText([])).toBeNull();
+  expect(findShortenedTimeouts({ ...run, profile: 'kafka' })).toEqual([]);
+  expect(shortenedTimeoutsText([])).toBeNull();
 });
 
 test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {
   const slow = { plan: drill('slow-follower'), profile: 'laptop', events: told(shrunk(3)) } as const;
-  expect(shortTimeouts(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
+  expect(findShortenedTimeouts(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
   // Members of a classic group set their own session timeout, regardless of the cluster's profile.
   for (const profile of ['laptop', 'kafka'] as const) {
     const plan = drill('consumer-crash-eager');
-    expect(shortTimeouts({ plan, profile, events: [] })).toEqual([
+    expect(findShortenedTimeouts({ plan, profile, events: [] })).toEqual([
       { setting: 'session.timeout.ms', defaultMs: 45_000 },
     ]);
   }
@@ -53,8 +53,8 @@ test('reports the request timeout only if a broker was frozen for longer than th
     return paused === undefined || resumed === undefined ? [] : [paused, { ...resumed, monotonicMs: ms }];
   };
   const run = { plan: drill('acks-one-loses'), profile: 'laptop' } as const;
-  expect(shortTimeouts({ ...run, events: frozenFor(200) })).toEqual([]);
-  expect(shortTimeouts({ ...run, events: frozenFor(2000) })).toEqual([
+  expect(findShortenedTimeouts({ ...run, events: frozenFor(200) })).toEqual([]);
+  expect(findShortenedTimeouts({ ...run, events: frozenFor(2000) })).toEqual([
     { setting: 'request.timeout.ms', defaultMs: 30_000 },
   ]);
 });

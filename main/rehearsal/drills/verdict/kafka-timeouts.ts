@@ -6,7 +6,7 @@ import type { ClusterView } from '../../../contract/views.ts';
 import type { JournalEvent } from '../../../core/journal.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 
-export type TimedRun = {
+export type ShortTimeoutsInput = {
   readonly plan: Pick<DrillPlan, 'producers' | 'groups' | 'steps'>;
   /** The profile of the cluster that the drill ran on. */
   readonly profile: ClusterView['profile'];
@@ -23,7 +23,7 @@ const defaultsMs = {
   'group.consumer.session.timeout.ms': 45_000,
 } as const;
 
-export function shortTimeouts({ plan, profile, events }: TimedRun): readonly ShortTimeout[] {
+export function findShortenedTimeouts({ plan, profile, events }: ShortTimeoutsInput): readonly ShortTimeout[] {
   const found = new Set<keyof typeof defaultsMs>();
   if (profile === 'laptop') {
     const fenced = new Set<number>();

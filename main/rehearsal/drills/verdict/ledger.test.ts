@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { deliveryDrill, deliveryDrillName, deliveryFaults } from '../../labs/models/delivery-lab.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
-import { copiesOf, ledgersOf } from './ledger.ts';
+import { indexOffsetsByRecord, buildLedgers } from './ledger.ts';
 import { planDrill } from '../plan-drill.ts';
 
 const plan = planDrill(deliveryDrill(deliveryFaults[0] as (typeof deliveryFaults)[number]), 'the lab');
@@ -56,8 +56,8 @@ function ledgerOf(client: string, sentRecords: SentRecord[]) {
       records: log.records,
     },
   ];
-  const evidence = { copies: copiesOf([log]), history, prefix: 'drill-', originMs: 1000 };
-  return ledgersOf([{ plan: producer, sentRecords }], [], evidence)[0];
+  const evidence = { copies: indexOffsetsByRecord([log]), history, prefix: 'drill-', originMs: 1000 };
+  return buildLedgers([{ plan: producer, sentRecords }], [], evidence)[0];
 }
 
 test('puts every record in one bucket, and counts an unconfirmed missing record as unknown rather than lost', () => {
@@ -91,7 +91,7 @@ test("builds a copier's ledger from its output", () => {
   if (copier === undefined) throw new Error('no copier');
   const fates = [[4], [], [5, 9]].map((copies, offset) => ({ partition: 0, offset, copies }));
   const evidence = { copies: new Map(), history: [], prefix: '', originMs: 0 };
-  expect(ledgersOf([], [{ plan: copier, fates }], evidence)).toMatchObject([
+  expect(buildLedgers([], [{ plan: copier, fates }], evidence)).toMatchObject([
     { client: 'at-most-once', sent: 3, once: 1, twice: 1, lost: 1, lostAcknowledged: 1 },
   ]);
 });

@@ -7,10 +7,10 @@ import type { CopierLoad } from '../../clients/copier-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 
 /** Offsets of every copy, by `producer#number`. */
-export type Copies = ReadonlyMap<string, readonly number[]>;
+export type OffsetsByRecord = ReadonlyMap<string, readonly number[]>;
 
 export type LedgerEvidence = {
-  readonly copies: Copies;
+  readonly copies: OffsetsByRecord;
   readonly history: readonly HistoryEvent[];
   readonly prefix: string;
   readonly originMs: number;
@@ -21,7 +21,7 @@ const examplesMax = 30;
 const onceExamplesMax = 3;
 const readersMax = 8;
 
-export function copiesOf(logs: readonly FinalLog[]): Copies {
+export function indexOffsetsByRecord(logs: readonly FinalLog[]): OffsetsByRecord {
   const copies = new Map<string, number[]>();
   for (const { records } of logs) {
     for (const { producer, number, offset } of records) {
@@ -35,7 +35,7 @@ export function copiesOf(logs: readonly FinalLog[]): Copies {
 }
 
 /** Returns the ledgers of all producers, followed by those of all copiers. */
-export function ledgersOf(
+export function buildLedgers(
   producers: Iterable<Pick<PacedProducer, 'plan' | 'sentRecords'>>,
   copiers: Iterable<Pick<CopierLoad, 'plan' | 'fates'>>,
   evidence: LedgerEvidence,

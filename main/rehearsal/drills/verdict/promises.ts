@@ -2,11 +2,11 @@
 // backwards.
 
 import { checkHistory } from '../../delivery-checks/check-history.ts';
-import type { HistoryEvent, InSyncFact } from '../../delivery-checks/history.ts';
-import type { Evidence } from './evidence.ts';
+import type { HistoryEvent, IsrSnapshot } from '../../delivery-checks/history.ts';
+import type { RunEvidence } from './evidence.ts';
 
 /** Describes each violation, starting with the name of its rule. */
-export function violationsOf(evidence: Evidence): string[] {
+export function findGuaranteeViolations(evidence: RunEvidence): string[] {
   const { clients, logs, prefix, plan } = evidence;
   const skipping = new Set(
     plan.groups.filter((each) => each.offsetReset === 'latest').map(({ name }) => prefix + name),
@@ -37,9 +37,9 @@ export function violationsOf(evidence: Evidence): string[] {
 }
 
 /** Collects the leader and ISR changes from the view's deltas and the journal's elections. */
-function inSyncFacts({ events, deltas, originMs, plan, prefix }: Evidence): InSyncFact[] {
+function inSyncFacts({ events, deltas, originMs, plan, prefix }: RunEvidence): IsrSnapshot[] {
   const topics = new Set(plan.topics.map((topic) => prefix + topic.name));
-  const facts: InSyncFact[] = [];
+  const facts: IsrSnapshot[] = [];
   for (const { atMs, delta } of deltas) {
     for (const { topic, partition, leader, inSyncReplicas } of delta.partitions ?? []) {
       if (topics.has(topic)) facts.push({ topic, partition, atMs: originMs + atMs, leader, inSyncReplicas });

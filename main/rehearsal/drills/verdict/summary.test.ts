@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ProducerVerdict } from '../../../contract/drill-views.ts';
 import { checkBound } from './expectations.ts';
-import { summaryOf } from './summary.ts';
+import { summarizeVerdict } from './summary.ts';
 
 const producer: ProducerVerdict = {
   producer: 'shop',
@@ -20,7 +20,7 @@ const producer: ProducerVerdict = {
   unavailableMs: 0,
 };
 const summary = (measures: Readonly<Record<string, number | null>>, ...expected: [string, number][]) =>
-  summaryOf(
+  summarizeVerdict(
     null,
     [producer],
     expected.map(([measure, bound]) => checkBound(measure, bound, measures)),

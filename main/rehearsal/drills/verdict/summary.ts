@@ -3,21 +3,21 @@
 import type { ExpectationResult, ProducerVerdict } from '../../../contract/drill-views.ts';
 import { outcomeText, type IncidentReport } from '../../../contract/incident-views.ts';
 import { formatCount } from '../../timeline/format.ts';
-import { harmTexts, measureLabel, measureText } from '../../timeline/measure-words.ts';
-import type { Figures } from './figures.ts';
+import { describeConsumerFailures, measureLabel, measureText } from '../../timeline/measure-words.ts';
+import type { DrillMetrics } from './figures.ts';
 
-export function summaryOf(
+export function summarizeVerdict(
   failure: string | null,
   producers: readonly ProducerVerdict[],
   /** Excludes the incident's expectations, which the start of the sentence covers. */
   expectations: readonly ExpectationResult[],
   incident: IncidentReport | null,
-  measures: Figures,
+  measures: DrillMetrics,
 ): string {
   if (failure !== null) return `The run failed: ${failure}.`;
   const asked = expectations.map(({ measure }) => measure);
   // Also report consumer-side harm, since a record can be in the log and still never be processed.
-  const counted = [countedText(producers, measures), ...harmTexts(measures, asked)].join('; ');
+  const counted = [countedText(producers, measures), ...describeConsumerFailures(measures, asked)].join('; ');
   const broken = expectations.filter((each) => !each.passed);
   const outcome = incident === null ? null : outcomeText(incident);
   if (broken.length === 0) return `${outcome ?? 'As expected'}: ${counted}.`;
@@ -29,7 +29,7 @@ export function summaryOf(
 }
 
 /** Summarizes the producers' counts, or those of the user's program if there are no producers. */
-function countedText(producers: readonly ProducerVerdict[], measures: Figures): string {
+function countedText(producers: readonly ProducerVerdict[], measures: DrillMetrics): string {
   const { handled, recordsLost = null, recordsTwice = null, registered, schemasLost = null } = measures;
   if (producers.length === 0 && handled !== undefined) {
     return `${formatCount(handled)} handled, ${formatCount(recordsLost)} lost, ${formatCount(recordsTwice)} handled twice`;

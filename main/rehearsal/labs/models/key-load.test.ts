@@ -1,8 +1,8 @@
-import type { KeyLabSetup, KeyStream, Layout } from '../../../contract/lab-views.ts';
+import type { KeyLabSetup, KeyStream, KeyLabLayout } from '../../../contract/lab-views.ts';
 import { expect, test } from 'vitest';
 import { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
-import { loadOf, movedKeys, movedKeyShare, rangeOwners, sentKeys, skewOf } from './key-load.ts';
-import { keyPicker, keysOf } from './key-stream.ts';
+import { computeKeyLoad, movedKeys, movedKeyShare, rangeOwners, sentKeys, computeSkew } from './key-load.ts';
+import { keyPicker, expandKeyStream } from './key-stream.ts';
 
 const blackFriday: KeyStream = {
   kind: 'hot',
@@ -13,9 +13,9 @@ const blackFriday: KeyStream = {
     { key: 'phones', share: 0.2 },
   ],
 };
-const layout: Layout = { partitions: 12, members: 3, keying: { kind: 'plain' } };
+const layout: KeyLabLayout = { partitions: 12, members: 3, keying: { kind: 'plain' } };
 const setup: KeyLabSetup = { stream: blackFriday, perSecond: 400, recordBytes: 100, workMs: 5, layout };
-const keys = keysOf(blackFriday);
+const keys = expandKeyStream(blackFriday);
 const sum = (values: Iterable<number>): number => [...values].reduce((total, value) => total + value, 0);
 
 test('keysOf returns normalized shares, hottest first, for every kind of stream', () => {
@@ -32,17 +32,17 @@ test('keysOf returns normalized shares, hottest first, for every kind of stream'
       ],
     },
   ];
-  for (const stream of streams) expect(sum(keysOf(stream).map(({ share }) => share))).toBeCloseTo(1, 9);
-  expect(keysOf(streams[3] as KeyStream).map(({ key, share }) => [key, share])).toEqual([
+  for (const stream of streams) expect(sum(expandKeyStream(stream).map(({ share }) => share))).toBeCloseTo(1, 9);
+  expect(expandKeyStream(streams[3] as KeyStream).map(({ key, share }) => [key, share])).toEqual([
     ['b', 0.75],
     ['a', 0.25],
   ]);
-  const zipf = keysOf(streams[2] as KeyStream);
+  const zipf = expandKeyStream(streams[2] as KeyStream);
   expect((zipf[0]?.share ?? 0) / (zipf[1]?.share ?? 1)).toBeCloseTo(2 ** 1.2, 9);
 });
 
 test('assigns each key to the partition that a producer would choose', () => {
-  const load = loadOf(setup, keys);
+  const load = computeKeyLoad(setup, keys);
   const expected = new Float64Array(12);
   for (const { key, share } of keys) {
     const partition = partitionOfKey(Buffer.from(key), 12);
@@ -58,21 +58,21 @@ test('assigns each key to the partition that a producer would choose', () => {
 });
 
 test('a composite key spreads a hot key, while more partitions do not', () => {
-  const composite: Layout = { ...layout, keying: { kind: 'composite', suffixes: 12 } };
-  const before = loadOf(setup, keys);
-  const cured = loadOf(setup, keys, composite);
+  const composite: KeyLabLayout = { ...layout, keying: { kind: 'composite', suffixes: 12 } };
+  const before = computeKeyLoad(setup, keys);
+  const cured = computeKeyLoad(setup, keys, composite);
   expect(cured.skew.gini).toBeLessThan(before.skew.gini / 2);
   const suffixed = sentKeys(setup, keys, composite).filter(({ of }) => of === 'shoes');
   expect(suffixed.map(({ key }) => key)).toContain('shoes|11');
   const places = new Set(suffixed.map(({ key }) => partitionOfKey(Buffer.from(key), 12)));
   expect(new Set(cured.flows[0]?.to.keys())).toEqual(places);
-  const more = loadOf(setup, keys, { ...layout, partitions: 24 });
+  const more = computeKeyLoad(setup, keys, { ...layout, partitions: 24 });
   expect(Math.max(...more.partitions.map(({ share }) => share))).toBeGreaterThan(0.2);
   expect(more.flows[0]?.to.size).toBe(1);
 });
 
 test('spreads the load evenly without keys', () => {
-  const { skew, partitions } = loadOf(setup, keys, { ...layout, keying: { kind: 'none' } });
+  const { skew, partitions } = computeKeyLoad(setup, keys, { ...layout, keying: { kind: 'none' } });
   expect(skew.gini).toBeCloseTo(0, 9);
   expect(skew.hottestOverEven).toBeCloseTo(1, 9);
   expect(partitions).toHaveLength(12);
@@ -95,7 +95,7 @@ test.each([
   [12, 24, 0.5],
   [7, 7, 0],
 ])('going from %i to %i partitions moves %f of all keys', (before, after, share) => {
-  const many = keysOf({ kind: 'uniform', keys: 20_000 });
+  const many = expandKeyStream({ kind: 'uniform', keys: 20_000 });
   expect(movedKeyShare(before, after)).toBeCloseTo(share, 3);
   expect(Math.abs(movedKeys(many, before, after).count / many.length - share)).toBeLessThan(0.015);
 });
@@ -106,8 +106,8 @@ test('rangeOwners assigns consecutive blocks, longer ones first, and leaves surp
 });
 
 test('skewOf measures an even and a fully skewed load', () => {
-  expect(skewOf([1, 1, 1, 1])).toMatchObject({ gini: 0, hottestOverEven: 1, p99OverMedian: 1 });
-  expect(skewOf([0, 0, 0, 4])).toMatchObject({
+  expect(computeSkew([1, 1, 1, 1])).toMatchObject({ gini: 0, hottestOverEven: 1, p99OverMedian: 1 });
+  expect(computeSkew([0, 0, 0, 4])).toMatchObject({
     gini: 0.75,
     hottestPartition: 3,
     hottestOverEven: 4,

@@ -1,7 +1,7 @@
 // Computes exactly how a key stream loads partitions and their consumers, using Kafka's default partitioner and range
 // assignor.
 
-import type { KeyLabSetup, Layout } from '../../../contract/lab-views.ts';
+import type { KeyLabSetup, KeyLabLayout } from '../../../contract/lab-views.ts';
 import { partitionOfHash } from '../../../wire/protocol/partitioning.ts';
 import { hashOfKey, type HashedKey } from './key-stream.ts';
 
@@ -43,21 +43,21 @@ export type Skew = {
 };
 
 /** The maximum number of keys shown individually. */
-export const flowsMax = 6;
+export const keysShownMax = 6;
 /** A key is hot if its load exceeds this fraction of the average partition's load. */
 const hotFrom = 0.5;
 
-export function isHot(key: { readonly share: number }, setup: KeyLabSetup): boolean {
+export function isHotKey(key: { readonly share: number }, setup: KeyLabSetup): boolean {
   return key.share * setup.layout.partitions > hotFrom;
 }
 
 /** A key as it is sent. `of` is the stream's original key, without any composite suffix. */
 export type SentKey = HashedKey & { readonly of: string };
 
-export function sentKeys(setup: KeyLabSetup, keys: readonly HashedKey[], { keying }: Layout): readonly SentKey[] {
+export function sentKeys(setup: KeyLabSetup, keys: readonly HashedKey[], { keying }: KeyLabLayout): readonly SentKey[] {
   return keys.flatMap((key): SentKey | SentKey[] => {
     const { key: of, share } = key;
-    if (keying.kind !== 'composite' || !isHot(key, setup)) return { ...key, of };
+    if (keying.kind !== 'composite' || !isHotKey(key, setup)) return { ...key, of };
     return Array.from({ length: keying.suffixes }, (_, suffix) => {
       const composite = `${of}|${suffix}`;
       return { key: composite, of, share: share / keying.suffixes, hash: hashOfKey(composite) };
@@ -65,7 +65,11 @@ export function sentKeys(setup: KeyLabSetup, keys: readonly HashedKey[], { keyin
   });
 }
 
-export function loadOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: Layout = setup.layout): KeyLoad {
+export function computeKeyLoad(
+  setup: KeyLabSetup,
+  keys: readonly HashedKey[],
+  layout: KeyLabLayout = setup.layout,
+): KeyLoad {
   const flows = flowsOf(setup, keys, layout);
   const shares = new Float64Array(layout.partitions);
   for (const { to } of flows) {
@@ -73,11 +77,11 @@ export function loadOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: L
   }
   const owners = rangeOwners(layout);
   const partitions = [...shares].map((share, partition) => ({ partition, share, member: owners[partition] ?? 0 }));
-  return { flows, partitions, members: membersOf(setup, layout, partitions), skew: skewOf([...shares]) };
+  return { flows, partitions, members: membersOf(setup, layout, partitions), skew: computeSkew([...shares]) };
 }
 
-function flowsOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: Layout): readonly KeyFlow[] {
-  const shown = keys.slice(0, flowsMax).filter((key) => isHot(key, setup));
+function flowsOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: KeyLabLayout): readonly KeyFlow[] {
+  const shown = keys.slice(0, keysShownMax).filter((key) => isHotKey(key, setup));
   const flows = new Map(shown.map(({ key, share }) => [key, { key, share, to: new Map<number, number>() }]));
   const others = { key: null, share: 0, to: new Map<number, number>() };
   for (const { of, share, hash } of sentKeys(setup, keys, layout)) {
@@ -98,7 +102,7 @@ function flowsOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: Layout)
  * Returns each partition's member under Kafka's range assignor: consecutive blocks, with the remainder going to the
  * first members.
  */
-export function rangeOwners({ partitions, members }: Pick<Layout, 'partitions' | 'members'>): readonly number[] {
+export function rangeOwners({ partitions, members }: Pick<KeyLabLayout, 'partitions' | 'members'>): readonly number[] {
   const least = Math.floor(partitions / members);
   const extra = partitions % members;
   return Array.from({ length: members }, (_, member) =>
@@ -108,7 +112,7 @@ export function rangeOwners({ partitions, members }: Pick<Layout, 'partitions' |
 
 function membersOf(
   { perSecond, workMs }: KeyLabSetup,
-  { members }: Layout,
+  { members }: KeyLabLayout,
   partitions: readonly PartitionLoad[],
 ): readonly MemberLoad[] {
   return Array.from({ length: members }, (_, member) => {
@@ -120,7 +124,7 @@ function membersOf(
 }
 
 /** Computes the skew of per-partition loads, whether predicted or measured. */
-export function skewOf(loads: readonly number[]): Skew {
+export function computeSkew(loads: readonly number[]): Skew {
   const sorted = [...loads].sort((a, b) => a - b);
   const total = sorted.reduce((sum, load) => sum + load, 0);
   const most = sorted.at(-1) ?? 0;
@@ -144,10 +148,10 @@ export type SufficientConsumers = { readonly members: number; readonly busiest: 
 export function findSufficientConsumers(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],
-  { partitions }: Layout,
+  { partitions }: KeyLabLayout,
   membersMax: number,
 ): SufficientConsumers | null {
-  const { partitions: loads } = loadOf(setup, keys, { partitions, members: 1, keying: { kind: 'plain' } });
+  const { partitions: loads } = computeKeyLoad(setup, keys, { partitions, members: 1, keying: { kind: 'plain' } });
   for (let members = 1; members <= Math.min(partitions, membersMax); members++) {
     const owners = rangeOwners({ partitions, members });
     const shared = loads.map((load) => ({ ...load, member: owners[load.partition] ?? 0 }));
@@ -184,7 +188,7 @@ function greatestCommonDivisor(one: number, other: number): number {
 }
 
 /** Returns the keys that move when the partition count changes. Their new records may be read before their old ones. */
-export function movedKeys(keys: readonly HashedKey[], before: number, after: number, shown = flowsMax): MovedKeys {
+export function movedKeys(keys: readonly HashedKey[], before: number, after: number, shown = keysShownMax): MovedKeys {
   const moved = keys
     .map(({ key, share, hash }) => {
       return { key, share, from: partitionOfHash(hash, before), to: partitionOfHash(hash, after) };
@@ -198,10 +202,10 @@ export function movedKeys(keys: readonly HashedKey[], before: number, after: num
 }
 
 /** Returns the partitions that a key's records go to, or an empty list if records have no key. */
-export function partitionsOf(
+export function partitionsForKey(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],
-  layout: Layout,
+  layout: KeyLabLayout,
   key: string,
 ): readonly number[] {
   if (layout.keying.kind === 'none') return [];
@@ -210,8 +214,8 @@ export function partitionsOf(
   return [...new Set(places)].sort((a, b) => a - b);
 }
 
-export function layoutsEqual(one: Layout, other: Layout): boolean {
-  const suffixes = ({ keying }: Layout) => (keying.kind === 'composite' ? keying.suffixes : 0);
+export function layoutsEqual(one: KeyLabLayout, other: KeyLabLayout): boolean {
+  const suffixes = ({ keying }: KeyLabLayout) => (keying.kind === 'composite' ? keying.suffixes : 0);
   return (
     one.partitions === other.partitions &&
     one.members === other.members &&

@@ -22,7 +22,7 @@ export function hashOfKey(key: string): number {
 }
 
 /** Returns the keys, hottest first. Their shares sum to 1 unless there are none. */
-export function keysOf(stream: KeyStream): readonly HashedKey[] {
+export function expandKeyStream(stream: KeyStream): readonly HashedKey[] {
   const weighed = weightsOf(stream).filter(({ weight }) => weight > 0);
   const total = weighed.reduce((sum, { weight }) => sum + weight, 0);
   return weighed

@@ -16,7 +16,7 @@ import type { AuthenticationStep } from '../authentication.ts';
 import type { RequestSource } from '../router.ts';
 import { plainMechanism } from './plain-mechanism.ts';
 import { SaslAuthenticator } from './sasl-authenticator.ts';
-import { hmac, saltedPassword, scramMechanisms, serverKeyOf, storedKeyOf } from './scram-keys.ts';
+import { hmac, saltedPassword, scramMechanisms, deriveServerKey, deriveStoredKey } from './scram-keys.ts';
 import { scramMechanism } from './scram-mechanism.ts';
 
 const sha256 = present(scramMechanisms[0], 'SCRAM-SHA-256');
@@ -34,8 +34,8 @@ const salted = saltedPassword(sha256, 'pencil', rfc.salt, 4096);
 const credential = {
   salt: rfc.salt,
   iterations: 4096,
-  storedKey: storedKeyOf(sha256, salted),
-  serverKey: serverKeyOf(sha256, salted),
+  storedKey: deriveStoredKey(sha256, salted),
+  serverKey: deriveServerKey(sha256, salted),
 };
 
 class Client {

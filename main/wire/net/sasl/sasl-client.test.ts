@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { ScramLogin } from './sasl-client.ts';
-import { saltedPassword, scramMechanisms, serverKeyOf, storedKeyOf } from './scram-keys.ts';
+import { saltedPassword, scramMechanisms, deriveServerKey, deriveStoredKey } from './scram-keys.ts';
 import { scramMechanism } from './scram-mechanism.ts';
 
 const salt = Buffer.from('a salt of some length');
@@ -13,8 +13,8 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
     return {
       salt,
       iterations: 4096,
-      storedKey: storedKeyOf(mechanism, salted),
-      serverKey: serverKeyOf(mechanism, salted),
+      storedKey: deriveStoredKey(mechanism, salted),
+      serverKey: deriveServerKey(mechanism, salted),
     };
   };
   const server = (user: string, password: string) =>

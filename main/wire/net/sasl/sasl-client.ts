@@ -12,7 +12,7 @@ import {
   clientProof,
   saltedPassword,
   findScramMechanism,
-  serverKeyOf,
+  deriveServerKey,
   type ScramMechanism,
 } from './scram-keys.ts';
 
@@ -146,7 +146,7 @@ export class ScramLogin {
     );
     const unproved = `c=biws,r=${nonce}`;
     const authMessage = `${this.#bare},${challenge},${unproved}`;
-    this.#expected = hmac(this.#mechanism, serverKeyOf(this.#mechanism, salted), authMessage);
+    this.#expected = hmac(this.#mechanism, deriveServerKey(this.#mechanism, salted), authMessage);
     return `${unproved},p=${clientProof(this.#mechanism, salted, authMessage).toString('base64')}`;
   }
 

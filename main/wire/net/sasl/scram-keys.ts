@@ -62,24 +62,33 @@ export function tokenHmac(secret: string, tokenId: string): Buffer {
 }
 
 /** Derives a stored credential from a password, using the mechanism's minimum iteration count. */
-export function credentialOfPassword(mechanism: ScramMechanism, password: string, salt: Buffer): ScramCredential {
+export function deriveScramCredential(mechanism: ScramMechanism, password: string, salt: Buffer): ScramCredential {
   const iterations = mechanism.iterationsMin;
   const salted = saltedPassword(mechanism, password, salt, iterations);
-  return { salt, storedKey: storedKeyOf(mechanism, salted), serverKey: serverKeyOf(mechanism, salted), iterations };
+  return {
+    salt,
+    storedKey: deriveStoredKey(mechanism, salted),
+    serverKey: deriveServerKey(mechanism, salted),
+    iterations,
+  };
 }
 
-export function storedKeyOf(mechanism: ScramMechanism, salted: Uint8Array): Buffer {
+export function deriveStoredKey(mechanism: ScramMechanism, salted: Uint8Array): Buffer {
   return digest(mechanism, hmac(mechanism, salted, 'Client Key'));
 }
 
-export function serverKeyOf(mechanism: ScramMechanism, salted: Uint8Array): Buffer {
+export function deriveServerKey(mechanism: ScramMechanism, salted: Uint8Array): Buffer {
   return hmac(mechanism, salted, 'Server Key');
 }
 
 /**
  * Recovers the stored key from a client's proof. It matches the server's copy only if the client knows the password.
  */
-export function storedKeyOfProof(mechanism: ScramMechanism, clientSignature: Buffer, proof: Buffer): Buffer | null {
+export function recoverStoredKeyFromProof(
+  mechanism: ScramMechanism,
+  clientSignature: Buffer,
+  proof: Buffer,
+): Buffer | null {
   if (proof.length !== clientSignature.length) return null;
   return digest(mechanism, xor(clientSignature, proof));
 }

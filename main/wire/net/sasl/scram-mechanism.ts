@@ -6,20 +6,26 @@
 
 import { authorizationIdMismatchMessage } from './plain-mechanism.ts';
 import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from './sasl-mechanism.ts';
-import { hmac, isSameSecret, storedKeyOfProof, type ScramCredential, type ScramMechanism } from './scram-keys.ts';
+import {
+  hmac,
+  isSameSecret,
+  recoverStoredKeyFromProof,
+  type ScramCredential,
+  type ScramMechanism,
+} from './scram-keys.ts';
 
 export type ScramMechanismOptions = {
   readonly mechanism: ScramMechanism;
   /** Returns null if the user does not exist. */
   readonly credentialOf: (user: string) => ScramCredential | null;
   /** Returns null if the delegation token does not exist or tokens are not available on this node. */
-  readonly tokenOf: (tokenId: string) => TokenLogin | null;
+  readonly tokenOf: (tokenId: string) => DelegationTokenLogin | null;
   /** Returns a new nonce of printable characters without commas. */
   readonly nonce: () => string;
   readonly sessionMsMax: number;
 };
 
-export type TokenLogin = {
+export type DelegationTokenLogin = {
   /** The owner's name, without `User:`. */
   readonly owner: string;
   readonly credential: ScramCredential;
@@ -115,7 +121,7 @@ class ScramExchange implements SaslExchange {
     if (final['nonce'] !== nonce) throw failure('Invalid client nonce in the final client message.');
     const authMessage = `${clientFirstBare},${serverFirst},${final['unproved'] ?? ''}`;
     const proof = Buffer.from(final['proof'] ?? '', 'base64');
-    const storedKey = storedKeyOfProof(mechanism, hmac(mechanism, credential.storedKey, authMessage), proof);
+    const storedKey = recoverStoredKeyFromProof(mechanism, hmac(mechanism, credential.storedKey, authMessage), proof);
     if (storedKey === null || !isSameSecret(storedKey, credential.storedKey)) {
       throw failure('Invalid client credentials');
     }

@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest';
 import {
   readSignedToken,
   readUnsecuredToken,
-  readWebKeys,
-  type SignedRules,
-  type UnsecuredRules,
+  parseJwks,
+  type SignedTokenRules,
+  type UnsecuredTokenRules,
 } from './web-token.ts';
 
 const nowMs = 1_700_000_000_000;
@@ -16,10 +16,10 @@ const part = (value: unknown): string => Buffer.from(JSON.stringify(value)).toSt
 const claims = { sub: 'alice', iat: nowSeconds - 10, exp: nowSeconds + 600, scope: ['read', 'write'] };
 
 describe('readUnsecuredToken', () => {
-  const rules: UnsecuredRules = { principalClaim: 'sub', scopeClaim: 'scope', requiredScope: [], clockSkewMs: 0 };
+  const rules: UnsecuredTokenRules = { principalClaim: 'sub', scopeClaim: 'scope', requiredScope: [], clockSkewMs: 0 };
   const token = (changes: object = {}, header: object = { alg: 'none' }): string =>
     `${part(header)}.${part({ ...claims, ...changes })}.`;
-  const read = (text: string, changes: Partial<UnsecuredRules> = {}) =>
+  const read = (text: string, changes: Partial<UnsecuredTokenRules> = {}) =>
     readUnsecuredToken(text, { ...rules, ...changes }, nowMs);
 
   it('returns the principal and expiry time of a valid token', () => {
@@ -55,7 +55,7 @@ describe('readSignedToken', () => {
   const curve = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const edwards = generateKeyPairSync('ed25519');
   const jwk = (key: KeyObject, kid: string, more: object = {}) => ({ ...key.export({ format: 'jwk' }), kid, ...more });
-  const keys = readWebKeys(
+  const keys = parseJwks(
     JSON.stringify({
       keys: [
         jwk(rsa.publicKey, 'one'),
@@ -66,8 +66,8 @@ describe('readSignedToken', () => {
       ],
     }),
   );
-  const rules: SignedRules = { subjectClaim: 'sub', audiences: [], issuer: null, clockSkewMs: 30_000 };
-  const read = (text: string, changes: Partial<SignedRules> = {}) =>
+  const rules: SignedTokenRules = { subjectClaim: 'sub', audiences: [], issuer: null, clockSkewMs: 30_000 };
+  const read = (text: string, changes: Partial<SignedTokenRules> = {}) =>
     readSignedToken(text, keys, { ...rules, ...changes }, nowMs);
 
   function token(changes: object = {}, header: object = { alg: 'RS256', kid: 'one' }): string {
@@ -113,8 +113,8 @@ describe('readSignedToken', () => {
   });
 
   it('readWebKeys rejects a malformed key set and skips unusable keys', () => {
-    expect(() => readWebKeys('[]')).toThrow(/malformed JSON/);
-    expect(() => readWebKeys('{}')).toThrow(/no keys/);
+    expect(() => parseJwks('[]')).toThrow(/malformed JSON/);
+    expect(() => parseJwks('{}')).toThrow(/no keys/);
     expect(keys.map(({ id }) => id)).toEqual(['one', 'two', 'three']);
   });
 });

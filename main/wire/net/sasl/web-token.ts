@@ -6,7 +6,7 @@ import { TokenRefused, type BearerToken } from './oauthbearer-mechanism.ts';
 
 type Claims = Readonly<Record<string, unknown>>;
 
-export type UnsecuredRules = {
+export type UnsecuredTokenRules = {
   readonly principalClaim: string;
   readonly scopeClaim: string;
   readonly requiredScope: readonly string[];
@@ -14,7 +14,7 @@ export type UnsecuredRules = {
 };
 
 /** Throws TokenRefused. */
-export function readUnsecuredToken(token: string, rules: UnsecuredRules, nowMs: number): BearerToken {
+export function readUnsecuredToken(token: string, rules: UnsecuredTokenRules, nowMs: number): BearerToken {
   const [header, claims, signature] = partsOf(token);
   if (header['alg'] !== 'none') throw new TokenRefused("Unsecured JWS must have 'none' for an algorithm");
   if (signature !== '') throw new TokenRefused('Unsecured JWS must not contain a digital signature');
@@ -41,7 +41,7 @@ export function readUnsecuredToken(token: string, rules: UnsecuredRules, nowMs: 
   return { user, endsMs };
 }
 
-export type SignedRules = {
+export type SignedTokenRules = {
   readonly subjectClaim: string;
   /** Accepted audiences. If the list is empty, the token must not name an audience. */
   readonly audiences: readonly string[];
@@ -51,7 +51,7 @@ export type SignedRules = {
 };
 
 /** A public key from an issuer's JSON Web Key Set. */
-export type WebKey = {
+export type JwksKey = {
   readonly id: string | null;
   readonly algorithm: string | null;
   readonly type: string;
@@ -64,8 +64,8 @@ export class UnknownSigningKey extends TokenRefused {}
 /** Throws TokenRefused or its subclass UnknownSigningKey. */
 export function readSignedToken(
   token: string,
-  keys: readonly WebKey[],
-  rules: SignedRules,
+  keys: readonly JwksKey[],
+  rules: SignedTokenRules,
   nowMs: number,
 ): BearerToken {
   const [header, claims, signature] = partsOf(token);
@@ -106,7 +106,7 @@ function algorithmNamed(name: unknown): Algorithm | null {
   return name === 'EdDSA' ? { type: 'OKP', hash: null, options: {} } : null;
 }
 
-function checkSignature(header: Claims, signed: string, signature: Buffer, keys: readonly WebKey[]): void {
+function checkSignature(header: Claims, signed: string, signature: Buffer, keys: readonly JwksKey[]): void {
   const algorithm = algorithmNamed(header['alg']);
   if (algorithm === null) throw new TokenRefused(`it is signed with ${String(header['alg'])}, which is not supported`);
   const { type, hash, options } = algorithm;
@@ -126,7 +126,7 @@ function checkSignature(header: Claims, signed: string, signature: Buffer, keys:
  * Parses a JSON Web Key Set (RFC 7517), skipping keys that cannot verify signatures. Throws TokenRefused if the text is
  * not a key set.
  */
-export function readWebKeys(text: string): WebKey[] {
+export function parseJwks(text: string): JwksKey[] {
   const set = jsonObject(text);
   if (!Array.isArray(set['keys'])) throw new TokenRefused('the key set has no keys');
   return (set['keys'] as readonly unknown[]).flatMap((each) => {

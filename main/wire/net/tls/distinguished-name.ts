@@ -23,7 +23,7 @@ const textTags: readonly number[] = [0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e];
 const explicitVersionTag = 0xa0;
 
 /** Returns the subject of a DER-encoded X.509 certificate. Throws DerError. */
-export function subjectOf(certificate: Uint8Array): string {
+export function certificateSubject(certificate: Uint8Array): string {
   const [whole] = derElements(Buffer.from(certificate));
   const [toBeSigned] = derElements(whole?.content);
   const fields = derElements(toBeSigned?.content);

@@ -2,7 +2,7 @@
 
 import type { TlsContext, TlsPeer } from '../../../runtime/tls.ts';
 import { anonymousPrincipal } from '../handler.ts';
-import { subjectOf } from './distinguished-name.ts';
+import { certificateSubject } from './distinguished-name.ts';
 
 export type ListenerTls = {
   readonly context: TlsContext;
@@ -14,6 +14,6 @@ export type ListenerTls = {
 export function certificatePrincipalMapper(nameOf: (distinguishedName: string) => string): ListenerTls['principalOf'] {
   return (peer) => {
     const certificate = peer?.certificate ?? null;
-    return certificate === null ? anonymousPrincipal : `User:${nameOf(subjectOf(certificate))}`;
+    return certificate === null ? anonymousPrincipal : `User:${nameOf(certificateSubject(certificate))}`;
   };
 }

@@ -17,8 +17,8 @@ export function berToDer(ber: Buffer): Buffer {
 }
 
 /** Returns the bytes of an octet string, joining its parts if it is constructed. */
-export function octetsOf({ tag, content }: Pick<DerElement, 'tag' | 'content'>): Buffer {
-  return (tag & constructed) === 0 ? content : Buffer.concat(derElements(content).map(octetsOf));
+export function readOctetString({ tag, content }: Pick<DerElement, 'tag' | 'content'>): Buffer {
+  return (tag & constructed) === 0 ? content : Buffer.concat(derElements(content).map(readOctetString));
 }
 
 /** If `end` is null, reads until the end-of-contents marker. */
@@ -50,7 +50,7 @@ function element(ber: Buffer, at: number, depth: number): Read {
 }
 
 function encoded(tag: number, content: Buffer): Buffer {
-  if (tag === (octets | constructed)) return encoded(octets, octetsOf({ tag, content }));
+  if (tag === (octets | constructed)) return encoded(octets, readOctetString({ tag, content }));
   const { length } = content;
   if (length < openLength) return Buffer.concat([Buffer.of(tag, length), content]);
   const header = Buffer.of(tag, openLength | 4, 0, 0, 0, 0);

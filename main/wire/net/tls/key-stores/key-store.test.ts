@@ -4,7 +4,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { openKeyStore, pemOf, trustedCertificates } from './key-store.ts';
+import { openKeyStore, encodePem, trustedCertificates } from './key-store.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
 
 const password = 'secret';
@@ -24,7 +24,7 @@ describe('openKeyStore with a private key', () => {
     if (key === undefined) throw new Error('no key');
     expect(more).toEqual([]);
     expect(names(key.chain)).toEqual(['CN=broker', 'CN=Test authority']);
-    const privateKey = createPrivateKey(pemOf('PRIVATE KEY', key.privateKey(keyPassword)));
+    const privateKey = createPrivateKey(encodePem('PRIVATE KEY', key.privateKey(keyPassword)));
     expect(new X509Certificate(key.chain[0] ?? '').checkPrivateKey(privateKey)).toBe(true);
     expect(() => key.privateKey('guess')).toThrow(KeyStoreError);
   });

@@ -26,7 +26,7 @@ export function trustedCertificates({ keys, trusted }: KeyStore): readonly Buffe
   return [...trusted, ...keys.flatMap(({ chain }) => chain.slice(0, 1))];
 }
 
-export function pemOf(label: 'CERTIFICATE' | 'PRIVATE KEY', der: Buffer): string {
+export function encodePem(label: 'CERTIFICATE' | 'PRIVATE KEY', der: Buffer): string {
   const lines = der.toString('base64').match(/.{1,64}/g) ?? [];
   return [`-----BEGIN ${label}-----`, ...lines, `-----END ${label}-----`, ''].join('\n');
 }

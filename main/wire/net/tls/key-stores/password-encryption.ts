@@ -93,8 +93,8 @@ function keyOfOlder({ name, keyBytes }: Cipher, parameters: DerElement | undefin
   const source = { salt: salt.content, iterations: readInteger(iterations) };
   return {
     name,
-    key: derivedKey(sha1, 'key', password, { ...source, keyBytes }),
-    iv: derivedKey(sha1, 'iv', password, { ...source, keyBytes: olderBlockBytes }),
+    key: derivePkcs12Key(sha1, 'key', password, { ...source, keyBytes }),
+    iv: derivePkcs12Key(sha1, 'iv', password, { ...source, keyBytes: olderBlockBytes }),
   };
 }
 
@@ -104,7 +104,7 @@ const purposes = { key: 1, iv: 2, mac: 3 } as const;
 type KeySource = { readonly salt: Buffer; readonly iterations: number; readonly keyBytes: number };
 
 /** The key derivation of RFC 7292, appendix B.2. */
-export function derivedKey(
+export function derivePkcs12Key(
   { name, bytes, blockBytes }: Digest,
   purpose: keyof typeof purposes,
   password: string,
@@ -139,7 +139,7 @@ function addOneMore(block: Buffer, addend: Buffer): void {
 }
 
 /** Returns the digest that an AlgorithmIdentifier names. */
-export function digestOf(algorithm: DerElement | undefined): Digest {
+export function digestForAlgorithm(algorithm: DerElement | undefined): Digest {
   const [type] = derElements(algorithm?.content);
   const name = objectIdentifier(type?.content ?? Buffer.alloc(0));
   const digest = digests[name];

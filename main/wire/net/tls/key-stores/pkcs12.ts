@@ -3,8 +3,8 @@
 
 import { createHmac, X509Certificate } from 'node:crypto';
 import { derElements, objectIdentifier, type DerElement } from '../der.ts';
-import { berToDer, octetsOf } from './ber.ts';
-import { decryptWithPassword, derivedKey, digestOf, readInteger } from './password-encryption.ts';
+import { berToDer, readOctetString } from './ber.ts';
+import { decryptWithPassword, derivePkcs12Key, digestForAlgorithm, readInteger } from './password-encryption.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
 
 const plainData = '1.2.840.113549.1.7.1';
@@ -66,7 +66,7 @@ function bagsOf(contentInfo: DerElement, password: string | null): Bag[] {
   else {
     const [, info] = derElements(value.content);
     const [, algorithm, encrypted] = derElements(info?.content);
-    content = decryptWithPassword(algorithm, encrypted && octetsOf(encrypted), password);
+    content = decryptWithPassword(algorithm, encrypted && readOctetString(encrypted), password);
   }
   const [list] = derElements(berToDer(content));
   return derElements(list?.content).map((bag) => {
@@ -110,8 +110,8 @@ function decryptedKey(value: DerElement, password: string): Buffer {
 function checkMac(mac: DerElement, content: Buffer, password: string): void {
   const [digestInfo, salt, iterations] = derElements(mac.content);
   const [algorithm, expected] = derElements(digestInfo?.content);
-  const digest = digestOf(algorithm);
-  const key = derivedKey(digest, 'mac', password, {
+  const digest = digestForAlgorithm(algorithm);
+  const key = derivePkcs12Key(digest, 'mac', password, {
     salt: salt?.content ?? Buffer.alloc(0),
     iterations: iterations === undefined ? 1 : readInteger(iterations),
     keyBytes: digest.bytes,
