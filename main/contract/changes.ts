@@ -9,7 +9,10 @@ import type { ClusterEndpoint } from './contract.ts';
 /** `loss` means that the request can cost data, offsets, access or availability. */
 export type EndpointEffect = 'none' | 'change' | 'loss';
 
-/** The type requires an entry for every endpoint. Read-only connections would reject an endpoint that had none. */
+/**
+ * The effect of each endpoint. The type requires an entry for every one, because read-only connections reject endpoints
+ * that have none.
+ */
 const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'cluster.snapshot': 'none',
   'topic.create': 'change',
@@ -78,7 +81,8 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'samples.group': 'none',
   'producers.presets': 'none',
   'producers.measurements': 'none',
-  // The remaining endpoints exist only on local clusters. Those are meant to be broken, so nothing counts as a loss.
+  // The remaining endpoints exist only on local clusters. Users break those on purpose, so none of these counts as a
+  // `loss`.
   'broker.logTail': 'none',
   'drill.list': 'none',
   'drill.check': 'none',

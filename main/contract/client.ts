@@ -3,7 +3,7 @@
 
 import type { Bridge, Channel, ClientMessage, HostMessage, Refusal } from './contract.ts';
 
-/** Identifies a channel of one workspace, on both sides. */
+/** Returns the key that both the client and the host use for one channel of one workspace. */
 export const channelKey = (channel: string, workspace: string | undefined): string => `${workspace ?? ''} ${channel}`;
 
 type Pending = { resolve(output: unknown): void; reject(error: unknown): void };
@@ -19,7 +19,10 @@ export class ContractClient implements Bridge {
   readonly #subscriptions = new Map<string, Subscription>();
   #lastId = 0;
 
-  /** `send` may throw to reject a request. `toError` makes the value that a refused request is rejected with. */
+  /**
+   * `send` may throw to reject a request. `toError` converts an error response into the Error with which the request is
+   * rejected.
+   */
   constructor(send: (message: ClientMessage) => void, toError: (refusal: Refusal) => unknown) {
     this.#send = send;
     this.#toError = toError;
@@ -60,12 +63,12 @@ export class ContractClient implements Bridge {
     else this.#pending.get(message.id)?.reject(this.#toError(message.refusal));
   }
 
-  /** Call this when the connection is lost. */
+  /** Rejects all requests in flight. Call this when the connection is lost. */
   rejectPending(error: Error): void {
     for (const { reject } of this.#pending.values()) reject(error);
   }
 
-  /** Call this after a reconnect: the host's new session has no subscriptions. */
+  /** Sends all subscriptions again. Call this after a reconnect, because the host's new session has none. */
   resubscribe(): void {
     for (const { scope } of this.#subscriptions.values()) this.#send({ type: 'subscribe', ...scope });
   }

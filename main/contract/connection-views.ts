@@ -109,7 +109,10 @@ export function disablesTls(before: ExternalSettings, now: Pick<ExternalSettings
   return usesTls(before.protocol) && !usesTls(now.protocol);
 }
 
-/** Without TLS, PLAIN exposes the password and OAUTHBEARER exposes the token. */
+/**
+ * Whether the login would be sent unencrypted. Without TLS, PLAIN exposes the password and OAUTHBEARER exposes the
+ * token.
+ */
 export function sendsSecretInPlaintext({
   protocol,
   mechanism,

@@ -1,6 +1,6 @@
 // The limits of a drill file, shared by the engine, the page and the desktop shell. Pure.
 
-/** Size limit that bounds parsing time. Real drills are far smaller. */
+/** The maximum length of a drill file, which bounds parsing time. Real drills are far smaller. */
 export const drillCharactersMax = 65_536;
 
 /** Checks only the file extension, so the file does not have to be read. */

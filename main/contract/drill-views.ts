@@ -22,7 +22,7 @@ export type DrillSummary = {
   readonly programs: readonly string[];
 };
 
-/** A question that the user answers before the run. A measure in the verdict determines the correct answer. */
+/** A question that the user answers before the run. One of the run's measurements determines the correct answer. */
 export type DrillQuestion = {
   readonly ask: string;
   readonly answers: readonly string[];
@@ -37,7 +37,7 @@ export type DrillStepRecord = {
   /** Null while the step is running. */
   readonly endMs: number | null;
   readonly outcome: 'running' | 'done' | 'failed';
-  /** The broker that a role resolved to, what the step observed, or why it failed. */
+  /** Details of the step: the broker that a role resolved to, what the step observed, or why it failed. */
   readonly detail: string;
   /** The broker that the step acted on. */
   readonly brokerId: number | null;
@@ -60,8 +60,8 @@ export type DrillSample = {
 };
 
 /**
- * Offsets summed over the partitions for which they are known. The difference is the number of records not yet
- * replicated.
+ * A topic's offsets, summed over the partitions for which they are known. The difference between the two is the number
+ * of records not yet replicated.
  */
 export type TopicSample = { readonly logEndOffset: number; readonly highWatermark: number };
 
@@ -135,13 +135,13 @@ export type ElectionRecord = {
   readonly isUnclean: boolean;
   /** Time of the fault that caused the election, or null if no fault did. */
   readonly faultAtMs: number | null;
-  /** When the controller chose the leader or, for the quorum, when the candidate won. */
+  /** When the controller chose the partition's leader. For a quorum election, when the candidate won. */
   readonly decidedAtMs: number;
   /** Time from the fault until it was detected: the broker was fenced, or a voter requested pre-votes. */
   readonly detectionMs: number | null;
   /**
-   * Duration of the quorum vote. Null for partitions: if the active controller also died, its election has its own
-   * record.
+   * Duration of the quorum vote. Null for a partition election. If the active controller died too, that election has
+   * its own record.
    */
   readonly voteMs: number | null;
   /** Time from the decision until the new leader applied it. */
@@ -212,7 +212,7 @@ export type LedgerBucket = 'once' | 'twice' | 'lost' | 'unknown';
 
 export type LedgerRecord = {
   readonly bucket: LedgerBucket;
-  /** The producer's record number or, for a program, the offset of its input record. */
+  /** The number that the producer gave the record. For a program, the offset of its input record. */
   readonly number: number;
   readonly partition: string;
   /** How the producer sent the record. Null for programs. */
@@ -222,7 +222,7 @@ export type LedgerRecord = {
     readonly attempts: number;
     readonly told: string;
   } | null;
-  /** Offsets of the record's copies in the final log or, for a program, in its output. */
+  /** Offsets of the record's copies in the final log. For a program, their offsets in its output topic. */
   readonly offsets: readonly number[];
   readonly readBy: readonly { readonly reader: string; readonly atMs: number; readonly offset: number }[];
 };
@@ -239,7 +239,7 @@ export type LedgerCounts = {
   readonly unknown: number;
 };
 
-/** The counts, plus the full history of the first records in each bucket. */
+/** The ledger's counts, plus the full history of the first few records with each outcome. */
 export type Ledger = LedgerCounts & { readonly records: readonly LedgerRecord[] };
 
 export type ExpectationResult = {
@@ -326,7 +326,7 @@ export type DrillProgress = {
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
   readonly marks: readonly ClientTimelineEvent[];
-  /** Set during an incident with a user on call. `steps`, `drill` and `title` then reveal nothing about the cause. */
+  /** Set while a user is diagnosing an incident. `steps`, `drill` and `title` then reveal nothing about the cause. */
   readonly onCall: OnCallView | null;
   /** True if the drill runs on a dedicated cluster instead of the one that the page shows. */
   readonly isOnOwnCluster?: boolean;

@@ -31,14 +31,16 @@ export type AppHandlers = {
   readonly [Name in AppEndpoint]: (input: InputOf<Name>) => Promise<OutputOf<Name>> | OutputOf<Name>;
 };
 
-/** The handlers and push channels of one cluster. */
+/** The endpoint handlers and push channels of one cluster. */
 export type EngineApi = {
   readonly handlers: EndpointHandlers;
   /** Returns a function that unsubscribes. */
   subscribe<Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void;
 };
 
-/** The interface that the shells host: the app's own handlers, and access to each of its clusters. */
+/**
+ * The interface that the browser and Electron shells serve: the app's own handlers, and access to each of its clusters.
+ */
 export type AppApi = {
   readonly handlers: AppHandlers;
   /**
@@ -46,7 +48,10 @@ export type AppApi = {
    * is not running.
    */
   cluster(workspace: string | null): EngineApi;
-  /** The subscription survives restarts of the cluster. Returns a function that unsubscribes. */
+  /**
+   * Subscribes to a channel and returns a function that unsubscribes. The subscription survives restarts of the
+   * cluster.
+   */
   subscribe<Name extends Channel>(
     channel: Name,
     workspace: string | null,
@@ -54,7 +59,7 @@ export type AppApi = {
   ): () => void;
 };
 
-/** Hosts one cluster without an app around it. Requests to the app, or to a named workspace, are refused. */
+/** Wraps one cluster as an AppApi. Requests to app endpoints, or to a named workspace, are rejected. */
 export function singleClusterAppApi(api: EngineApi): AppApi {
   const refuse = (): never => {
     throw Object.assign(new Error('this connection reaches only one cluster, not the app'), { code: 'NEEDS_APP' });
@@ -128,7 +133,7 @@ export function openSession(app: AppApi, send: (message: HostMessage) => void): 
   };
 }
 
-/** Validates and handles one request. Errors are returned as refusals, never thrown. */
+/** Validates and handles one request. Errors are returned as error responses, never thrown. */
 async function answer(
   app: AppApi,
   { endpoint, input, workspace }: { endpoint: string; input: unknown; workspace?: string | undefined },

@@ -7,7 +7,7 @@ export type IncidentTargetKind = 'broker' | 'topic' | 'client';
 type Choice = {
   /** The label in a list of choices. */
   readonly say: string;
-  /** The same for a chosen target, which replaces `{target}`. */
+  /** The label once a target has been chosen. The target's name replaces `{target}`. */
   readonly sentence: string;
   readonly at: IncidentTargetKind;
 };
@@ -148,7 +148,7 @@ export type IncidentReport = {
   readonly why: string;
   readonly cure: string;
   readonly brokeAtMs: number | null;
-  /** When clients were first affected and when they finally recovered, according to their own records. */
+  /** When clients were first affected, according to their own records. `wellAtMs` is when they finally recovered. */
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
   readonly signals: readonly SignalReport[];

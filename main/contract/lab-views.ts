@@ -1,4 +1,4 @@
-// Types for a running lab. All figures are measured by the lab's own clients.
+// Types for a running lab. All metrics are measured by the lab's own clients.
 
 export type KeyShare = { readonly key: string; readonly share: number };
 
@@ -70,7 +70,8 @@ export type KeyLabChange = {
   readonly layout: KeyLabLayout;
   readonly lag: number;
   /**
-   * Time until the lag fell to one second's worth of records. Null if it has not yet, or if it was already that low.
+   * Time from the change until the lag fell to one second's worth of records. Null if it has not fallen that far yet,
+   * or was already that low.
    */
   readonly drainedMs: number | null;
 };

@@ -1,4 +1,5 @@
-// The result of a probe: the moments at which a program was disturbed, and what happened to its records.
+// The result types of a probe, which injects faults into a user's program and checks what happens to its records. A
+// "moment" is one such trial: one kind of fault, injected before or after one kind of request.
 
 /** The guarantees that a program can be tested against: no lost records, no duplicates, or both. */
 export const deliveryGuarantees = ['exactly-once', 'at-least-once', 'at-most-once'] as const;
@@ -9,8 +10,8 @@ export const disturbances = ['kill', 'drop', 'late', 'refuse', 'broker', 'freeze
 export type Disturbance = (typeof disturbances)[number];
 
 /**
- * A disturbance at one request. `before` means that the broker has not received the request, and `after` that the
- * program has not received the response.
+ * One trial of a probe: a fault injected at one kind of request. `before` means that the broker has not received the
+ * request yet, and `after` that the program has not received the response yet.
  */
 export type ProbeMoment = {
   readonly disturbance: Disturbance;
@@ -19,7 +20,7 @@ export type ProbeMoment = {
   readonly when: 'before' | 'after';
 };
 
-/** The requests to one API during the undisturbed run. */
+/** Summarizes the requests that the program sent to one Kafka API before any fault was injected. */
 export type ApiUsageSummary = {
   readonly api: string;
   /** The partitions, group or topics of the first such request. */
@@ -42,8 +43,8 @@ export type RecordOutcome = {
 export type ProbeMomentResult = {
   readonly moment: ProbeMoment;
   /**
-   * `sound` or `broken` indicates whether the guarantee held. `not reached` means that the program never sent the
-   * request.
+   * `sound` means that the delivery guarantee held, and `broken` that it did not. `not reached` means that the program
+   * never sent the request.
    */
   readonly outcome: 'sound' | 'broken' | 'not reached';
   readonly elapsedMs: number;
@@ -71,7 +72,7 @@ export type ProbeFinding = {
   readonly title: string;
   readonly why: string;
   readonly advice: string;
-  /** Indexes into the report's `moments`, clearest example first. */
+  /** The trials that show this finding, as indexes into the report's `moments`. The clearest example comes first. */
   readonly moments: readonly number[];
 };
 
@@ -89,7 +90,7 @@ export type ProbeReport = {
   readonly elapsedMs: number;
   readonly conversation: readonly ApiUsageSummary[];
   readonly moments: readonly ProbeMomentResult[];
-  /** Moments that were skipped because time ran out. */
+  /** The trials that were skipped because time ran out. */
   readonly notTried: readonly ProbeMoment[];
   readonly findings: readonly ProbeFinding[];
 };

@@ -37,9 +37,9 @@ export type TrialResult = {
     readonly replicationFactor: number;
     readonly minInSyncReplicas: number;
   };
-  /** The spread between rounds indicates how reliable the figures are. */
+  /** The result of each round. The spread between rounds indicates how reliable the measurements are. */
   readonly rounds: readonly TrialRound[];
-  /** Median of the rounds. */
+  /** The median throughput of the rounds. */
   readonly recordsPerSecond: number;
   readonly bytesPerSecond: number;
   readonly uncompressedBytes: number;

@@ -8,7 +8,10 @@ export type QuorumReplica = {
   /** Controller listeners, as `NAME://host:port`. Empty if the leader does not report them. */
   readonly endpoints: readonly string[];
   readonly logEndOffset: number;
-  /** Timestamps on the leader's wall clock. Null if the leader has no such time for this replica. */
+  /**
+   * The times of the replica's last fetch and of when it was last caught up, on the leader's wall clock. Null if the
+   * leader has not recorded one.
+   */
   readonly lastFetchMs: number | null;
   readonly lastCaughtUpMs: number | null;
 };

@@ -19,7 +19,7 @@ export type ClientView = {
   readonly requestsPerSecond: number | null;
   readonly bytesInPerSecond: number | null;
   readonly bytesOutPerSecond: number | null;
-  /** Totals since monitoring began. */
+  /** The number of requests since monitoring began. `errors` and `throttledMs` cover the same period. */
   readonly requests: number;
   readonly errors: number;
   readonly throttledMs: number;
@@ -57,8 +57,8 @@ export type RequestView = {
    */
   readonly state: 'under way' | 'answered' | 'none' | 'lost' | 'refused';
   /**
-   * Four consecutive phases: queued behind earlier requests, being handled, waiting (for replicas, for example), and
-   * held behind earlier responses.
+   * This and the next three fields split the request's time into phases: queued behind earlier requests, being handled,
+   * waiting (for replicas, for example), and held behind earlier responses.
    */
   readonly queuedMs: number;
   readonly handledMs: number;
@@ -84,7 +84,10 @@ export type RequestsPush = {
   readonly clientCount: number;
 };
 
-/** The captured bytes of a frame. `gaps` lists the ranges that were not captured, as `[from, length, …]`. */
+/**
+ * The captured bytes of a frame. `gaps` lists the ranges that were not captured, as a flat list of start and length
+ * pairs.
+ */
 export type CapturedFrame = { readonly size: number; readonly bytes: string; readonly gaps: readonly number[] };
 
 /** A field and its nested fields. `from` and `to` are byte positions in the frame. */

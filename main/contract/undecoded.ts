@@ -1,8 +1,12 @@
-// Counts the records that could not be decoded, by reason. The engine counts them per read, and clients add reads up.
+// Counts the records that could not be decoded, by reason. The engine reports counts per read, and clients sum them
+// across reads.
 
 export type UndecodedCount = { readonly reason: string; readonly count: number };
 
-/** Further reasons are counted together, so that the list stays short however many records fail. */
+/**
+ * The most reasons that are listed. Further ones share one entry, so that the list stays short however many records
+ * fail.
+ */
 const reasonsMax = 5;
 const otherReasons = 'other reasons';
 

@@ -24,7 +24,7 @@ export type { JournalEvent, JournalEntry, JournalKind } from '../core/journal.ts
  */
 export type PackedPartitionMetrics = readonly (number | null)[];
 
-/** The figures of one topic's partitions, paired with their partition numbers. */
+/** The packed metrics of one topic's partitions, paired with their partition numbers. */
 export type PackedTopicMetrics = {
   readonly topic: string;
   readonly partitions: readonly (readonly [partition: number, figures: PackedPartitionMetrics])[];
@@ -118,7 +118,7 @@ export type PartitionView = {
 export type TopicView = {
   readonly topic: string;
   readonly topicId: string;
-  /** Kafka's internal topics and `_schemas`. Broader than the wire protocol's `isInternal`. */
+  /** True for Kafka's internal topics and for `_schemas`, which the wire protocol does not mark as internal. */
   readonly internal: boolean;
   readonly partitionCount: number;
   /** Excludes replicas that a reassignment is adding. */
@@ -269,7 +269,9 @@ export const eventsMax = 2000;
 export type BrokerChangeProgress = {
   readonly brokerId: number;
   readonly isLeaving: boolean;
-  /** `done` out of `of` partitions have been moved. Both are 0 while the moves are being planned. */
+  /**
+   * `done` partitions have been moved, out of a total of `of`. Both are 0 while the reassignments are being planned.
+   */
   readonly done: number;
   readonly of: number;
   /** Why the change did not complete. */
@@ -292,7 +294,7 @@ export type ClusterDelta = {
   readonly topics?: readonly TopicView[];
   readonly removedTopics?: readonly string[];
   readonly partitions?: readonly PartitionView[];
-  /** Partitions in which only the frequently changing numbers changed. */
+  /** Updates for partitions in which only offsets, sizes or rates changed. */
   readonly figures?: readonly PackedTopicMetrics[];
   /** `topic-partition` keys. */
   readonly removedPartitions?: readonly string[];

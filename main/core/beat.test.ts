@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { nextAlignedTickMs } from './beat.ts';
 
-test('returns the next multiple of the period, strictly after the current time', () => {
+test('nextAlignedTickMs returns the next multiple of the period, strictly after the current time', () => {
   for (const nowMs of [0, 0.25, 499.999, 500, 500.001, 123_456_789.5]) {
     const beatMs = nextAlignedTickMs(nowMs, 500);
     expect(beatMs % 500).toBe(0);

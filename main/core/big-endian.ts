@@ -47,11 +47,12 @@ export function putInt32(buffer: Buffer, position: number, value: number): void 
   buffer[position + 3] = value;
 }
 
-/** Exact within ±2^53, rounded beyond. */
+/** Reads an int64 as a number, which is exact within ±2^53 and rounded beyond that. */
 export function int64At(buffer: Buffer, position: number): number {
   const high = int32At(buffer, position);
   const low = int32At(buffer, position + 4);
-  // Most values fit in 32 bits. Multiplying would produce a heap number, and so would every offset computed from it.
+  // Most values fit in 32 bits, so skip the multiplication for them. It would make V8 store the result, and every
+  // offset computed from it, as a heap number.
   return high === low >> 31 ? low : high * twoTo32 + (low >>> 0);
 }
 

@@ -61,7 +61,7 @@ type Row<F extends Fault> = {
   /** Describes the effect, for the help text and docs/FAULTS.md. */
   readonly does: string;
   readonly amounts: { readonly [Name in keyof Amounts<F>]-?: AmountFor<Amounts<F>[Name]> };
-  /** Whether at least one parameter must be given. */
+  /** Whether at least one of the fault's parameters must be given. */
   readonly needsOne?: boolean;
   /** Describes the active fault. Follows the name of the broker or link, as in `broker 1 ↔ broker 2 cut`. */
   state(amounts: Amounts<F>): string;
@@ -126,7 +126,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
         option: 'percent',
         setting: 'percent',
         least: 0,
-        // For 100 % loss, use a cut.
+        // The loss is limited to 99 %. A `cut` fault provides 100 %.
         most: 0.99,
         name: 'the share of lost segments',
       },
@@ -241,7 +241,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
 
 export const faultKindNames = Object.keys(faultKinds) as readonly FaultKind[];
 
-/** A row of the table with its kind erased, for generic code. */
+/** A row of the fault table without its kind-specific types, for code that handles all kinds alike. */
 export type FaultKindDefinition = {
   readonly on: 'link' | 'message' | 'disk' | 'clock';
   readonly does: string;

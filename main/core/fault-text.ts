@@ -4,7 +4,7 @@ import { faultKinds, faultKindDefinition } from './fault-kinds.ts';
 import type { ActiveFault, Fault, FaultPeer, HeldMessage, MessageHold } from './faults.ts';
 import type { LinkFaultParameters } from './link-conditions.ts';
 
-/** Describes an active fault, including the message that a hold has caught. */
+/** Describes an active fault. For a `hold` fault, this includes the message that it has caught. */
 export function describeActiveFault({ fault, held }: ActiveFault): string {
   return fault.kind === 'hold' && held !== undefined
     ? `${describeHeldMessage(fault, held)} held`
@@ -21,7 +21,7 @@ export function networkMatrixLabel(fault: LinkFaultParameters): string {
   return cell(fault);
 }
 
-/** Describes the message that a hold is waiting for. */
+/** Describes the message that a `hold` fault is waiting for. */
 export function describeHoldTarget(fault: MessageHold): string {
   return `next ${messageText(fault, fault.clientId ?? peerText(fault.peer))}`;
 }

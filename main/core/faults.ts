@@ -65,7 +65,7 @@ export type Fault =
 
 export type FaultKind = Fault['kind'];
 
-/** The message that a hold has caught. */
+/** The message that a `hold` fault has caught. */
 export type HeldMessage = {
   readonly sinceWallMs: number;
   readonly sinceMonotonicMs: number;
@@ -87,7 +87,7 @@ export type ActiveFault = {
   readonly sinceWallMs: number;
   /** On the machine's monotonic clock, which all brokers share. */
   readonly sinceMonotonicMs: number;
-  /** Set once a hold has caught a message. */
+  /** Set once a `hold` fault has caught a message. */
   readonly held?: HeldMessage;
 };
 

@@ -5,7 +5,7 @@ const ipv4Bytes = 4;
 const ipv6Bytes = 16;
 const mappedPrefix = '::ffff:';
 
-/** Returns null unless there are 4 or 16 bytes. */
+/** Formats an IP address from its bytes. Returns null unless there are 4 or 16 bytes. */
 export function addressFromBytes(bytes: Buffer): string | null {
   if (bytes.length === ipv4Bytes) return [...bytes].join('.');
   if (bytes.length !== ipv6Bytes) return null;
@@ -22,7 +22,7 @@ export function isIpAddress(text: string): boolean {
   return (parseIpv4(text) ?? parseIpv6(text)) !== null;
 }
 
-/** Anything that is not an IP address, such as a simulated host name, is encoded as the IPv6 loopback. */
+/** Converts an IP address to bytes. Anything else, such as a simulated host name, is encoded as the IPv6 loopback. */
 export function addressToBytes(address: string): Buffer {
   return parseIpv4(address) ?? parseIpv6(address) ?? parseIpv6('::1') ?? Buffer.alloc(ipv6Bytes);
 }

@@ -1,12 +1,15 @@
 // Converts between epoch milliseconds and ISO 8601. It may use Date because it never reads the clock. Pure.
 
-/** Returns null outside the range of dates. */
+/** Formats a time as ISO 8601, or returns null if it is outside the range of dates. */
 export function isoTime(wallMs: number): string | null {
   const date = new Date(wallMs);
   return Number.isNaN(date.getTime()) ? null : date.toISOString();
 }
 
-/** Returns null unless the text starts with an ISO date. Date.parse alone would read "order-5" as a date. */
+/**
+ * Parses an ISO 8601 time. Returns null unless the text starts with an ISO date, because Date.parse alone would read
+ * "order-5" as a date.
+ */
 export function timeOfIso(text: string): number | null {
   const wallMs = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
   return Number.isNaN(wallMs) ? null : wallMs;

@@ -11,7 +11,7 @@ export type EventSource = `broker-${number}` | 'supervisor' | 'workload' | 'obse
 
 /** The payload of an event. Ids, epochs and offsets are Kafka's own values. */
 export type JournalEntry =
-  // The metadata quorum (Raft).
+  // Events of the metadata quorum (Raft).
   | { readonly kind: 'quorum.prospective'; readonly epoch: number; readonly reason: string }
   | { readonly kind: 'quorum.candidate'; readonly epoch: number }
   | {
@@ -48,7 +48,7 @@ export type JournalEntry =
       readonly added: readonly number[];
       readonly removed: readonly number[];
     }
-  // The active controller.
+  // Events of the active controller.
   | { readonly kind: 'controller.active'; readonly epoch: number }
   | { readonly kind: 'controller.inactive'; readonly epoch: number }
   | { readonly kind: 'broker.registered'; readonly brokerId: number; readonly brokerEpoch: number }
@@ -82,7 +82,7 @@ export type JournalEntry =
       readonly inSyncReplicas: readonly number[];
       readonly leaderEpoch: number;
     }
-  // One broker's replicas.
+  // Events of one broker's replicas.
   | {
       readonly kind: 'replica.leading';
       readonly topic: string;
@@ -125,7 +125,7 @@ export type JournalEntry =
       readonly peer: number | null;
       readonly reason: string;
     }
-  // Groups.
+  // Events of group coordinators.
   | {
       readonly kind: 'group.rebalancing';
       readonly groupId: string;
@@ -174,7 +174,7 @@ export type JournalEntry =
       readonly memberId: string;
       readonly reason: string;
     }
-  // Transactions, as recorded in their coordinator's log.
+  // Transaction events, as recorded in the coordinator's log.
   | {
       readonly kind: 'transaction.began' | 'transaction.partitionsAdded';
       readonly transactionalId: string;
@@ -198,8 +198,8 @@ export type JournalEntry =
       readonly startedWallMs: number;
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
       /**
-       * The number of commits for this transactional id since the last event that were too frequent to record
-       * individually.
+       * The number of commits of this transactional id since its previous event. They came too frequently to get events
+       * of their own.
        */
       readonly untold: number;
     }
@@ -245,7 +245,7 @@ export type JournalEntry =
   | { readonly kind: 'cluster.ready'; readonly readyMs: number }
   // Injected faults (core/faults.ts).
   | { readonly kind: 'fault.added' | 'fault.cleared'; readonly faultId: string; readonly fault: Fault }
-  /** A hold caught a message, released it, or dropped it and closed its connection. */
+  /** A `hold` fault caught a message, released it, or dropped it and closed its connection. */
   | {
       readonly kind: 'message.held' | 'message.released' | 'message.dropped';
       readonly faultId: string;

@@ -41,7 +41,7 @@ export function isNetworkFault(fault: Fault): fault is NetworkFault {
 /** Whether a fault affects the traffic from `from` to `to`. */
 export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: LinkEnd, to: LinkEnd): boolean {
   if (brokerId === from) return direction !== 'in' && peerIncludes(peer, to);
-  // The fault may instead be set on the receiving broker.
+  // Otherwise the link is affected only if the fault is set on the receiving broker.
   return brokerId === to && direction !== 'out' && peerIncludes(peer, from);
 }
 
@@ -79,7 +79,10 @@ type Effect<K extends LinkKind> = {
   read(link: LinkCondition): readonly Omit<FaultOf<K>, 'kind' | keyof Place>[];
 };
 
-/** For each kind, `lay` applies the fault to a link condition and `read` recovers it. */
+/**
+ * For each fault kind, `lay` applies the fault to a link condition, and `read` extracts the fault's parameters from
+ * one.
+ */
 const effects: { readonly [K in LinkKind]: Effect<K> } = {
   cut: {
     lay: (link) => ({ ...link, isCut: true }),

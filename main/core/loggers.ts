@@ -12,7 +12,7 @@ export const rootLogger = 'root';
 export class Logger {
   readonly name: string;
   readonly #write: (text: string) => void;
-  /** The rank of the effective level, cached so that `isOn` is a single comparison. */
+  /** The numeric severity of the effective log level, cached so that `isOn` is a single comparison. */
   #limit = ranks.INFO;
 
   constructor(name: string, write: (text: string) => void) {
@@ -58,7 +58,7 @@ export class Loggers {
     return new Map([...this.#loggers.keys()].map((name) => [name, this.#levelOf(name)]));
   }
 
-  /** Null makes the logger inherit its level. */
+  /** Sets a logger's level. Null makes the logger inherit it again. */
   setLevel(name: string, level: LogLevel | null): void {
     if (level === null) this.#levels.delete(name);
     else this.#levels.set(name, level);

@@ -1,6 +1,9 @@
 // Finds the known name that is closest to a misspelled one. Pure.
 
-/** Returns null if no name is close enough. The edit distance may be up to a third of the length. */
+/**
+ * Returns the name with the smallest edit distance, or null if that distance exceeds about a third of the input's
+ * length.
+ */
 export function closestName(written: string, names: readonly string[]): string | null {
   let best: string | null = null;
   let least = Math.max(1, Math.floor(written.length / 3)) + 1;

@@ -23,7 +23,7 @@ function counts(all: readonly (readonly number[])[], place?: number): readonly n
   );
 }
 
-test('spreads replicas and preferred leaders evenly with the fewest copies', () => {
+test('balances replicas and preferred leaders while moving the fewest replicas', () => {
   const before = placed([1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2]);
   const moves = planBalancedReplicas(before, brokers);
   expect(counts(after(before, moves))).toEqual([4, 4, 4, 4]);

@@ -25,7 +25,7 @@ function counts(partitions: readonly PartitionPlacement[], ids: readonly number[
   return { replicas: of((replicas, id) => replicas.includes(id)), firsts: of((replicas, id) => replicas[0] === id) };
 }
 
-describe('planJoining', () => {
+describe('planBrokerAddition', () => {
   test('moves exactly the new broker’s share of replicas and preferred leaders', () => {
     const before = [...topic('orders', 12, [1, 2, 3]), ...topic('payments', 4, [1, 2, 3])];
     const moves = planBrokerAddition(before, { id: 4, rack: null }, brokers([1, 2, 3]));
@@ -56,7 +56,7 @@ describe('planJoining', () => {
   });
 });
 
-describe('planLeaving', () => {
+describe('planBrokerRemoval', () => {
   test('spreads the leaving broker’s replicas evenly over the others', () => {
     const before = topic('orders', 12, [1, 2, 3, 4]);
     const { moves, stuck } = planBrokerRemoval(before, 4, brokers([1, 2, 3]));

@@ -2,7 +2,7 @@
 
 import { groupBy } from './group-by.ts';
 
-/** The first replica is the preferred leader. */
+/** A partition and its replicas. The first replica is the preferred leader. */
 export type PartitionPlacement = {
   readonly topic: string;
   readonly partition: number;

@@ -21,7 +21,10 @@ export function withoutSecrets(configs: Configs): Record<string, string> {
   return Object.fromEntries(Object.entries(configs).filter(([name]) => !isSecretSetting(name)));
 }
 
-/** Replaces hidden placeholders with the values in `known`. `unknown` supplies the value for any that is missing. */
+/**
+ * Replaces each `[hidden]` placeholder with the real value from `known`. If `known` lacks it, the `unknown` callback
+ * supplies the value.
+ */
 export function restoreHiddenSecrets(configs: Configs, known: Configs, unknown: (name: string) => string): Configs {
   const isHidden = (name: string, value: string) => value === hiddenSecretPlaceholder && isSecretSetting(name);
   return mapped(configs, (name, value) => (isHidden(name, value) ? (known[name] ?? unknown(name)) : value));

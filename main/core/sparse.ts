@@ -1,6 +1,6 @@
-// Sets and maps that nearly always are empty. An empty one of JavaScript's own takes 200 bytes, and a broker has
-// several for each of its ten thousand partitions: here all that are empty are one. Change them only by these
-// functions, and keep what they return.
+// Helpers for sets and maps that are almost always empty. An empty Set or Map takes 200 bytes, and a broker has several
+// for each of its ten thousand partitions, so all empty ones share a single instance. Modify them only through these
+// functions, and always store the returned value.
 
 const noMembers: ReadonlySet<never> = new Set<never>();
 const noEntries: ReadonlyMap<never, never> = new Map<never, never>();

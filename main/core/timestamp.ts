@@ -3,7 +3,7 @@
 /** A decimal string for values beyond 2^53, which a number would round. */
 export type Timestamp = number | string;
 
-/** Returns null if the value does not fit in 64 bits. */
+/** Parses a decimal timestamp. Returns null if the value does not fit in 64 bits. */
 export function timestampOf(digits: string): Timestamp | null {
   const number = Number(digits);
   if (Number.isSafeInteger(number)) return number;

@@ -13,7 +13,10 @@ export type ConfigProblem = {
   readonly severity: 'error' | 'warning';
 };
 
-/** Configs that are derived from a workspace's other settings, with the reason. */
+/**
+ * Broker configs that Highwater derives from a workspace's other settings, each with the reason why it cannot be set
+ * directly.
+ */
 const decidedElsewhere: Readonly<Record<string, string>> = {
   ...managedSettings,
   'broker.id': 'brokers are numbered from 1',

@@ -1,5 +1,5 @@
-// Publishes a local cluster's view, with at most ten deltas per second. While a user is on call, a filter hides the
-// incident's secret actions from pages and commands. Drill recorders see everything.
+// Publishes a local cluster's view, with at most ten deltas per second. While a user is diagnosing an incident, a
+// filter hides the injected faults from pages and commands. Drill recorders get the unfiltered view.
 
 import { isBrokerUp } from '../contract/broker-status.ts';
 import type { PushDispatcher } from '../contract/pushes.ts';

@@ -1,5 +1,5 @@
-// Everything outside the brokers of one local cluster: its supervisor, the demo workload and the endpoints of the page.
-// The CLI, browser, Electron and the embedded API start it.
+// Runs everything of a local cluster except its brokers: the supervisor, the demo workload and the endpoints of the
+// page. The CLI, the browser and Electron shells and the embedded API all start it.
 
 import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
@@ -45,7 +45,7 @@ export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> 
   readonly firstTopics?: StartupTopics;
 };
 
-/** Prefix of a drill's topics and groups on a cluster that is shared with other topics. */
+/** Prefix of a drill's topics and groups on a cluster that also has the user's topics. */
 const sharedDrillPrefix = 'drill-';
 
 export class Engine implements HostedCluster {
@@ -153,11 +153,12 @@ export class Engine implements HostedCluster {
 
   /** Locks the directory and prepares the cluster. Throws ClusterError on failure. */
   static async prepare(options: EngineOptions): Promise<Engine> {
-    // The path is short because socket paths are limited to about 100 characters. It is random and accessible only to
-    // its owner.
+    // The socket directory has a short path, because socket paths are limited to about 100 characters. Its name is
+    // random, and only its owner can access it.
     const socketDirectory = join(tmpdir(), `highwater-${randomBytes(12).toString('hex')}`);
     const runtime = nodeRuntime({ privateSockets: { directory: socketDirectory, ports: [] } });
-    // The engine is created after `prepareCluster`, so the supervisor's callback reaches it through this box.
+    // The engine does not exist until `prepareCluster` returns, so the supervisor's callback looks it up in this
+    // holder.
     const box: { engine: Engine | null } = { engine: null };
     const prepared = await prepareCluster(runtime, nodeProcesses(), {
       ...options,

@@ -1,5 +1,5 @@
-// A connection to an external cluster, behind the same endpoints as a local one. Requests that need a process, a disk
-// or a link of this machine are rejected with the reason.
+// A connection to an external cluster, which serves the same endpoints as a local one. Requests that need a local
+// broker's process, disk or network are rejected with the reason.
 
 import { errorMessage } from '../core/error-message.ts';
 import { endpointEffect } from '../contract/changes.ts';
@@ -91,8 +91,7 @@ export class ExternalCluster implements HostedCluster {
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
       onPoll: () => this.#publish(),
     });
-    // The directory stores throttles and offset changes. A read-only connection must not revert either, so it gets
-    // none.
+    // Read-only connections get no state directory, so that they cannot revert saved throttles or offset changes.
     const directory = path === null || settings.readOnly ? null : new ClusterDirectory(path, runtime.disk);
     this.#topics = new TopicAdmin({
       client: this.#client,
@@ -129,7 +128,7 @@ export class ExternalCluster implements HostedCluster {
     return Promise.resolve({ readyMs: this.#readyMs });
   }
 
-  /** Refreshes the view. Returns false if no broker responds or a different cluster does. */
+  /** Refreshes the view. Returns false if no broker responds or the cluster id has changed. */
   async look(): Promise<boolean> {
     await this.#watch.pollNow(lookMsMax);
     return this.#watch.view.facts.problem === null;
@@ -175,7 +174,7 @@ export class ExternalCluster implements HostedCluster {
     };
   }
 
-  /** These are no-ops, because CLI commands do not control an external connection. */
+  /** These methods do nothing, because CLI commands do not control an external connection. */
   setUiUrl(): void {}
 
   #ownHandlers(): Partial<EndpointHandlers> {
@@ -204,7 +203,7 @@ export class ExternalCluster implements HostedCluster {
         view.rareEvents('group').filter(({ entry }) => 'groupId' in entry && entry.groupId === groupId),
       'samples.broker': ({ brokerId }) => this.#samples.brokerHistory(brokerId),
       'samples.group': ({ groupId }) => this.#samples.groupHistory(groupId),
-      // The files are on other machines, so only the leader's producers can be shown.
+      // The segment files are on other machines, so only the leader's active producers can be shown.
       'partition.replicas': ({ topic, partition }) =>
         fetchActiveProducers(client, topic, partition).then(
           (producers) => ({ replicas: [], producers, producersProblem: null }),
@@ -249,7 +248,10 @@ async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions)
 
 /** Longer than the default, because external clusters may be far away. */
 const connectTimeoutMs = 5000;
-/** Allows for large clusters, and for trying unresponsive brokers one after another. */
+/**
+ * The time limit for refreshing the view. It allows for large clusters, and for trying unresponsive brokers one after
+ * another.
+ */
 const lookMsMax = 20_000;
 
 function notReached(error: unknown): unknown {
@@ -301,7 +303,7 @@ function guarded(
       return Promise.resolve(handler(input)).then(
         (answer) => showChange().then(() => answer),
         (error: unknown) => {
-          // The request may have been partly applied.
+          // Refresh the view after a failure too, because the request may have been partly applied.
           void showChange();
           throw error;
         },

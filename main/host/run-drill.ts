@@ -12,13 +12,16 @@ export type TemporaryClusterDrillOptions = {
   readonly dataDir: string;
   readonly brokerScript: string;
   readonly onProgress?: (progress: DrillProgress) => void;
-  /** Whether a user is on call. See DrillRunOptions. */
+  /** Whether a user diagnoses and fixes the incident interactively. See DrillRunOptions. */
   readonly isOnCall?: boolean;
   /** Receives the run, so that the caller can abort or interact with it, and the cluster's bootstrap servers. */
   readonly onStart?: (run: DrillRun, bootstrap: string) => void;
 };
 
-/** Throws ClusterError if the cluster cannot start. Failures during the run are reported in the verdict. */
+/**
+ * Runs a drill on a temporary cluster. Throws ClusterError if the cluster cannot start. Failures during the run are
+ * reported in the verdict.
+ */
 export async function runDrillOnFreshCluster(options: TemporaryClusterDrillOptions): Promise<DrillRunRecord> {
   const { plan, seed, dataDir, brokerScript, onProgress, onStart, isOnCall = false } = options;
   const { world, close } = await Engine.openFresh(plan, { dataDir, brokerScript });

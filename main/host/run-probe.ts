@@ -20,7 +20,10 @@ export type TemporaryClusterProbeOptions = ProbeSettings & {
   readonly brokerScript: string;
 };
 
-/** Throws ClusterError if the cluster cannot start. Later failures are included in the report. */
+/**
+ * Runs a probe on a temporary cluster. Throws ClusterError if the cluster cannot start. Later failures are included in
+ * the report.
+ */
 export async function runProbeOnFreshCluster(options: TemporaryClusterProbeOptions): Promise<ProbeReport> {
   const { dataDir, brokerScript } = options;
   const { world, close } = await Engine.openFresh(probeClusterRequirements, { dataDir, brokerScript });
@@ -32,8 +35,8 @@ export async function runProbeOnFreshCluster(options: TemporaryClusterProbeOptio
 }
 
 /**
- * Probes on an existing cluster. Afterwards it clears the probe's faults and restarts its brokers, even if the probe
- * was interrupted.
+ * Runs a probe on an existing cluster. Afterwards it clears the probe's faults and restarts the brokers that it
+ * stopped, even if the probe was interrupted.
  */
 export async function runProbeOnExistingCluster(
   world: DrillEnvironment,

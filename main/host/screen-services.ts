@@ -1,5 +1,5 @@
-// The handlers for all screens of a local cluster. Reading messages uses its own connections, because fetches wait in
-// the broker. Everything else shares one client.
+// The endpoint handlers behind all screens of a local cluster. Reading messages uses its own connections, because
+// long-polling fetches would block other requests. Everything else shares one client.
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { RequestDetails } from '../contract/request-views.ts';

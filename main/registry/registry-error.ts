@@ -48,7 +48,10 @@ export class RegistryError extends Error {
   }
 }
 
-/** Returns null for an unexpected error. A schema that parses can still be refused when it is compared or printed. */
+/**
+ * Converts a known error to RegistryError, or returns null for an unexpected one. Schema errors are included, because a
+ * schema that parses can still be rejected when it is compared or printed.
+ */
 export function toRegistryError(error: unknown): RegistryError | null {
   if (error instanceof RegistryError) return error;
   if (!(error instanceof InvalidSchema)) return null;

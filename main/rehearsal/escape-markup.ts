@@ -8,7 +8,10 @@ const replacements: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Also accepts numbers, because a numeric field of an untrusted run file may contain anything. */
+/**
+ * Escapes markup characters. It also accepts numbers, because a numeric field of an untrusted run file may actually
+ * contain a string.
+ */
 export function escapeMarkup(text: string | number): string {
   return String(text).replace(/[&<>"']/g, (character) => replacements[character] ?? character);
 }

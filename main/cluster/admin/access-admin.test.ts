@@ -37,7 +37,7 @@ test('setPassword creates credentials for both SCRAM mechanisms, and deleteUser 
   expect(await settle(handlers['access.users']({}))).toEqual([]);
 });
 
-test('a password change keeps the user’s mechanisms, and isNew rejects an existing user', async () => {
+test('changing a password keeps the user’s existing SCRAM mechanisms, and creating an existing user fails', async () => {
   const { handlers, settle, client, random } = await adminOf();
   const [, sha512] = scramMechanisms;
   if (sha512 === undefined) throw new Error('no such mechanism');

@@ -36,7 +36,10 @@ import { scramUpsertion } from './scram-upsertion.ts';
 import { pollUntil } from '../client/poll-until.ts';
 
 const any = 1;
-/** An empty list selects all users. So does null, but Kafka then never responds to an unauthorized client. */
+/**
+ * In DescribeUserScramCredentials, an empty list selects all users. Null would too, but Kafka then never responds to an
+ * unauthorized client.
+ */
 const allUsers: readonly { readonly name: string }[] = [];
 const entityTypes = { user: 'user', clientId: 'client-id', ip: 'ip' } as const;
 const entityParts = ['user', 'clientId', 'ip'] as const;

@@ -7,7 +7,10 @@ import { configResourceType } from './config-views.ts';
 
 const operation = { set: 0, delete: 1 } as const;
 
-/** A null `brokerId` changes the cluster-wide default, and a null `value` removes the override. Throws ClusterError. */
+/**
+ * Changes one dynamic broker config. A null `brokerId` changes the cluster-wide default, and a null `value` removes the
+ * override. Throws ClusterError.
+ */
 export async function alterBrokerConfig(
   client: ClusterClient,
   brokerId: number | null,

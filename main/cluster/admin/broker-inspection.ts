@@ -59,7 +59,7 @@ export class BrokerInspection {
     };
   }
 
-  /** Queries the broker itself, because no other broker knows its static configs. */
+  /** Sends DescribeConfigs to the broker in question, because no other broker knows its static configs. */
   async #configs(brokerId: number): Promise<readonly ConfigView[]> {
     await requireKnownBroker(this.#client, brokerId);
     const question = describeAllConfigsRequest(configResourceType.broker, String(brokerId));

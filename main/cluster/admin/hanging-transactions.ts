@@ -12,7 +12,10 @@ import { describeProducers, type ActiveProducer } from '../client/open-producers
 import { describeListedTransactions, listTransactions } from './transaction-coordinators.ts';
 
 const transactionsTopic = '__transaction_state';
-/** An unused id, described only to find out whether this user may describe arbitrary transactional ids. */
+/**
+ * A transactional id that no producer uses. Describing it reveals whether this user is authorized to describe arbitrary
+ * transactional ids.
+ */
 const unusedTransactionalId = 'an id that no producer has';
 
 /**
@@ -45,8 +48,8 @@ export async function findHangingTransactions(
 }
 
 /**
- * `goesOn` is true if the coordinator also has the transaction open. `doubt` explains why an unqueried coordinator
- * might have it, and is null if that is ruled out.
+ * The result of checking an open transaction with the coordinators. `goesOn` is true if a coordinator also has it open.
+ * `doubt` explains why a coordinator that could not be queried might still own it, or is null if none can.
  */
 type CoordinatorCheck = { readonly goesOn: boolean; readonly doubt: string | null };
 
@@ -81,7 +84,8 @@ async function unqueriedCoordinatorReason(
   client: ClusterClient,
   silentBrokers: readonly number[],
 ): Promise<string | null> {
-  // Null if this user cannot describe the topic, in which case any broker could be the coordinator.
+  // The leaders of `__transaction_state` are the coordinators. This is null if the user cannot describe that topic, in
+  // which case any broker could be the coordinator.
   const leaders = client.topic(transactionsTopic)?.partitions.map(({ leader }) => leader) ?? null;
   const silent = silentBrokers.find((id) => leaders === null || leaders.includes(id));
   if (silent !== undefined) return `broker ${silent} does not answer, and may coordinate it`;

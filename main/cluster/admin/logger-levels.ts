@@ -25,7 +25,7 @@ export async function fetchBrokerLoggers(client: ClusterClient, brokerId: number
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** A null level reverts the logger to the root logger's level. Throws ClusterError. */
+/** Sets a logger's level. Null reverts it to the root logger's level. Throws ClusterError. */
 export async function setLogLevel(
   client: ClusterClient,
   brokerId: number,

@@ -6,7 +6,9 @@ import type { Random } from '../../runtime/runtime.ts';
 
 const saltBytes = 20;
 
-/** Uses a fresh salt on every call. `iterations` defaults to the mechanism's minimum. */
+/**
+ * Builds one AlterUserScramCredentials upsertion with a fresh salt. `iterations` defaults to the mechanism's minimum.
+ */
 export function scramUpsertion(
   mechanism: ScramMechanism,
   { name, password }: { readonly name: string; readonly password: string },

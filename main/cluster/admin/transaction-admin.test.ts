@@ -76,7 +76,7 @@ async function write({ producerId, producerEpoch }: Producer, count: number, ver
   return answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
 }
 
-test('an open transaction is listed with its partitions and the offsets it holds back', async () => {
+test('an open transaction is listed with its partitions, last stable offsets and high watermarks', async () => {
   await write(await begin(), 5);
   const { transactions, total, silentBrokers } = await settle(admin.list());
   expect(total).toBe(1);
@@ -141,7 +141,7 @@ const silence = (): Promise<never> => Promise.reject(new NetworkError('timeout',
 /** A producer that no coordinator knows. */
 const stranger = { producerId: 777, producerEpoch: 0 };
 
-test('transactions are marked as doubtful when their possible coordinator does not respond', async () => {
+test('a transaction is not reported as safe to abort while its possible coordinator does not respond', async () => {
   const own = await begin();
   await write(own, 1);
   await write(stranger, 1, 11);
@@ -156,7 +156,7 @@ test('transactions are marked as doubtful when their possible coordinator does n
   ]);
 });
 
-test('an unresponsive broker that is not a coordinator does not make a transaction doubtful', async () => {
+test('an unresponsive broker that is not a coordinator does not prevent aborting a hanging transaction', async () => {
   await write(await begin(), 1);
   await write(stranger, 1, 11);
   await cluster.world.runFor(5000);

@@ -49,7 +49,10 @@ export async function describeListedTransactions(
   return { transactions: described.flat(), silentBrokers };
 }
 
-/** Describes those of the ids that the broker coordinates. Throws if it does not respond. */
+/**
+ * Sends DescribeTransactions to one broker and returns the transactions that it coordinates. Throws if the broker does
+ * not respond.
+ */
 export async function describeTransactions(
   client: ClusterClient,
   coordinator: number,

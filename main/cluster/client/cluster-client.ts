@@ -41,9 +41,11 @@ const anyNodeTimeoutMs = 3000;
 /** After this many brokers time out on a forwarded request, the controller is considered unreachable. */
 const controllerWaitsMax = 2;
 const coordinatorsMax = 1000;
-/** A throttle extends the timeout of the next request by at most this much. */
+/**
+ * When a broker throttles this client, the next request's timeout is extended by the throttle time, up to this limit.
+ */
 const throttleWaitMsMax = 15_000;
-/** A longer throttle is checked again after this time, in case the quota has been raised. */
+/** The client assumes that a throttle lasts at most this long, because the quota may be raised in the meantime. */
 const throttleMsMax = 60_000;
 const refusedLoginMs = 60_000;
 const loginAdvice = 'check user, password and mechanism; it is tried again after a minute';
@@ -111,7 +113,7 @@ export class ClusterClient {
     return this.#topics.get(topic)?.partitions[partition]?.leader ?? -1;
   }
 
-  /** Returns −1 if the partition is unknown. */
+  /** Returns the partition's cached leader epoch, or −1 if the partition is unknown. */
   leaderEpochOf(topic: string, partition: number): number {
     return this.#topics.get(topic)?.partitions[partition]?.leaderEpoch ?? -1;
   }
@@ -179,8 +181,8 @@ export class ClusterClient {
   }
 
   /**
-   * A broker does not read from a throttled connection (KIP-219). That time is added to the timeout, so that a quota is
-   * not mistaken for an unreachable broker.
+   * Sends a request to one broker. A broker does not read from a throttled connection (KIP-219), so the throttle time
+   * is added to the timeout. Otherwise a quota would look like an unreachable broker.
    */
   async #sendTo<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
     const { runtime, requestTimeoutMs = defaultRequestTimeoutMs } = this.#options;
@@ -321,8 +323,8 @@ export class ClusterClient {
   }
 
   /**
-   * Throws ClusterError if a different cluster responds at this address. It lets callers guard requests sent by another
-   * client.
+   * Throws ClusterError if the cluster id at this address has changed. Call it before sending a request to the same
+   * address through another client.
    */
   requireSameCluster(): void {
     if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;

@@ -21,7 +21,9 @@ export type DescribeProducersResult = {
   readonly problems: ReadonlyMap<string, string>;
 };
 
-/** The client must already have metadata for the partitions. */
+/**
+ * Fetches the active producers from the partitions' leaders. The client must already have metadata for the partitions.
+ */
 export async function describeProducers(
   client: ClusterClient,
   partitions: readonly TopicPartition[],

@@ -37,7 +37,9 @@ export function withLeader(client: ClusterClient, partitions: readonly TopicPart
   return partitions.filter(({ topic, partition }) => client.leaderOf(topic, partition) >= 0);
 }
 
-/** Calls `ask` once per leader. Throws ClusterError if a partition has no leader. */
+/**
+ * Groups the partitions by leader and calls `ask` once per leader. Throws ClusterError if a partition has no leader.
+ */
 export async function sendToLeaders<Answer>(
   client: ClusterClient,
   partitions: readonly TopicPartition[],

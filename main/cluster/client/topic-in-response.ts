@@ -2,7 +2,7 @@
 
 type Named = { readonly name: string; readonly topicId: string };
 
-/** A name takes precedence, because clusters without topic ids give every topic the same zero id. */
+/** Matches by name if the response has names, because clusters without topic ids give every topic the same zero id. */
 export function topicInResponse<Topic extends Named>(
   topics: readonly Topic[],
   wanted: { readonly name: string; readonly topicId: string | undefined },

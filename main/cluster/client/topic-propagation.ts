@@ -8,7 +8,10 @@ import { pollUntil } from './poll-until.ts';
 
 const answerWithinMs = 2000;
 
-/** Skips brokers that are down, and stops waiting for a broker after about two seconds. */
+/**
+ * Waits until each broker's metadata lists the topic. Skips brokers that are down, and gives up on a broker after about
+ * two seconds.
+ */
 export async function waitForTopicPropagation(
   client: ClusterClient,
   clock: Clock,

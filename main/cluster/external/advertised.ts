@@ -14,7 +14,7 @@ import type { FailureExplanation } from './causes.ts';
 type Broker = MetadataResponse['brokers'][number];
 
 export type AddressChecker = {
-  /** Resolves a host name. Throws a {@link Cause} on failure. */
+  /** Resolves a host name. Throws a {@link FailureExplanation} on failure. */
   resolve(host: string): Promise<readonly string[]>;
   /** Connects as a client would, including the TLS handshake. Returns null on success. */
   tryConnect(where: NodeEndpoint): Promise<FailureExplanation | null>;
@@ -77,17 +77,19 @@ async function fixesOf(
 ): Promise<readonly ConnectionFix[]> {
   const { where, address, protocol } = reached;
   const own = await advertisedListeners(client, broker.nodeId);
-  // Only the connected broker reports its listeners. For the others, assume that the listener is named after its
-  // protocol.
+  // Only the broker that we are connected to reports its `advertised.listeners`. For other brokers, assume that the
+  // listener is named after its security protocol.
   const listeners = own ?? `${protocol}://${addressText(broker)}`;
   const here = addressText({ host: where.host, port: own === null ? broker.port : where.port });
   const line = `advertised.listeners=${listeners.replace(addressText(broker), here)}`;
   const fixes: ConnectionFix[] = [{ where: `server.properties of broker ${broker.nodeId}`, line }];
-  // Highwater's own brokers advertise loopback by default, and are configured with a flag instead of that property.
+  // The broker may be one of Highwater's own, which advertise loopback by default. For those the fix is the --advertise
+  // flag.
   if (isLoopback(broker.host) && !isLoopback(address)) {
     fixes.push({ where: 'the start of a cluster that Highwater runs', line: `highwater up --advertise ${where.host}` });
   }
-  // A hosts entry that points at the bootstrap host helps only if the broker's port is open on that host.
+  // Suggest a hosts-file entry that maps the broker's name to the bootstrap host only if the broker's port is open on
+  // that host.
   const isThere = (await reach.tryConnect({ host: where.host, port: broker.port })) === null;
   if (isIP(broker.host) === 0 && broker.host !== 'localhost' && isThere) {
     fixes.push({ where: hostsFile, line: `${address} ${broker.host}` });
@@ -96,8 +98,8 @@ async function fixesOf(
 }
 
 /**
- * Returns null unless `brokerId` is the connected broker and describes the config. Only a broker itself knows its
- * static configs.
+ * Fetches a broker's `advertised.listeners`. Returns null unless `client` is connected to that very broker and may
+ * describe its configs, because only a broker itself knows its static configs.
  */
 async function advertisedListeners(client: RpcClient, brokerId: number): Promise<string | null> {
   try {

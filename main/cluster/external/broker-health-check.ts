@@ -44,7 +44,7 @@ export class BrokerHealthCheck {
       const wasSilent = this.isSilent(id);
       beat.timer?.cancel();
       this.#beats.delete(id);
-      // Clear the broker's unresponsive status, because no later check would.
+      // The broker is no longer monitored, so clear its unresponsive status now. No later check would clear it.
       if (wasSilent) this.#options.onChange(id);
     }
     for (const id of brokerIds) {
@@ -64,7 +64,7 @@ export class BrokerHealthCheck {
     return (this.#beats.get(brokerId)?.misses ?? 0) >= missesMax;
   }
 
-  /** Returns null if the broker has never responded. */
+  /** Returns when the broker last responded, or null if it never has. */
   lastAnswerWallMs(brokerId: number): number | null {
     return this.#beats.get(brokerId)?.lastAnswerWallMs ?? null;
   }
@@ -79,7 +79,8 @@ export class BrokerHealthCheck {
     const wasSilent = this.isSilent(id);
     beat.timer = null;
     beat.unansweredSinceMs ??= nowMs;
-    // A retry shares the first attempt's deadline. Each check of an already unresponsive broker gets a new one.
+    // A retry must succeed by the deadline of the first attempt. Once a broker is marked as unresponsive, each check
+    // gets its own deadline.
     const answerMs = beat.lastAnswerWallMs === null && !wasSilent ? firstAnswerMsMax : answerMsMax;
     const deadlineMs = (wasSilent ? nowMs : beat.unansweredSinceMs) + answerMs;
     let isSettled = false;

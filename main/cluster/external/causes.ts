@@ -85,7 +85,10 @@ export function certificateFailure(
   }
 }
 
-/** `isTls` is true if the server speaks TLS although the client connected without it. */
+/**
+ * Explains a failed ApiVersions request. `isTls` is true if the server speaks TLS although the client connected without
+ * it.
+ */
 export function apiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: boolean): FailureExplanation {
   if (isTls) {
     return {
@@ -142,7 +145,10 @@ export function loginFailure(error: unknown, mechanism: string): FailureExplanat
   }
 }
 
-/** `mechanisms` lists the listener's SASL mechanisms, or is null if it requires no login. */
+/**
+ * Explains a failed Metadata request. `mechanisms` lists the listener's SASL mechanisms, or is null if it requires no
+ * login.
+ */
 export function metadataFailure(error: unknown, mechanisms: readonly string[] | null): FailureExplanation {
   if (mechanisms !== null) {
     return {

@@ -27,7 +27,7 @@ const settings: ExternalSettings = {
   readOnly: false,
 };
 
-/** `slowMs` delays the first Metadata request. */
+/** Starts a simulated cluster and a ClusterWatch on it. `slowMs` delays the first Metadata request. */
 async function watched(seed: number, slowMs = 0) {
   const cluster = new SimulatedCluster(seed);
   await cluster.startAll();
@@ -133,7 +133,7 @@ test('each poll sends at most one OffsetFetch per coordinator', async () => {
   watch.stop();
 });
 
-test('an immediate poll updates the view before it returns, even with no page open', async () => {
+test('pollNow updates the view before it returns, even if no page is open', async () => {
   const { cluster, watch, page } = await watched(7);
   page.isOpen = false;
   await cluster.world.runFor(5000);
@@ -248,7 +248,7 @@ test('polls every 2 s with a page open, every 30 s without, and immediately when
   watch.stop();
 });
 
-test('a broker failure produces events, and the last view is kept with a problem when all brokers are down', async () => {
+test('a broker failure produces events, and when all brokers are down the last view is kept and shows an error', async () => {
   const { cluster, watch, page } = await watched(2);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);

@@ -34,7 +34,10 @@ export type ClusterWatchOptions = {
 
 const watchedEveryMs = 2000;
 const unwatchedEveryMs = 30_000;
-/** Together with the response timeout, this ensures that a frozen broker is shown as unreachable within 5 s. */
+/**
+ * The interval of broker health checks. Together with the response timeout, it ensures that a frozen broker is shown as
+ * unreachable within 5 s.
+ */
 const pulseEveryMs = 1500;
 /** The pause after a poll is at least this many times the poll's duration. */
 const pauseFactor = 9;
@@ -61,8 +64,8 @@ export class ClusterWatch {
   /** The state last published for each broker, as JSON. */
   readonly #published = new Map<number, string>();
   /**
-   * Counts the times that a broker stopped responding. The duration of a poll that waited for one does not reflect the
-   * cluster's size.
+   * Counts how often a broker has stopped responding. A poll during which this changes waited for a timeout, so its
+   * duration is not used to set the polling interval.
    */
   #silences = 0;
   #failures = 0;
@@ -128,7 +131,7 @@ export class ClusterWatch {
     return known === undefined ? null : this.#observer.lastEndOf(known.topicId, partition);
   }
 
-  /** Rates require two polls. */
+  /** Whether rates are available. They require at least two polls. */
   get hasRates(): boolean {
     return this.#pollCount > 1;
   }
@@ -184,7 +187,8 @@ export class ClusterWatch {
       if (this.#isStopped) return;
       this.#take(seen);
       this.#failures = 0;
-      // Do not time the first poll, because it includes opening the connections.
+      // The poll's duration sets the polling interval. Ignore the first poll, which also opens the connections, and
+      // polls that waited for a timeout.
       const isMeasure = this.#pollCount > 1 && silences === this.#silences && !seen.gaps.hasWaited;
       if (isMeasure) this.#tookMs = clock.monotonicMs() - startedMs;
     } finally {

@@ -13,7 +13,10 @@ import { resolveSaslCredentials, type CredentialSources } from './login/login-cr
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
 
-/** PEM text. A null `trusted` means the platform's trust store, and a null chain means no client certificate. */
+/**
+ * A client's TLS material as PEM text. A null `trusted` means the platform's trust store, and a null chain means no
+ * client certificate.
+ */
 export type ClientTls = {
   readonly trusted: string | null;
   readonly certificateChain: string | null;
@@ -87,7 +90,7 @@ const addressesMax = 32;
  */
 export function parseBootstrap(text: string): readonly NodeEndpoint[] {
   const addresses = settingValue(text.replaceAll(/[\u200b-\u200d\u2060\ufeff]/g, ''))
-    // A space separates addresses only after a port. Inside a host name it is a typo.
+    // A space separates two addresses only if it follows a port. Elsewhere it is treated as a typo in the host name.
     .split(/[,;|"'`\r\n]|(?<=:\d{1,5}\/?)\s+/)
     .map((each) => each.trim().replace(/^-\s+/, ''))
     // Drop leftover JSON or YAML list syntax and line continuations.

@@ -71,7 +71,7 @@ class StageFailed extends Error {
   }
 }
 
-/** Cluster and network failures are returned in the report, not thrown. */
+/** Runs the connection test. Cluster and network failures are returned in the report, not thrown. */
 export async function testConnection(options: ConnectionTestOptions): Promise<ConnectionReport> {
   const test = new ConnectionTest(options);
   let brokers: ConnectionReport['brokers'] = [];

@@ -7,7 +7,7 @@ import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { ConnectionSettings } from './connection-settings.ts';
 import { testConnection } from './connection-test.ts';
 
-/** Beyond this many tests the oldest is discarded. A page follows only one. */
+/** The number of connection tests that are kept. The oldest is discarded first, since a page follows only one test. */
 const testsMax = 8;
 /** A progress request returns after this time even if there are no new steps. */
 const waitMs = 5000;
@@ -23,7 +23,9 @@ export class ConnectionTests {
     this.#runtime = runtime;
   }
 
-  /** Starts a test and returns its id. `last` runs additional steps after the cluster has been tested. */
+  /**
+   * Starts a test and returns its id. The optional `last` callback runs extra steps after the cluster has been tested.
+   */
   begin(
     settings: ConnectionSettings,
     last: ((onStep: (step: ConnectionStep) => void) => Promise<void>) | null = null,

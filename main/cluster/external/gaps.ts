@@ -1,11 +1,14 @@
-// Maps each piece of data that a poll could not fetch to the reason.
+// Records which data a poll could not fetch, and why.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 export class MissingPollData extends Map<string, string> {
-  /** True if a request got no response, in which case the poll's duration does not reflect the cluster's size. */
+  /**
+   * True if a request got no response. The poll then waited for a timeout, so its duration is not used to set the
+   * polling interval.
+   */
   hasWaited = false;
 
   /** Records that the request for `what` failed with `error`. */

@@ -5,7 +5,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
-/** If more topics than this disappear at once, the rest are assumed to be deleted. */
+/** The most missing topics that one poll requests by name. Any further ones are assumed to be deleted. */
 const askedMax = 100;
 
 export class HiddenTopics {

@@ -12,7 +12,7 @@ const setting = 'min.insync.replicas';
 /** Limits the request size when a broker fails in a cluster with thousands of topics. */
 const topicsMax = 500;
 
-/** The result omits topics that are fully replicated or whose config could not be read. */
+/** Returns `min.insync.replicas` by topic. Omits topics that are fully replicated or whose config could not be read. */
 export async function fetchMinInSyncReplicas(
   client: Pick<ClusterClient, 'sendToAny'>,
   topics: ClusterObservation['topics'],

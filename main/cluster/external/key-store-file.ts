@@ -8,7 +8,9 @@ import { KeyStoreError } from '../../wire/net/tls/key-stores/stored.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 export type KeyStorePem = {
-  /** Each field is null if the store does not contain that part. */
+  /**
+   * The trusted certificates as PEM text. This and the following fields are null if the store does not contain them.
+   */
   readonly trusted: string | null;
   readonly chain: string | null;
   readonly privateKey: string | null;
@@ -16,7 +18,10 @@ export type KeyStorePem = {
 
 export type StorePasswords = { readonly password: string | null; readonly keyPassword: string | null };
 
-/** `key` is a separate key file, for a PEM file that does not include the key. Throws ClusterError. */
+/**
+ * Converts a key store or PEM file to PEM text. `key` is a separate key file, for a PEM file that does not include the
+ * key. Throws ClusterError.
+ */
 export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwords: StorePasswords): KeyStorePem {
   const pem = pemOfFile(bytes);
   if (pem !== null) return openPem(pem + (key === null ? '' : (pemOfFile(key) ?? '')), passwords);

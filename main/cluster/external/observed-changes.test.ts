@@ -95,7 +95,7 @@ test('members joining and leaving produce events', () => {
   });
 });
 
-test('the first reports contain every replica, and later ones only the changed leader', () => {
+test('the first poll reports every replica, and a later poll reports only the leader that changed', () => {
   const counted = new Map<number, number>();
   const first = buildBrokerReports(null, look(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([

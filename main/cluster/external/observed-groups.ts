@@ -26,10 +26,16 @@ const groupsAtOnce = 50;
 type Listed = ListGroupsResponse['groups'][number];
 type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 
-/** Number of polls for which a group is kept after its coordinator leaves, while another broker loads it. */
+/**
+ * When a group's coordinator leaves the cluster, the group stays in the view for this many polls while another broker
+ * loads it.
+ */
 const orphanPollsMax = 15;
 
-/** Keeps the last known groups of unresponsive coordinators, so that they do not disappear when a broker goes down. */
+/**
+ * Polls the groups. It keeps the last known groups of unresponsive coordinators, so that they do not disappear when a
+ * broker goes down.
+ */
 export class GroupObserver {
   #last: ClusterObservation['groups'] = new Map();
   readonly #orphanLooks = new Map<string, number>();
@@ -44,7 +50,8 @@ export class GroupObserver {
         continue;
       }
       groups.set(groupId, group);
-      // Start counting only once the coordinator has left the metadata. Until then it is merely unresponsive.
+      // Count polls towards the group's expiry only once its coordinator has left the metadata. Until then the
+      // coordinator is merely unresponsive.
       if (!client.nodeIds.includes(group.coordinator)) this.#orphanLooks.set(groupId, looks);
     }
     this.#last = groups;

@@ -30,7 +30,7 @@ async function observed() {
       await settle(alterReassignments(client, [{ topic: 'orders', partition: 0, replicas }]));
       await cluster.world.runFor(2000);
     },
-    /** Makes the next poll receive the metadata as it is now. */
+    /** Captures the current metadata, so that the next poll receives this stale copy. */
     async keepMetadata() {
       const metadata = await settle(client.metadata(5000));
       vi.spyOn(client, 'metadata').mockResolvedValueOnce(metadata);

@@ -1,6 +1,6 @@
-// Tracks the reassignments of an external cluster. Replicas come from a broker and reassignments from the controller,
-// so a reassignment can start or end between the two responses. It is therefore attached to a partition only if their
-// replica sets match.
+// Tracks the reassignments of an external cluster. Replica lists come from a broker and reassignments from the
+// controller, so a reassignment can start or end between the two responses. A reassignment is therefore attached to a
+// partition only if both responses list the same replicas.
 
 import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';

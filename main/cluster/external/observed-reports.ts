@@ -53,13 +53,13 @@ export function buildBrokerReports(
         replicas: replicas.get(id) ?? [],
         removedReplicas: removed.get(id) ?? [],
         quorum: null,
-        // A leader without offsets for any of its partitions did not respond, so its count is unknown.
+        // A leader that reported offsets for none of its partitions did not respond, so its message count is unknown.
         counters: leading.has(id) && !telling.has(id) ? {} : { messagesIn: messagesIn.get(id) ?? 0 },
         groups: changedGroups(before, after, id),
         removedGroups: [...(before?.groups ?? [])]
           .filter(([groupId, { coordinator }]) => coordinator === id && !after.groups.has(groupId))
           .map(([groupId]) => groupId),
-        // Cluster-wide changes are included only in the first report.
+        // Topic changes concern the whole cluster, so only the first broker's report includes them.
         topics: index === 0 ? changedTopics(before, after) : [],
         removedTopics: index === 0 ? [...(before?.topics.keys() ?? [])].filter((name) => !after.topics.has(name)) : [],
         controllerBrokers: index === 0 ? registrations : null,

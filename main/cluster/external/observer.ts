@@ -1,5 +1,5 @@
-// Polls an external cluster like any client. Requests that the cluster rejects or does not support are recorded as gaps
-// with a reason. A poll fails only if no broker responds.
+// Polls an external cluster as an ordinary client. If the cluster rejects or does not support a request, the poll
+// records the missing data with the reason. A poll fails only if no broker responds.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { QuorumView } from '../../contract/views.ts';
@@ -47,7 +47,7 @@ export class ClusterObserver {
   #topics: ReadonlySet<string> = new Set();
   #sizes: ClusterObservation['sizes'] = new Map();
   #sizesGap: string | null = null;
-  /** True if an otherwise responsive broker failed to report its sizes, so that the next poll retries. */
+  /** True if a responsive broker failed to report its log sizes. The next poll then requests them again. */
   #areSizesMissing = false;
   #starts = new Map<string, number>();
   /** Last observed high watermarks, keyed by {@link endKey}. They are kept while a partition has no leader. */
@@ -60,7 +60,7 @@ export class ClusterObserver {
     this.#moves = new ReassignmentObserver(controllerClient);
   }
 
-  /** Makes the next poll also fetch the slowly changing data. */
+  /** Makes the next poll also fetch log start offsets and log sizes, which most polls skip. */
   scheduleFullPoll(): void {
     this.#rounds = 0;
   }
@@ -84,7 +84,7 @@ export class ClusterObserver {
       // Reassignments also come from the controller, so skip them if the quorum request already timed out.
       quorum.then((told) => (told.isControllerSilent || !tellsMoves ? null : this.#moves.poll(gaps))),
       this.#hidden.poll(this.#topics),
-      // Fetch sizes on every poll during a reassignment, because they are the only indication of its progress.
+      // Fetch log sizes on every poll during a reassignment, because they are the only indication of its progress.
       isSlowRound || this.#moves.isAnyUnderWay || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
     ]);
     for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user may not describe it any more');
@@ -204,7 +204,7 @@ export class ClusterObserver {
           const lost = answer.results.find(({ errorCode }) => errorCode !== ErrorCode.NONE);
           if (lost !== undefined) this.#sizesGap = `${errorName(lost.errorCode)} of ${lost.logDir} on broker ${id}`;
           if (answer.errorCode !== ErrorCode.NONE) this.#sizesGap = errorName(answer.errorCode);
-          // Before version 3, an unauthorized client gets an empty list instead of an error.
+          // Before DescribeLogDirs version 3, an unauthorized client gets an empty list instead of an error.
           else if (answer.results.length === 0) this.#sizesGap = errorName(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
           for (const { name, partitions } of answer.results.flatMap(({ topics }) => topics)) {
             for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
@@ -252,7 +252,7 @@ type SeenQuorum = QuorumView & Pick<ClusterObservation, 'isControllerSilent'>;
 
 const endKey = (topicId: string, partition: number): string => `${topicId} ${partition}`;
 
-/** Transient errors during a leader change. They are not reported as gaps. */
+/** Errors that occur briefly during a leader change. They are not reported as missing data. */
 const passing: ReadonlySet<number> = new Set([
   ErrorCode.NOT_LEADER_OR_FOLLOWER,
   ErrorCode.LEADER_NOT_AVAILABLE,

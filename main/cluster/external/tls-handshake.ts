@@ -25,7 +25,10 @@ type Handshake = {
   readonly problem: string | null;
 };
 
-/** Throws NetworkError with the code `refused`, `unreachable`, `timeout`, or `handshake` if negotiation fails. */
+/**
+ * Connects and performs the TLS handshake. Throws NetworkError with the code `refused`, `unreachable` or `timeout`, or
+ * `handshake` if negotiation fails.
+ */
 export async function tlsHandshake(where: ConnectOptions, tls: ClientTls): Promise<Handshake> {
   const socket = await connectAndShake(where, { secureContext: contextOf(tls) });
   const problem = socket.authorized ? null : String(socket.authorizationError);

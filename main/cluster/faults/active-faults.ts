@@ -7,7 +7,7 @@ import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { brokerFaults, affectedBrokers, faultProblem } from './fault-plan.ts';
 
-/** Guards against runaway scripts. No drill needs this many. */
+/** The limit on active faults, which guards against runaway scripts. No drill needs this many. */
 const activeFaultsMax = 200;
 
 export class ActiveFaults {
@@ -37,7 +37,7 @@ export class ActiveFaults {
     }
   }
 
-  /** Throws like `check`. */
+  /** Activates a fault. Throws ClusterError if it is invalid for this cluster or there are too many faults. */
   add(fault: Fault): ActiveFault {
     this.check([fault]);
     const active: ActiveFault = {
@@ -50,7 +50,7 @@ export class ActiveFaults {
     return active;
   }
 
-  /** Throws ClusterError if no active fault has this id. */
+  /** Removes a fault and returns it. Throws ClusterError if no active fault has this id. */
   remove(faultId: string): ActiveFault {
     const found = this.#faults.find((each) => each.id === faultId);
     if (found === undefined) {

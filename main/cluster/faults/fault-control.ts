@@ -15,7 +15,8 @@ export type FaultControlOptions = {
   readonly clock: Clock;
   readonly brokerIds: () => readonly number[];
   /**
-   * Sends a command to a broker process. Returns false if it is stopped or frozen, so that no confirmation is awaited.
+   * Sends a command to a broker process. Returns false if the process is stopped or frozen, in which case no
+   * confirmation is awaited.
    */
   readonly send: (brokerId: number, command: BrokerCommand) => boolean;
   readonly record: (entry: JournalEntry, cause: EventId | string | null) => EventId;
@@ -25,7 +26,8 @@ export type FaultControlOptions = {
 };
 
 /**
- * Stop waiting for a confirmation after this time. The broker is then busy or exiting, but the command has been sent.
+ * How long to wait for a broker to confirm a fault update. A broker that takes longer is busy or exiting, and the
+ * update has been sent anyway.
  */
 const confirmTimeoutMs = 2000;
 /** A `hold` fault that catches no message ends after this time, because the client that added it may be gone. */
@@ -112,7 +114,7 @@ export class FaultControl {
   held(report: HeldMessageReport): void {
     const { faultId, from, clientId, apiVersion, bytes } = report;
     const fault = this.#active.find(faultId)?.fault;
-    // The fault has already ended, and the update sent to the broker then releases the message.
+    // The fault has already ended. The update that was sent to the broker releases the message.
     if (fault?.kind !== 'hold') return;
     const { clock, topicNames } = this.#options;
     const subject = heldMessageSubject(heldMessageTree(fault, report, topicNames()));
@@ -131,7 +133,7 @@ export class FaultControl {
     this.#noteHeld(faultId, { ...held, givenUpAfterMs: this.#options.clock.monotonicMs() - held.sinceMonotonicMs });
   }
 
-  /** Handles a broker's confirmation that it has applied the update `number`. */
+  /** Handles a broker's confirmation that it has applied all fault updates up to sequence number `number`. */
   confirmed(brokerId: number, number: number): void {
     for (const each of this.#waiting) if (each.brokerId === brokerId && each.number <= number) each.done();
   }

@@ -15,7 +15,7 @@ const links = (brokerId: number, ...faults: Fault[]) =>
     incoming.isCut,
   ]);
 
-test('both brokers enforce a one-way cut', () => {
+test('a one-way network cut is enforced by the brokers at both ends', () => {
   const cut: Fault = { kind: 'cut', brokerId: 1, peer: 2, direction: 'out' };
   expect(links(1, cut)).toEqual([[2, true, false]]);
   expect(links(2, cut)).toEqual([[1, false, true]]);
@@ -23,7 +23,7 @@ test('both brokers enforce a one-way cut', () => {
   expect(affectedBrokers(cut, brokerIds)).toEqual([1, 2]);
 });
 
-test('the peer "everyone" covers other brokers and clients, and only the target broker cuts off clients', () => {
+test('a cut from "everyone" isolates the target broker from brokers and clients, and leaves other brokers’ clients connected', () => {
   const cut: Fault = { kind: 'cut', brokerId: 2, peer: 'everyone', direction: 'in' };
   expect(links(2, cut)).toEqual([
     [1, false, true],
@@ -68,7 +68,7 @@ test('disk and clock faults affect only their own broker', () => {
   expect(brokerFaults(2, faults, brokerIds)).toEqual(noFaults);
 });
 
-test('the receiving broker holds a message, even if another broker sent it', () => {
+test('a hold fault is enforced by the broker that receives the message, even if another broker sent it', () => {
   const hold: Fault = {
     kind: 'hold',
     brokerId: 1,

@@ -9,7 +9,7 @@ import { findApiByName } from './fault-plan.ts';
 
 export type HeldMessageReport = Extract<BrokerReport, { type: 'message-held' }>;
 
-/** Returns null if the bytes were not captured because they may contain secrets. */
+/** Decodes a held message. Returns null if its bytes were not captured, because they may contain secrets. */
 export function heldMessageTree(
   { api: name, message }: MessageHold,
   { apiVersion, frame }: HeldMessageReport,

@@ -18,7 +18,8 @@ export type CommittedOffset = {
 };
 
 /**
- * With `requireStable`, brokers that support KIP-447 return an error for offsets with a pending transactional commit.
+ * Builds an OffsetFetch request. With `requireStable`, brokers that support KIP-447 return an error for offsets with a
+ * pending transactional commit.
  */
 export function offsetFetchRequest(
   groupId: string,

@@ -99,8 +99,8 @@ export class GroupAdmin {
   }
 
   /**
-   * Reads the offsets for a later undo, or returns none on failure. Deleting a group must work even if the user may not
-   * read it or a transaction is committing its offsets.
+   * Reads the group's offsets so that the change can be undone, or returns no offsets if that fails. Deleting a group
+   * must work even if the user may not read it or a transaction is committing its offsets.
    */
   async #committedIfTold(groupId: string): Promise<CommittedOffsets> {
     try {

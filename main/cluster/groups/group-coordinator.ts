@@ -17,7 +17,7 @@ import { extractCommittedOffsets, offsetFetchRequest, type CommittedOffset } fro
 
 const tries = 8;
 const retryMs = 150;
-/** Identifies a commit from outside the group (a "simple" commit in Kafka). */
+/** The generation and member id of a commit from outside the group (a "simple" commit in Kafka). */
 const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
 
 /** Keyed by topic and then by partition. */
@@ -32,7 +32,10 @@ export class GroupCoordinatorClient {
     this.#clock = clock;
   }
 
-  /** `part` selects the part of the response that carries coordinator errors. */
+  /**
+   * Sends a request to the group's coordinator, with retries. `part` returns the element of the response whose error
+   * code reports coordinator errors.
+   */
   async ask<Q, P>(
     groupId: string,
     api: Api<Q, P>,

@@ -12,7 +12,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireGroupOk, type GroupCoordinatorClient } from './group-coordinator.ts';
 import { describeNonClassicGroup } from './newer-groups.ts';
 
-/** Throws ClusterError on failure, including when the group does not exist. */
+/** Describes a group of any type. Throws ClusterError on failure, including when the group does not exist. */
 export async function describeGroup(
   client: ClusterClient,
   coordinator: GroupCoordinatorClient,
@@ -21,7 +21,7 @@ export async function describeGroup(
   const body = { groups: [groupId] };
   const answer = await coordinator.ask(groupId, describeGroupsApi, body, (each) => each.groups[0]);
   const group = answer.groups[0];
-  // DescribeGroups reports groups of the newer protocols as "Dead".
+  // DescribeGroups reports consumer (KIP-848), share and streams groups as "Dead".
   if (group?.errorCode !== ErrorCode.NONE || group.groupState === 'Dead') {
     const modern = await describeNonClassicGroup(client, groupId);
     if (modern !== null) return modern;

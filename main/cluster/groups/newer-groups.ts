@@ -55,7 +55,10 @@ export function describeNonClassicGroups(
   return describers[type](client, coordinator, [...groupIds]);
 }
 
-/** Returns null if the group exists under none of these protocols, or the cluster does not support them. */
+/**
+ * Describes a consumer (KIP-848), share or streams group. Returns null if there is no such group, or if the cluster
+ * does not support these types.
+ */
 export async function describeNonClassicGroup(client: ClusterClient, groupId: string): Promise<GroupDetail | null> {
   const coordinator = await client.coordinatorOf(groupId);
   for (const type of nonClassicGroupTypes) {
@@ -88,7 +91,7 @@ function namedMember(member: NamedMember): Omit<GroupMemberDetail, 'instanceId'>
 
 type StreamsGroup = StreamsGroupDescribeResponse['groups'][number];
 
-/** An active task reads the partition with its own number from every source topic of its subtopology. */
+/** An active task for partition N reads partition N of every source topic in its subtopology. */
 function streamsMember({ topology }: StreamsGroup, member: StreamsGroup['members'][number]): GroupMemberDetail {
   const { memberId, instanceId, clientId, clientHost } = member;
   const sources = new Map(

@@ -50,7 +50,10 @@ export function appendOffsetChange(changes: readonly OffsetChange[], change: Off
 type UndoPlan = {
   /** The offsets to restore, excluding those that already have their old value. */
   readonly offsets: readonly ChangedOffset[];
-  /** A partition whose offset has moved since the change, with its current offset. Null if there is none. */
+  /**
+   * A partition whose committed offset has changed again since, with its current offset. Null if there is no such
+   * partition.
+   */
   readonly moved: { readonly offset: ChangedOffset; readonly now: number | null } | null;
 };
 

@@ -14,7 +14,7 @@ const plan = (target: Parameters<typeof planOffsetReset>[1], offsets: Partial<Pa
   return [row?.after, row?.skipped, row?.readAgain];
 };
 
-it('each target reports the records skipped and consumed again', () => {
+it('each reset target reports how many records are skipped or consumed again', () => {
   expect(plan({ to: 'earliest' })).toEqual([10, 0, 40]);
   expect(plan({ to: 'latest' })).toEqual([80, 30, 0]);
   expect(plan({ to: 'offset', offset: 55 })).toEqual([55, 5, 0]);

@@ -37,8 +37,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Saves a change and returns its number. Call this before sending the change, because it may take effect even if the
-   * response is lost. `rows` are the new offsets. If omitted, all of `committed` is being deleted.
+   * Saves an offset change and returns its number. Call this before sending the change, because it may take effect even
+   * if the response is lost. `rows` are the new offsets. Without `rows`, the change deletes all offsets in `committed`.
    */
   remember(
     groupId: string,
@@ -57,7 +57,8 @@ export class OffsetUndo {
       return { topic, topicId: client.topic(topic)?.topicId ?? '', partition, before: before ?? null, after };
     });
     const changes = this.#read();
-    // Never reuse the number of an undone change, because a page may still offer to undo it.
+    // The number is at least the current time, so that the number of an undone change is never reused. A page may still
+    // offer to undo that change.
     const number = Math.max((changes.at(-1)?.number ?? 0) + 1, clock.wallMs());
     const { clusterId } = client;
     if (offsets.length > 0) {
@@ -147,7 +148,10 @@ export class OffsetUndo {
     }
   }
 
-  /** Filters by cluster id too, because the connection's address may now lead to a different cluster. */
+  /**
+   * Returns the group's saved changes. It also filters by cluster id, because the connection's address may now lead to
+   * a different cluster.
+   */
   #of(groupId: string): readonly OffsetChange[] {
     const { clusterId } = this.#options.client;
     return this.#read().filter((each) => each.groupId === groupId && each.clusterId === clusterId);
@@ -158,7 +162,10 @@ export class OffsetUndo {
     return this.#changes;
   }
 
-  /** A damaged file must not block offset changes. The next change overwrites it. */
+  /**
+   * Reads the saved changes. A damaged file must not block offset changes, so it is ignored and the next change
+   * overwrites it.
+   */
   #stored(): readonly OffsetChange[] {
     try {
       return this.#options.memory.read();
@@ -168,7 +175,10 @@ export class OffsetUndo {
     }
   }
 
-  /** A full disk must not block offset changes. Undo is then available only until the app exits. */
+  /**
+   * Saves the changes. A full disk must not block offset changes, so after a failed write they can be undone only until
+   * the app exits.
+   */
   #write(changes: readonly OffsetChange[]): void {
     this.#changes = changes;
     try {

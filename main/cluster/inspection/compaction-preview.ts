@@ -80,8 +80,8 @@ function readBeginning(
 }
 
 /**
- * Returns a predicate for aborted batches. Pass the transactions of all segments, because an abort is indexed in the
- * segment that contains its marker.
+ * Returns a predicate that detects aborted batches. Pass the aborted transactions of all segments, because an abort is
+ * indexed in the segment that holds its marker, which may be later than its data.
  */
 function abortedBatches(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
   const byProducer = new Map<number, AbortedTransaction[]>();

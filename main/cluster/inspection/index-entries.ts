@@ -14,12 +14,15 @@ export const offsetEntryBytes = 8;
 /** An entry is an 8-byte timestamp and a 4-byte relative offset. */
 export const timeEntryBytes = 12;
 
-/** Returns 0 if the file is missing. */
+/** Returns the number of used entries in an index file, or 0 if the file is missing. */
 export function countIndexEntries(disk: Disk, path: string, entryBytes: number): number {
   return withFile(disk, path, 0, (file) => countIn(file, entryBytes));
 }
 
-/** Samples the entries evenly down to `indexEntriesShownMax`, always including the first and last. */
+/**
+ * Reads an offset index. A large index is sampled evenly down to `indexEntriesShownMax` entries, always including the
+ * first and last.
+ */
 export function readOffsetIndex(
   disk: Disk,
   path: string,

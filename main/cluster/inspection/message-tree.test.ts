@@ -97,7 +97,7 @@ test('with many small batches, the first ones and all fields after the records a
   expect(recordCount).toBe(16);
   expect(at(fields, 'responses/0/partitions/0/records')?.value).toBe('at least 16 records');
   expect(at(fields, 'responses/0/partitions/1/errorCode')?.meaning).toBe('NOT_LEADER_OR_FOLLOWER');
-  // Positions refer to the original frame.
+  // Positions refer to the original frame, not to the captured bytes.
   expect(fields.at(-1)?.to).toBe(frame.size - 1);
 });
 

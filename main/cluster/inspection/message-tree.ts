@@ -60,7 +60,7 @@ class TreeReader {
   #count = 0;
 
   constructor(frame: CapturedFrame, explain: FieldExplainer) {
-    // Use a wide reader to show the values that the client actually sent, however a broker would interpret them.
+    // Read 64-bit integers without clamping, to show the values that the client actually sent.
     this.#reader = new WireReader(Buffer.from(frame.bytes, 'base64'), { wide: true });
     this.#gaps = frame.gaps;
     this.#explain = explain;
@@ -217,7 +217,10 @@ class TreeReader {
     return missing;
   }
 
-  /** Advances to a frame position, over both captured and uncaptured bytes. The position may be inside a gap. */
+  /**
+   * Advances to a position in the original frame, skipping both captured and uncaptured bytes. The position may lie in
+   * an uncaptured range.
+   */
   #skipTo(place: number): void {
     const from = this.#at;
     const missing = this.#missingBetween(from, place);

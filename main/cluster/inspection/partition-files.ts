@@ -9,7 +9,7 @@ import { countIndexEntries, offsetEntryBytes, timeEntryBytes } from './index-ent
 
 const segmentName = /^(\d{20})\.log$/;
 const epochFile = 'leader-epoch-checkpoint';
-/** An entry holds the version, producer id, first offset, last offset and last stable offset. */
+/** The size of a `.txnindex` entry: version, producer id, first offset, last offset and last stable offset. */
 const abortedEntryBytes = 34;
 
 export type AbortedTransaction = {

@@ -100,7 +100,10 @@ export function nameOfCompression(batch: RecordBatch): string {
   }
 }
 
-/** Returns a batch of which only the header fields may be read, or a message that explains why there is no batch. */
+/**
+ * Reads only the header of the batch at `position`, so the result's records must not be accessed. Returns an error
+ * message if there is no batch.
+ */
 function headerAt(file: File, position: number, fileBytes: number): RecordBatch | string {
   const remaining = fileBytes - position;
   if (remaining < headerUpToMagicBytes) return `${remaining} bytes at ${position} are too few for a batch`;

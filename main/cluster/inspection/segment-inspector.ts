@@ -1,4 +1,4 @@
-// The entry point of this folder. It serves the partition pages from the files in the brokers' log directories. It
+// Serves the partition pages from the files in the brokers' log directories, and is the entry point of this folder. It
 // never writes and never queries a broker, so it shows exactly what is on disk.
 
 import { errorMessage } from '../../core/error-message.ts';

@@ -19,7 +19,7 @@ const byType = new Map<number, { readonly name: string; decode(reader: WireReade
   [6, votersRecord],
 ]);
 
-/** An unknown record type is shown by its number, without fields. */
+/** Decodes a Raft control record. An unknown record type is shown by its number, without fields. */
 export function readControlRecord(key: Buffer | null, value: Buffer | null): Pick<MetadataLogEntry, 'type' | 'fields'> {
   if (key === null || key.length < 4 || value === null) return { type: 'ControlRecord', fields: {} };
   const { type } = controlRecordTypeSchema.decode(new WireReader(key.subarray(2)), 0);

@@ -19,7 +19,7 @@ const upgradeType = 1;
 /** The controller listener name in Highwater's clusters and in most others. */
 const listenerName = 'CONTROLLER';
 
-/** Throws ClusterError if the quorum has no leader or the leader does not respond. */
+/** Sends DescribeQuorum. Throws ClusterError if the quorum has no leader or the leader does not respond. */
 export async function describeQuorum(client: ClusterClient): Promise<QuorumDescription> {
   const topics = [{ topicName: metadataTopicName, partitions: [{ partitionIndex: 0 }] }];
   const answer = await client.askController(describeQuorumApi, { topics });

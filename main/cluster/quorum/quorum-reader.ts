@@ -18,7 +18,10 @@ type QuorumHandlers = Pick<EndpointHandlers, 'quorum.describe' | 'quorum.log'>;
 
 /** Maximum number of cached entries. */
 const entriesMax = 2000;
-/** The first read starts this many offsets before the high watermark. Most of them are NoOpRecords. */
+/**
+ * The first read of the metadata log starts this many offsets before the high watermark. Most records in that range are
+ * NoOpRecords.
+ */
 const offsetsBackMax = 100_000;
 const fetchBytesMax = 1_048_576;
 const fetchesMax = 64;

@@ -38,7 +38,8 @@ export class ClientTraffic {
     const place = placeOf(brokerId, report.connection);
     const before = this.#connections.get(place);
     const client = this.#clientOf(report);
-    // The client id or software may be reported after the connection, which moves it to another client.
+    // A connection's client id or software may be reported late. The connection then belongs to a different client
+    // entry.
     if (before !== undefined && before.client !== client) before.client.open.delete(place);
     // A broker's counters restart from 0 when monitoring resumes.
     const since = before !== undefined && before.report.requests <= report.requests ? before.report : null;

@@ -195,7 +195,7 @@ test('a client that disconnects after one request is still listed', () => {
   expect(clients()).toMatchObject([{ clientId: 'shop', connections: [], requests: 1 }]);
 });
 
-test('the brokers’ reporting lease is renewed while there are subscribers and ended afterwards', () => {
+test('brokers keep reporting requests while there are subscribers, and stop afterwards', () => {
   const { clock, watches, audienceIs } = monitored();
   clock.pass(2000);
   expect(watches.length).toBeGreaterThan(1);

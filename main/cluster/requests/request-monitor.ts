@@ -1,5 +1,5 @@
-// Stores the requests that brokers report, pushes them to subscribers, and decodes one on demand. Brokers report under
-// a short lease, which is renewed while there are subscribers and otherwise expires.
+// Stores the requests that brokers report, pushes them to subscribers, and decodes one on demand. Brokers report only
+// for a short period at a time, which the monitor keeps renewing while there are subscribers.
 
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -72,7 +72,7 @@ export class RequestMonitor {
     };
   }
 
-  /** Call whenever a subscription starts or ends. */
+  /** Starts or stops the brokers' request reporting as needed. Call it whenever a subscription starts or ends. */
   audienceChanged(): void {
     const before = this.#audience;
     const now = this.#options.audience();

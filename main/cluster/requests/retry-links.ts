@@ -1,6 +1,6 @@
 // Links a retry to the failed request that it repeats, by matching the client and the request's content. Pure.
 
-/** A matching request after this time counts as new rather than as a retry. */
+/** A request that matches a failed one counts as its retry only within this time. */
 const retryWithinMs = 30_000;
 const failedMax = 2000;
 

@@ -10,7 +10,8 @@ export type SecuredAccess = {
   /** Passwords of the users given on the command line, by user name. If absent, the listener does not use SASL. */
   readonly users?: Readonly<Record<string, string>> | undefined;
   /**
-   * If absent, traffic is not encrypted. An absent `clientAuth` keeps the previous value, which is initially `none`.
+   * If absent, traffic is not encrypted. If `clientAuth` is omitted, the stored value is kept, which defaults to
+   * `none`.
    */
   readonly tls?: { readonly clientAuth?: ClientAuth | undefined } | undefined;
   /**
@@ -56,8 +57,8 @@ export function mergeSecuredAccess(
 export type TlsFiles = { readonly brokerFile: string; readonly authorityFile: string };
 
 /**
- * Returns default security properties, which --config can override. `configs` are the user's properties, and `others`
- * names further listeners with the same protocol.
+ * Returns the broker properties for the secured listener, which --config can override. `configs` are the user's
+ * properties, and `others` names further listeners that use the same protocol.
  */
 export function securedListenerDefaults(
   secured: SecuredAccess | undefined,
@@ -99,8 +100,8 @@ function listenerDefaults(
           ...(usesOwn(configs, 'ssl.truststore')
             ? {}
             : { 'ssl.truststore.type': 'PEM', 'ssl.truststore.location': files.authorityFile }),
-          // SASL_SSL honors only the listener-prefixed setting. Without SASL, brokers are identified by their
-          // certificates.
+          // A SASL_SSL listener honors `ssl.client.auth` only with the listener prefix. Without SASL, brokers are
+          // identified by their certificates.
           [`${listener}.ssl.client.auth`]:
             tls.clientAuth ?? (betweenNodes === undefined || users !== undefined ? 'none' : 'requested'),
         }),
@@ -108,8 +109,8 @@ function listenerDefaults(
 }
 
 /**
- * Only nodes use the controller listener, so authentication is required. It uses PLAIN because SCRAM credentials are in
- * the metadata log, which a starting controller has not read yet.
+ * Returns the security properties of the controller listener, on which nodes must always authenticate. It uses PLAIN
+ * because SCRAM credentials are in the metadata log, which a starting controller has not read yet.
  */
 function controllerDefaults({ users }: SecuredAccess, password: string | undefined): Record<string, string> {
   const listener = 'listener.name.controller';
@@ -136,12 +137,17 @@ export function usesGeneratedCertificates(
   return secured?.tls !== undefined && !usesOwn(configs, 'ssl.keystore');
 }
 
-/** A user who sets any property of a store must configure all of it. */
+/**
+ * Whether the user has set any property of this key store or trust store. The user must then configure the whole store.
+ */
 function usesOwn(configs: Readonly<Record<string, string>>, store: 'ssl.keystore' | 'ssl.truststore'): boolean {
   return Object.keys(configs).some((name) => name.includes(`${store}.`));
 }
 
-/** `nodePassword` is used by this node to log in, and is accepted from the other nodes. */
+/**
+ * Builds the PLAIN JAAS config. This node logs in with `nodePassword`, and accepts the same password from the other
+ * nodes.
+ */
 function plainJaasConfig(users: Readonly<Record<string, string>>, nodePassword: string | undefined): string {
   const own: Record<string, string> =
     nodePassword === undefined

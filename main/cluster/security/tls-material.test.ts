@@ -25,7 +25,7 @@ test('a client key is not overwritten by a client whose name differs only in cas
   expect(await issueClientCertificates({ ...options, clients: ['alice'] })).toEqual(['alice']);
 });
 
-test('a CA whose key was moved away is kept, and signing fails with a clear error', async () => {
+test('a CA certificate whose key is missing is not replaced, and signing fails with a clear error', async () => {
   const { disk, clock } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = new TlsDirectory('/tls');
   const options = { disk, clock, directory };

@@ -45,7 +45,7 @@ export const defaultHosts: readonly string[] = ['localhost', '127.0.0.1', '::1']
 
 const dayMs = 86_400_000;
 const authorityDays = 3650;
-/** Browsers and Apple platforms accept at most 398 days. */
+/** The lifetime of a generated certificate. Browsers and Apple platforms accept at most 398 days. */
 const certificateDays = 397;
 /** A certificate that expires within this many days is reported by `status` and renewed at the next start. */
 export const renewalDays = 30;

@@ -83,7 +83,7 @@ export class BrokerProcess {
     return this.#child.signal('SIGCONT');
   }
 
-  /** Returns false if the process has exited or is paused and cannot act on the command now. */
+  /** Sends a command to the process. Returns false if it has exited or is paused and cannot act on the command now. */
   send(command: BrokerCommand): boolean {
     return this.#child.send(command) && this.isAlive && this.#state !== 'paused';
   }

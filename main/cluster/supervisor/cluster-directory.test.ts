@@ -60,7 +60,7 @@ test('a damaged running.json without a live supervisor neither blocks a start no
   await expect(directory.take(processes, nodeRuntime().clock, { ephemeral: false })).resolves.toBeUndefined();
 });
 
-test('a start waits for an exiting broker of a killed supervisor where command lines are unknown', async () => {
+test('a start waits for a killed supervisor’s broker to exit if the platform cannot report process command lines', async () => {
   const brokers = [{ id: 1, pid: 308 }];
   const running = { supervisorPid: 300, controlPort: 1, token: 'token', uiUrl: null, brokers };
   const directory = directoryWith('running.json', JSON.stringify(running));

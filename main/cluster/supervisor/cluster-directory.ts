@@ -32,7 +32,7 @@ const runningSchema = v.object({
   controlPort: port,
   token: v.string(),
   uiUrl: v.nullable(v.string()),
-  /** Directory of the sockets that replace ports restricted to this user account. */
+  /** Directory of the local sockets that stand in for TCP ports which only this user account may use. */
   socketDirectory: v.optional(v.string()),
   brokers: v.array(v.object({ id, pid })),
 });
@@ -94,7 +94,7 @@ export class ClusterDirectory {
   readonly path: string;
   readonly #disk: Disk;
   #lock: { release(): void } | null = null;
-  /** The outermost directory that `take` had to create. */
+  /** The outermost directory that `take` created, which `abandon` removes again. */
   #made: string | null = null;
 
   constructor(path: string, disk: Disk) {
@@ -141,8 +141,9 @@ export class ClusterDirectory {
   }
 
   /**
-   * The brokers of a killed supervisor exit when their channel closes, which takes a moment. A frozen broker does not
-   * notice and is killed, but only if its command line proves that its pid has not been reused by another program.
+   * Ends the brokers of a killed supervisor. They exit by themselves shortly after their IPC channel closes. A frozen
+   * broker does not notice, so it is killed, but only if its command line proves that the pid still belongs to a
+   * broker.
    */
   async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
     for (const { id, pid } of this.#readAbandonedRunning()?.brokers ?? []) {
@@ -155,7 +156,10 @@ export class ClusterDirectory {
     }
   }
 
-  /** A damaged file from a supervisor that is gone must not block a start. It is replaced when the brokers start. */
+  /**
+   * Reads the running.json of a supervisor that is gone. A damaged file must not block a start, and is replaced when
+   * the brokers start.
+   */
   #readAbandonedRunning(): RunningSupervisor | null {
     try {
       return this.readRunning();
@@ -165,7 +169,7 @@ export class ClusterDirectory {
     }
   }
 
-  /** The lock detects a stale holder even if another program has since been given the same pid. */
+  /** Takes the directory's lock. A stale lock is detected even if another program now has its holder's pid. */
   #takeLock(): { release(): void } {
     try {
       return this.#disk.lock(this.file('lock'));
@@ -259,7 +263,7 @@ export class ClusterDirectory {
     this.#writeJson('throttles.json', record);
   }
 
-  /** Reads the original cordon settings of brokers that are being removed. */
+  /** Reads the saved `cordoned.log.dirs` values of brokers that are being removed. */
   readCordons(): CordonRecord {
     const stored = this.#readJson('cordons.json');
     return stored === undefined ? {} : this.#checked('cordons.json', cordonSchema, stored);

@@ -7,17 +7,23 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import { ClusterError, refusalToClusterError } from '../cluster-error.ts';
 import { controlProtocol, readLines, writeLine, type Hello, type HelloReply } from './control-protocol.ts';
 
-/** Requests have no deadline, because a replica move may take minutes. They fail when the connection closes. */
+/**
+ * A connection to the control port. Requests have no deadline, because a replica move may take minutes. They fail when
+ * the connection closes.
+ */
 export type ControlConnection = Bridge & {
   /** Resolves when the connection has closed, which ends all subscriptions. */
   readonly closed: Promise<ClusterError>;
   close(): void;
 };
 
-/** A suspended supervisor still accepts connections, but never replies. */
+/** The handshake timeout. A suspended supervisor still accepts connections, but never replies. */
 const helloTimeoutMs = 15_000;
 
-/** Throws ClusterError, as do the requests. `dataDir` names the cluster in error messages. */
+/**
+ * Connects to a supervisor's control port. Throws ClusterError, as do the connection's requests. `dataDir` names the
+ * cluster in error messages.
+ */
 export async function connectControl(
   { network, clock }: Runtime,
   { controlPort, token, dataDir }: { readonly controlPort: number; readonly token: string; readonly dataDir: string },

@@ -14,7 +14,7 @@ export function writeLine(connection: Connection, value: unknown): void {
   connection.write([Buffer.from(`${JSON.stringify(value)}\n`)]);
 }
 
-/** Closes the connection at a line that is not JSON or grows beyond `bytesMax`. */
+/** Reads one JSON value per line. Closes the connection if a line is not JSON or exceeds `bytesMax`. */
 export function readLines(
   connection: Connection,
   receiver: { bytesMax(): number; onValue(value: unknown): void; onClose(reason: Error | null): void },

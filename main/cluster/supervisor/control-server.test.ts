@@ -26,7 +26,7 @@ async function served() {
   });
   const connect = (controlPort = listener.port) =>
     world.settle(connectControl(runtime, { controlPort, token, dataDir: 'DIR' }));
-  /** A raw connection, with everything that it received. */
+  /** Opens a raw connection to the control port, and records everything that it receives. */
   const connectRaw = async (): Promise<{ connection: Connection; heard: unknown[] }> => {
     const address = { host: '127.0.0.1', port: listener.port, timeoutMs: 1000 };
     const connection = await world.settle(runtime.network.connect(address));

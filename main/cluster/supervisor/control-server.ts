@@ -1,5 +1,5 @@
-// Serves the contract of one running cluster to the command line: on loopback, to clients that present the token from
-// running.json, which only the owner of the data directory can read.
+// Serves the endpoints of one running cluster to the command line. It listens on loopback and accepts only clients that
+// present the token from running.json, which only the owner of the data directory can read.
 
 import { timingSafeEqual } from 'node:crypto';
 import { clientMessageBytesMax, type Refusal } from '../../contract/contract.ts';
@@ -7,7 +7,10 @@ import { openSession, singleClusterAppApi, type EngineApi, type HostSession } fr
 import type { Connection, Listener, Runtime } from '../../runtime/runtime.ts';
 import { controlProtocol, readLines, writeLine, type Hello } from './control-protocol.ts';
 
-/** Limits for a client that has not presented the token yet: any account of this machine can connect. */
+/**
+ * Limits for a client that has not presented the token yet. They are needed because any account on this machine can
+ * connect.
+ */
 const helloBytesMax = 64 * 1024;
 const helloTimeoutMs = 5000;
 /** A subscriber that has stopped reading is disconnected when this much is queued for it. */

@@ -20,7 +20,10 @@ const markerSchema = v.object({
   formatVersion: v.literal(1),
   /** True if the directory was created for this run. It is then deleted afterwards, provided that it is empty. */
   isDirectoryOwn: v.boolean(),
-  /** The existing contents of directories that are named like log directories but were not formatted. */
+  /**
+   * The entries that already existed in directories that are named like log directories but were not formatted. They
+   * are kept on cleanup.
+   */
   found: v.record(v.string(), v.array(v.string())),
   /** Highwater files that existed without a cluster, such as pre-generated certificates or a saved connection. */
   files: v.optional(v.array(v.string())),
@@ -37,7 +40,7 @@ export function makeTemporaryDirectory(prefix: string): string {
   return path;
 }
 
-/** Returns null if the marker is missing or invalid, in which case nothing is deleted. */
+/** Reads the ephemeral marker. Returns null if it is missing or invalid, in which case nothing is deleted. */
 export function readMarker(disk: Disk, path: string): EphemeralMarker | null {
   if (!disk.exists(markerPath(path))) return null;
   try {

@@ -63,7 +63,7 @@ test('a resumed cluster reserves its ports like a new one', async () => {
   expect(shared(portsOf(ofAnother), portsOf(places))).toEqual([]);
 });
 
-test('all listeners of a cluster get distinct ports from one group', async () => {
+test('all listeners of a cluster get distinct ports from one port group', async () => {
   const { open, network, listening } = machine();
   const free = open();
   const brokers = await assignSecuredPorts(
@@ -79,7 +79,7 @@ test('all listeners of a cluster get distinct ports from one group', async () =>
   expect(listening.size).toBe(0);
 });
 
-test('a group is skipped if another program uses one of its ports', async () => {
+test('a port group is skipped if another program uses one of its ports', async () => {
   const { open, listening } = machine();
   const [used = 0] = await open().take(1);
   const fresh = machine(new Set([used + 3]));

@@ -6,12 +6,12 @@ import { NetworkError, type Listener, type Network, type Runtime } from '../../r
 
 /** Stay below the ephemeral range, from which the OS assigns ports to outgoing connections. */
 const [portMin, portMax] = [20_000, 32_000];
-/** Three ports for each of five brokers, plus the guard port. */
+/** The size of a port group: three ports for each of five brokers, plus the last port, which reserves the group. */
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
- * The first group to try advances with the clock and repeats after about twelve minutes, so a restarted cluster finds
- * its ports still free.
+ * The search for a free port group starts at a position that advances once per this interval and wraps after about
+ * twelve minutes. The ports of a stopped cluster are therefore not reused soon, and are still free when it restarts.
  */
 const turnMs = 1000;
 /** Distance to the next group when one is taken. It is coprime with `groupCount`, so no group is tried twice. */
@@ -21,7 +21,7 @@ const attemptsMax = 100;
 export class FreePorts {
   readonly #runtime: Pick<Runtime, 'network' | 'clock'>;
   readonly #listeners: Listener[] = [];
-  /** First ports of the groups that this cluster used in an earlier run. */
+  /** The first port of each port group that this cluster used in an earlier run. */
   readonly #kept = new Set<number>();
   #ports: number[] = [];
 
@@ -65,7 +65,7 @@ export class FreePorts {
     return null;
   }
 
-  /** Listens on the group's guard port. Returns false if it is already in use. */
+  /** Reserves a port group by listening on its last port. Returns false if that port is already in use. */
   async #guard(first: number): Promise<boolean> {
     try {
       this.#listeners.push(await listen(this.#runtime.network, guardOf(first)));

@@ -33,9 +33,12 @@ export type LaunchOptions = {
   readonly configs?: Readonly<Record<string, string>>;
   /** Number of log directories per broker. Defaults to the stored number, or 1 for a new cluster. */
   readonly logDirs?: number;
-  /** Defaults to the stored settings. Users are added to the stored users. */
+  /**
+   * Settings of the secured listener. They default to the stored settings, and the given users are added to the stored
+   * ones.
+   */
   readonly secured?: SecuredAccess;
-  /** Defaults to the stored setting. */
+  /** Whether to run a schema registry. Defaults to the stored setting. */
   readonly schemaRegistry?: boolean;
   /** Additional host names for generated certificates. */
   readonly certificates?: { readonly hosts: readonly string[] };
@@ -50,7 +53,10 @@ export type LaunchOptions = {
   readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
   /** Deletes the cluster when it stops. A persistent cluster that was already in the directory is kept. */
   readonly ephemeral?: boolean;
-  /** Directory for the sockets that replace ports restricted to this user account. It is created only if needed. */
+  /**
+   * Directory of the local sockets that stand in for TCP ports which only this user account may use. It is created only
+   * if needed.
+   */
   readonly socketDirectory: string;
   readonly brokerScript: string;
   readonly onChange?: () => void;
@@ -148,8 +154,8 @@ async function decideTopology(
 }
 
 /**
- * Assigns the registry's ports. It gets a secured port like the brokers, unless TLS uses user-supplied certificates,
- * which it cannot serve.
+ * Assigns the schema registry's ports. Like a broker, the registry gets a secured port, except with user-supplied TLS
+ * certificates, which it cannot serve.
  */
 async function decideRegistry(
   surroundings: PortSources,
@@ -181,7 +187,7 @@ function decideAccess(
 ): SecuredAccess | undefined {
   const secured = mergeSecuredAccess(stored?.secured, asked);
   if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
-  // The only option is that the plaintext port stays open, so no secured listener is needed.
+  // No secured listener is needed if the only setting given is that the plaintext port stays open.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
   if (secured?.betweenNodes === undefined) return secured;
   if (secured.users === undefined && secured.tls === undefined) {
@@ -195,7 +201,10 @@ function decideAccess(
   return { ...secured, betweenNodes: { password } };
 }
 
-/** Requires SASL or client certificates, because other TLS clients are as anonymous as on the plaintext port. */
+/**
+ * Throws unless the secured listener requires SASL or client certificates. With TLS alone, clients would be as
+ * anonymous as on the closed plaintext port.
+ */
 function requireAuthenticatedListener({ users, tls }: SecuredAccess): void {
   if (users !== undefined || tls?.clientAuth === 'required') return;
   throw new ClusterError(

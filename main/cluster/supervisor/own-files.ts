@@ -7,7 +7,10 @@
 import type { Disk } from '../../runtime/runtime.ts';
 
 const logDirectoryName = /^node-\d+(-disk-\d+)?$/;
-/** File name patterns by folder, outermost folder last. `.tmp` files are left by a crash during an atomic write. */
+/**
+ * Name patterns of Highwater's own files by folder, outermost folder last. A crash during an atomic write leaves `.tmp`
+ * files.
+ */
 const ownNames = [
   { folder: 'highwater/logs', names: /^broker-\d+\.log(\.\d+)?$/ },
   { folder: 'highwater/drills', names: /(\.hwrun\.jsonl|^(made-topics|changed-quotas)\.json)(\.tmp)?$/ },

@@ -24,7 +24,7 @@ const stored: Topology = {
   configs: {},
 };
 
-test('a new first port moves every listener, and omitting it keeps the stored ports', async () => {
+test('changing the first port changes the ports of every listener, and omitting it keeps the stored ports', async () => {
   const listen = ({ port }: { port: number }) => Promise.resolve({ port, close: () => Promise.resolve() });
   const surroundings = {
     network: { listen } as unknown as Network,

@@ -21,8 +21,8 @@ export const host = '127.0.0.1';
 export type PortSources = { readonly network: Network; readonly free: FreePorts };
 
 /**
- * `port` is broker 1's port. 0 picks free ports, and undefined keeps the stored ones. Throws ClusterError if a port is
- * in use.
+ * Assigns ports to all brokers. `port` is broker 1's port: 0 picks free ports, and undefined keeps the stored ones.
+ * Throws ClusterError if a port is in use.
  */
 export async function assignBrokerPorts(
   { network, free }: PortSources,
@@ -84,7 +84,7 @@ export async function assignAddedBrokerPorts(
   };
 }
 
-/** Drops all ports, so that those of additional listeners are also derived from the new first port. */
+/** Removes a broker's stored ports, so that the ports of all its listeners are derived from the new first port. */
 function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rack' | 'isObserver'>) {
   return { id, rack, ...(isObserver === undefined ? {} : { isObserver }) };
 }
@@ -127,8 +127,8 @@ export async function assignSecuredPorts(
 }
 
 /**
- * Returns the schema registry's port. `known` is its previous port. `plain` is its plaintext port, given when assigning
- * the secured one.
+ * Returns a port for the schema registry. `known` is the port that it used before. To assign the secured port, pass the
+ * registry's plaintext port as `plain`.
  */
 export async function assignRegistryPort(
   { network, free }: PortSources,

@@ -10,7 +10,7 @@ const laptop: Readonly<Record<string, string>> = {
   'controller.quorum.fetch.timeout.ms': '600',
   'controller.quorum.election.backoff.max.ms': '200',
   'controller.quorum.request.timeout.ms': '1000',
-  // No-op records keep the metadata log of an idle cluster moving; each costs three fsyncs.
+  // An idle cluster appends a no-op record to the metadata log at this interval. Each one costs three fsyncs.
   'metadata.max.idle.interval.ms': '5000',
   'replica.lag.time.max.ms': '2000',
   // At this value, idle fetches coincide with heartbeats and quorum polls (half the quorum fetch timeout), so an idle

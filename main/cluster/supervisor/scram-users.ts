@@ -12,7 +12,10 @@ import type { Topology } from './topology.ts';
 
 const requestTimeoutMs = 10_000;
 
-/** `renewed` lists the users whose password may have changed. Other users keep their existing credentials. */
+/**
+ * Creates the credentials of users that have none, and replaces those of the users in `renewed`, whose password may
+ * have changed.
+ */
 export async function ensureScramUsers(
   { network, clock, random }: Runtime,
   { host, brokers, secured }: Topology,

@@ -5,7 +5,10 @@ import { securedProtocol, usesGeneratedCertificates } from '../security/secured-
 import { defaultCertificateClient, type TlsDirectory } from '../security/tls-material.ts';
 import { securedBootstrapServers, type Topology } from './topology.ts';
 
-/** Returns null if there is no secured listener. `certificateEndsMs` is the expiry of the generated certificates. */
+/**
+ * Describes the secured listener, or returns null if there is none. `certificateEndsMs` is the expiry of the generated
+ * certificates.
+ */
 export function securedView(
   topology: Topology,
   tlsDirectory: TlsDirectory,

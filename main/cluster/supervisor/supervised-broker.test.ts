@@ -94,7 +94,7 @@ test('serving rejects with the failure that the process reported before exiting'
   await expect(serving).rejects.toMatchObject({ message: 'port 9092 is taken', advice: 'choose another' });
 });
 
-test('a start timeout names the phase in which the broker is stuck', async () => {
+test('a start timeout reports the startup phase in which the broker is stuck', async () => {
   const child = start();
   child.say({ type: 'phase', phase: 'registering', brokerEpoch: null });
   const refused = expect(broker.serving(60_000)).rejects.toThrow('within 60 s (it is registering)');
@@ -140,7 +140,7 @@ test('cluster-level reports are forwarded to the supervisor', () => {
   expect(forwarded).toEqual(['faultsApplied']);
 });
 
-test('power loss is rejected for a paused broker, and stop for a dead one', async () => {
+test('powerLoss is rejected for a paused broker, and stop is rejected for a broker that has exited', async () => {
   const child = start();
   child.say(running);
   broker.pause();

@@ -85,7 +85,9 @@ export class SupervisedBroker {
     };
   }
 
-  /** Returns false if the broker is not running, or is paused and cannot act on the command now. */
+  /**
+   * Sends a command to the broker. Returns false if it is not running, or is paused and cannot act on the command now.
+   */
   send(command: BrokerCommand): boolean {
     return this.#process?.send(command) === true;
   }

@@ -41,7 +41,7 @@ export type SupervisorOptions = {
   /** Expiry of the generated certificates. Null without TLS or with user-supplied certificates. */
   readonly certificateEndsMs: number | null;
   readonly ephemeral: boolean;
-  /** Directory for the sockets that replace ports restricted to this user account. */
+  /** Directory of the local sockets that stand in for TCP ports which only this user account may use. */
   readonly socketDirectory: string;
   /** Path of the bundled broker process. */
   readonly brokerScript: string;
@@ -349,7 +349,7 @@ export class Supervisor implements ClusterControl {
           this.requestListener?.brokerGone(brokerId);
         },
         failed: (failure) => {
-          // Before the cluster is ready, the start itself fails with this error.
+          // Notify the caller only after startup. An earlier failure rejects the cluster's start instead.
           if (this.#wasReady) onBrokerEnd?.({ brokerId, ...failure });
         },
         isStopping: () => this.#stopping,
@@ -402,7 +402,10 @@ export class Supervisor implements ClusterControl {
     return waitUntilBrokersListEachOther(this.#options.runtime, this.#topology, deadlineMs);
   }
 
-  /** A broker started during shutdown would never be stopped, and would keep using a released directory. */
+  /**
+   * Throws during shutdown, because a broker started then would never be stopped and would keep using the released
+   * directory.
+   */
   #requireNotStopping(): void {
     if (this.#stopping) throw new ClusterError('CLUSTER_STOPPED', 'the cluster was stopped', 'start it first');
   }
@@ -423,7 +426,7 @@ export class Supervisor implements ClusterControl {
     this.#changed();
   }
 
-  /** Once it has been ready, the cluster is degraded whenever a broker is not running. */
+  /** Updates the cluster's state. After startup, the cluster is degraded whenever a broker is not running. */
   #assess(): void {
     if (!this.#wasReady || this.#stopping) return;
     const allRun = [...this.#brokers.values()].every(({ process }) => process?.state === 'running');

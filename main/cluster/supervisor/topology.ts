@@ -51,8 +51,8 @@ export const controllerPortOffset = 100;
 /** Distance between a broker's client port and its secured port. */
 export const securedPortOffset = 50;
 /**
- * Distance between a broker's client port and its `/metrics` port. The next cluster's range starts at twice
- * `controllerPortOffset`.
+ * Distance between a broker's client port and its `/metrics` port. It must stay below twice `controllerPortOffset`,
+ * where the next cluster's ports begin.
  */
 export const metricsPortOffset = 150;
 /** Distance between the first broker's client port and the schema registry's. */
@@ -90,8 +90,8 @@ export function brokerProperties(
     'share.coordinator.state.topic.replication.factor': replicationFactor,
     'share.coordinator.state.topic.min.isr': minInSync,
     ...profiles[topology.profile],
-    // With an authorizer, the app and the nodes must be super users. A --config override must include them, which
-    // main/broker/listeners/access-startup.ts enforces.
+    // With an authorizer, Highwater's own client and the nodes must be super users. If --config overrides
+    // `super.users`, main/broker/listeners/access-startup.ts checks that they are still included.
     ...('authorizer.class.name' in topology.configs ? { 'super.users': defaultSuperUsers(topology.secured) } : {}),
     ...securedListenerDefaults(topology.secured, tlsFiles, topology.configs, external === null ? [] : [external.name]),
     ...topology.configs,

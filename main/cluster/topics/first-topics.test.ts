@@ -3,7 +3,9 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { present } from '../../core/assert.ts';
 import { createStartupTopics } from './first-topics.ts';
 
-/** `late` is a broker that is neither the controller nor the bootstrap server. */
+/**
+ * Starts a simulated cluster. The returned `late` is a broker that is neither the controller nor the bootstrap server.
+ */
 async function started() {
   const cluster = new SimulatedCluster(1);
   await cluster.startAll();

@@ -16,7 +16,10 @@ import { requireOk } from '../cluster-error.ts';
 export type ThrottleRecord = {
   /** Each topic's previous values of the two throttled-replicas configs. Null means that a config was not set. */
   readonly topics: Readonly<Record<string, readonly (string | null)[]>>;
-  /** The rate set on each broker. Absent in records of Highwater 0.1.0, which set a rate on every broker. */
+  /**
+   * The throttle rate that Highwater set on each broker. Absent in files from Highwater 0.1.0, which set a rate on
+   * every broker.
+   */
   readonly rates?: Readonly<Record<string, string>> | undefined;
 };
 
@@ -51,7 +54,10 @@ export class ReassignmentThrottle {
     return Object.keys(this.#record.topics);
   }
 
-  /** Throttles the topics, and returns the broker rates that were already set by others. Throws ClusterError. */
+  /**
+   * Throttles the replication of these topics. Returns the throttle rates that other tools had already set on brokers.
+   * Throws ClusterError.
+   */
   async set(topics: readonly string[], bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
     await this.#client.refresh([...topics]);
     const rate = String(bytesPerSecond);
@@ -100,7 +106,8 @@ export class ReassignmentThrottle {
   }
 
   async #releaseRates(moving: ReadonlySet<string>): Promise<void> {
-    // If another tool is throttling a reassignment, it relies on the rates and removes them itself.
+    // Keep the broker rates if any topic with a reassignment is still throttled. Another tool may rely on them, and
+    // removes them itself.
     for (const topic of moving) {
       const now = await this.#values(topicOf(topic), replicasOfTopic);
       if (replicasOfTopic.some((name) => (now[name] ?? '') !== '')) return;

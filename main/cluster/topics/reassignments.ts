@@ -26,7 +26,10 @@ export type ReassignmentResult = {
   readonly errorMessage: string | null;
 };
 
-/** Returns one result per partition. Throws ClusterError if the whole request is rejected. */
+/**
+ * Sends AlterPartitionReassignments and returns one result per partition. Throws ClusterError if the whole request is
+ * rejected.
+ */
 export async function alterReassignments(
   client: ClusterClient,
   wanted: readonly ReassignmentTarget[],

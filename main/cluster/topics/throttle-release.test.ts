@@ -40,7 +40,7 @@ it('a throttle is released when its reassignment finishes', async () => {
   expect(state.released).toEqual(['orders beside 1', 'payments beside 0']);
 });
 
-it('a throttle whose reassignment is never requested is released after 30 s', async () => {
+it('a throttle is released after 30 s if its reassignment is never requested', async () => {
   const { world, state, release } = start();
   release.throttled('orders');
   await world.runFor(20_000);
@@ -59,7 +59,7 @@ it('a throttle from an earlier run is released once the cluster responds', async
   expect(state.released).toEqual(['orders beside 0']);
 });
 
-it('a throttle set during the release of the previous one is also released', async () => {
+it('a throttle that is set while the previous one is being released is later released too', async () => {
   const { world, state, release } = start();
   const move = (): void => {
     release.throttled('orders');

@@ -31,7 +31,10 @@ export class ThrottleRemover {
     this.#schedulePoll();
   }
 
-  /** Call before setting the throttle, so that a partly applied one is also removed. */
+  /**
+   * Records that a topic is being throttled. Call it before setting the throttle, so that a partly applied one is also
+   * removed.
+   */
   throttled(topic: string): void {
     this.#throttles.set(topic, { sinceMs: this.#options.clock.monotonicMs(), isAsked: false });
     this.#schedulePoll();

@@ -28,7 +28,7 @@ export class ChangedKeys<Key> {
     this.#gone.add(key);
   }
 
-  /** Call after the changes have been published. */
+  /** Forgets all changes. Call it after they have been published. */
   clear(): void {
     this.#changed.clear();
     this.#gone.clear();

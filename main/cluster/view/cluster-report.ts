@@ -1,5 +1,5 @@
-// The input of the cluster view: a local broker's telemetry, or the subset that a client can observe of an external
-// broker. A null value or absent counter was not reported.
+// The input of the cluster view: a local broker's telemetry, or the subset of it that a client can observe on an
+// external broker. Values that were not reported are null or absent.
 
 import type { BrokerCounters, BrokerReport, GroupReport, ReplicaReport } from '../../broker/contract.ts';
 

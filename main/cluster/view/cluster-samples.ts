@@ -8,8 +8,8 @@ import { StepRate } from './step-rate.ts';
 const groupsMax = 500;
 const partitionsMax = 500;
 /**
- * In a group without members, fewer commits than this are treated as an offset reset. A consumer that assigns its own
- * partitions keeps committing.
+ * An empty group must commit this many times before its commits count as consumption. An offset reset commits once,
+ * whereas a consumer that assigns its own partitions keeps committing.
  */
 const commitsWithoutMembers = 3;
 
@@ -31,7 +31,7 @@ export class ClusterSamples {
     const brokers: Record<string, BrokerSample> = {};
     for (const broker of view.brokers) {
       const { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes } = broker;
-      // An unreachable external broker keeps its null (unknown) figures, whereas a stopped local broker gets zeros.
+      // An unreachable external broker keeps its null (unknown) metrics, whereas a stopped local broker gets zeros.
       const isTold = broker.process === 'running' || broker.process === 'unreachable';
       const sample = isTold
         ? { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes }
@@ -85,7 +85,10 @@ function groupSample(view: GroupView, pace: GroupPace, monotonicMs: number): Gro
 class GroupPace {
   readonly #committed = new StepRate();
   readonly #ends = new StepRate();
-  /** Identifies what the sums cover (partition count and membership). Sums with different keys are not comparable. */
+  /**
+   * A key for the partition count and membership over which the offsets were summed. Sums with different keys are not
+   * comparable.
+   */
   #over = '';
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
   #lagAtCommit: number | null = null;
@@ -98,8 +101,8 @@ class GroupPace {
       committed += each.committedOffset;
       ends += each.logEndOffset;
     }
-    // Restart the rates when a partition gets its first commit, which is not consumption, and when the group becomes
-    // empty or non-empty, because offsets can be reset while it is empty.
+    // Restart the rate calculation in two cases. A partition's first commit is not consumption. And when the group
+    // becomes empty or non-empty, its offsets may have been reset in between.
     const hasMembers = members.length > 0;
     const over = `${counted} ${hasMembers}`;
     if (over !== this.#over) {
@@ -124,8 +127,8 @@ class GroupPace {
     if (lag === null) return null;
     if (lag === 0) return 0;
     if (consumed === null || produced === null) return null;
-    // Treat lag as drained if it is under one second of consumption plus what arrived between the commit and the
-    // sample.
+    // The group counts as caught up if its lag is at most one second of consumption plus one second of production. The
+    // latter allows for records that arrived between the commit and the sample.
     const left = Math.min(lag, this.#lagAtCommit ?? lag);
     if (consumed > 0 && left <= consumed + produced) return 0;
     const gainPerSecond = consumed - produced;

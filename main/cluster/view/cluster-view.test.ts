@@ -100,7 +100,7 @@ beforeEach(() => {
   state.applyTelemetry(2, telemetry({ replicas: [replica('follower', 10, 9)] }), 1);
 });
 
-test('a partition shows its leader’s offsets and each replica’s own', () => {
+test('a partition shows its leader’s offsets, and each replica shows the offsets that its own broker reported', () => {
   const [partition] = state.view().partitions;
   expect(partition).toMatchObject({
     leader: 1,
@@ -222,7 +222,7 @@ test('total lag is null if any partition’s lag is unknown', () => {
   expect(state.view().groups[0]).toMatchObject({ totalLag: null, partitions: [{ lag: 6 }, { lag: null }] });
 });
 
-test('a group that moved is not removed by its former coordinator', () => {
+test('a group that moved to another coordinator is not removed by its former coordinator’s report', () => {
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 0, members: [], offsets: [] };
   state.applyTelemetry(1, telemetry({ groups: [group] }), 2);
   state.applyTelemetry(2, telemetry({ groups: [group] }), 3);
@@ -244,7 +244,7 @@ test('deltas are numbered and contain only what changed', () => {
   expect(second?.topics).toEqual([]);
 });
 
-test('figure updates for many partitions are delayed and then sent together', () => {
+test('metric updates for many partitions are rate-limited and sent together', () => {
   const count = 2_000;
   const partitions = Array.from({ length: count }, (_, partition) => ({
     leader: 1,
@@ -266,7 +266,7 @@ test('figure updates for many partitions are delayed and then sent together', ()
   expect(told()).toBe(count);
 });
 
-test('a rate falls to zero when the leader stops mentioning the partition', () => {
+test('a partition’s rate falls to zero when its leader’s reports stop including it', () => {
   const at = (monotonicMs: number, logEndOffset: number | null) =>
     state.applyTelemetry(
       1,

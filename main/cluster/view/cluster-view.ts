@@ -1,6 +1,6 @@
-// Builds the cluster view and its numbered deltas from reports and process events. Pure: time comes with the events.
+// Builds the cluster view and its numbered deltas from reports and process events. Pure: the events carry the time.
 //
-// Each figure has one source: metadata comes from the active controller, log end offsets and sizes from the broker that
+// Each value has one source: metadata comes from the active controller, log end offsets and sizes from the broker that
 // holds the replica, and process state from the supervisor.
 
 import type { TopicReport } from '../../broker/contract.ts';
@@ -33,10 +33,16 @@ type ClusterFacts = Omit<
   ClusterView,
   'brokers' | 'topics' | 'partitions' | 'groups' | 'events' | 'quorum' | 'monotonicMs' | 'wallMs'
 >;
-/** `partitions` holds the keys with a committed offset, to find the groups affected when a log grows. */
+/**
+ * `partitions` lists the `topic-partition` keys that the group has committed, to find the groups whose lag changes when
+ * a log grows.
+ */
 type KnownGroup = { report: ObservedGroup; coordinator: number; partitions: ReadonlySet<string> };
 
-/** Rate limit for partition figure updates. With 10,000 active partitions, they are sent every two seconds. */
+/**
+ * The most partition metric updates that are sent per second. With 10,000 active partitions, an update is sent every
+ * two seconds.
+ */
 const figuresPerSecondMax = 5000;
 
 export const idleWorkload: WorkloadView = {
@@ -182,7 +188,7 @@ export class ClusterViewState {
     this.#events.add(events);
   }
 
-  /** `wallMs` is the supervisor's time when the report arrived. */
+  /** Applies one broker's report to the view. `wallMs` is the supervisor's time when the report arrived. */
   applyTelemetry(brokerId: number, report: ClusterReport, wallMs: number): void {
     const broker = this.#brokers.get(brokerId);
     if (broker === undefined) return;
@@ -232,7 +238,10 @@ export class ClusterViewState {
     for (const [groupId, group] of this.#groups) if (group.partitions.has(key)) this.#changes.groups.touch(groupId);
   }
 
-  /** Brokers report only changes, so a partition that its leader does not mention has not grown. */
+  /**
+   * Lets the rates of idle partitions fall to zero. Brokers report only changes, so a partition that is missing from
+   * its leader's report has not grown.
+   */
   #settleRates(brokerId: number, broker: KnownBroker, report: ClusterReport): void {
     const mentioned = new Set(report.replicas.map((each) => partitionName(each.topic, each.partition)));
     for (const key of this.#flowing) {
@@ -362,7 +371,7 @@ export class ClusterViewState {
     return { number: this.#number, cluster, ...lists };
   }
 
-  /** Returns the pending figure updates, or nothing while the rate limit delays them. */
+  /** Returns the pending partition metric updates, or an empty list while the rate limit delays them. */
   #takeFigures(): readonly PackedTopicMetrics[] {
     for (const key of this.#changes.partitions.changed) this.#movedPartitions.delete(key);
     const sinceMs = this.#monotonicMs - this.#figuresToldMs;

@@ -20,7 +20,10 @@ export class CounterRates {
     }
   }
 
-  /** Keeps only the last two samples. Call when nothing grew within the window and sampling pauses. */
+  /**
+   * Discards all but the last two samples. Call it when the counters have stopped growing and sampling is about to
+   * pause.
+   */
   rest(): void {
     this.#samples.splice(0, this.#samples.length - 2);
   }

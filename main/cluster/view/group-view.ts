@@ -4,7 +4,7 @@ import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { ObservedGroup } from './cluster-report.ts';
 
-/** `endOf` returns the high watermark of a `topic-partition`, or null if it is unknown. */
+/** Builds a group's view. `endOf` returns the high watermark of a `topic-partition`, or null if it is unknown. */
 export function groupView(
   report: ObservedGroup,
   coordinator: number,
@@ -33,7 +33,7 @@ export function groupView(
   });
   partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
   const lags = partitions.map((each) => each.lag).filter((lag) => lag !== null);
-  // A total that omitted partitions with an unknown end would understate the lag.
+  // The total lag is unknown if any end offset is unknown. Leaving those partitions out would understate it.
   const isEndMissing = partitions.some((each) => each.committedOffset !== null && each.lag === null);
   return {
     groupId: report.groupId,

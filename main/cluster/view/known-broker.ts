@@ -61,7 +61,10 @@ export class KnownBroker {
     return !this.isAlive || this.#registration === 'fenced';
   }
 
-  /** Checks the topic id, because a stale report may belong to a deleted topic with the same name. */
+  /**
+   * Returns the replica's last report if its topic id matches. A stale report may belong to a deleted topic with the
+   * same name.
+   */
   replica(partition: string, topicId: string): ObservedReplica | undefined {
     const replica = this.replicas.get(partition);
     return replica?.topicId === topicId ? replica : undefined;
@@ -74,7 +77,7 @@ export class KnownBroker {
     if (!this.isAlive) this.#quorum = null;
   }
 
-  /** Returns whether the registration changed. */
+  /** Stores the broker's registration and returns whether it changed. */
   setRegistration({ brokerEpoch, fenced, inControlledShutdown }: Registration): boolean {
     const registration = inControlledShutdown ? 'controlled-shutdown' : fenced ? 'fenced' : 'active';
     if (this.#registration === registration && this.#brokerEpoch === brokerEpoch) return false;
@@ -83,7 +86,7 @@ export class KnownBroker {
     return true;
   }
 
-  /** Returns whether the quorum report changed. */
+  /** Stores the broker's quorum report and returns whether it changed. */
   setQuorum(quorum: QuorumReport | null): boolean {
     if (JSON.stringify(this.#quorum) === JSON.stringify(quorum)) return false;
     this.#quorum = quorum;

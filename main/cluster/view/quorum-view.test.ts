@@ -7,7 +7,7 @@ function node(role: QuorumReport['role'], leaderId: number | null, epoch: number
   return { quorum, isAlive };
 }
 
-test('the controller is the leader of the highest epoch whose process is up', () => {
+test('the active controller is the leader of the highest epoch, provided that its process is up', () => {
   const former = node('leader', 1, 4);
   const follower = node('follower', 1, 4);
   const nodes = (...all: ReturnType<typeof node>[]) => new Map(all.map((each, index) => [index + 1, each]));

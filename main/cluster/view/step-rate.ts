@@ -5,12 +5,14 @@
 /** The rate uses the steps within this window, and always at least the last three. */
 const windowMs = 5000;
 const stepsKept = 3;
-/** The value counts as stopped after this many of its usual intervals without a step. */
+/** The rate falls to zero when the value has not grown for this many times its usual interval. */
 const silentIntervals = 3;
 const silentMsMin = 3000;
-/** How long to wait for a first step before reporting 0. It is just above the default `auto.commit.interval.ms`. */
+/**
+ * How long to wait for the first increase before reporting 0. It is just above the default `auto.commit.interval.ms`.
+ */
 const firstStepMs = 6000;
-/** How long to wait for a second step, while the interval is still unknown. */
+/** How long to wait for the second increase, while the usual interval is still unknown. */
 const secondStepMs = 15_000;
 
 type Step = { readonly atMs: number; readonly value: number };
@@ -41,7 +43,10 @@ export class StepRate {
     return true;
   }
 
-  /** Returns null if there is too little data. Fewer than `stepsMin` steps count as no growth. */
+  /**
+   * Returns the growth per second, or null if there is too little data. Fewer than `stepsMin` increases count as no
+   * growth.
+   */
   perSecond(nowMs: number, stepsMin = 0): number | null {
     const [first] = this.#steps;
     const last = this.#steps.at(-1);

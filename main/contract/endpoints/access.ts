@@ -60,8 +60,8 @@ const acl = v.object({
   permission: v.pipe(v.picklist(permissionTypes), v.minLength(1)),
 });
 /**
- * A null name selects the default entity, which applies to all that have no quota of their own. An omitted part matches
- * anything.
+ * The entity that a quota applies to. A null name selects the default entity, which covers every user, client id or IP
+ * without its own quota. An omitted field matches anything.
  */
 const quotaEntity = v.object({
   user: v.optional(v.nullable(nonEmptyString)),

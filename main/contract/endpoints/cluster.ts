@@ -4,7 +4,9 @@ import * as v from 'valibot';
 import type { ClusterView } from '../views.ts';
 
 const brokerInput = v.object({ brokerId: v.pipe(v.number(), v.integer(), v.minValue(0)) });
-/** Delays the response until the replicas have moved. Otherwise the view reports progress and failure. */
+/**
+ * If true, the response waits until the replicas have moved. Otherwise the cluster view reports progress and failure.
+ */
 const waitsForMoves = v.optional(v.boolean());
 const nothing = v.object({});
 /** Maximum number of topics in one delete request. */

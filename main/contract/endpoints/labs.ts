@@ -52,7 +52,7 @@ const setup = v.object({
 export const labInputs = {
   /** Starts the lab with its own topic and group, which are deleted when it ends. */
   'labs.runKeys': setup,
-  /** Changes the partitions, members or keying while the lab is running. */
+  /** Changes the partition count, the number of consumers or the key strategy while the lab is running. */
   'labs.changeKeys': layout,
   'labs.endKeys': v.object({}),
   'labs.keys': v.object({}),

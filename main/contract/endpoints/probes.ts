@@ -26,14 +26,17 @@ export const probeInputs = {
     ready: v.optional(words),
     promise: v.picklist(deliveryGuarantees),
     partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(12)),
-    /** Time budget. No new disturbance is started once it has elapsed. */
+    /** The probe's time budget. No new disturbance is started once it has elapsed. */
     forMs: v.pipe(v.number(), v.minValue(1000), v.maxValue(3_600_000)),
   }),
   /** Stops the probe and keeps the results found so far. */
   'probe.stop': nothing,
   'probe.list': nothing,
   'probe.get': v.object({ probeId }),
-  /** The `drill` form exports a drill file for the moment at `index`, or by default for the clearest finding. */
+  /**
+   * Exports a probe's report. The `drill` form is a drill file that repeats the trial at `index`, or by default the
+   * trial that best shows the first finding.
+   */
   'probe.report': v.object({
     probeId,
     form: v.picklist(['html', 'json', 'drill']),

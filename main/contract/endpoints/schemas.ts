@@ -37,7 +37,10 @@ export const schemaInputs = {
   /** Checks validity and compatibility without registering the schema. */
   'schemas.check': sentSchema,
   'schemas.register': sentSchema,
-  /** A null `subject` sets the global compatibility level. A null `level` reverts the subject to the global level. */
+  /**
+   * Sets a compatibility level. A null `subject` sets the global one. A null `level` reverts the subject to the global
+   * one.
+   */
   'schemas.setLevel': v.object({ subject: v.nullable(subject), level: v.nullable(v.picklist(compatibilityLevels)) }),
   /** Soft-deletes a subject. Its schema ids still resolve, so existing messages remain readable. */
   'schemas.delete': v.object({ subject }),
@@ -46,8 +49,8 @@ export const schemaInputs = {
   /** Looks up schemas for messages that carry a schema GUID in a header. */
   'schemas.byGuids': v.object({ guids: v.pipe(v.array(v.pipe(v.string(), v.uuid())), v.maxLength(200)) }),
   /**
-   * Looks up the schema of one message by id or GUID. `subject` is the subject that the message would have by default,
-   * such as `orders-value`. It selects the registry context, because ids are unique only within one.
+   * Looks up the schema of one message by id or GUID. `subject` is the message's default subject, such as
+   * `orders-value`. It selects the registry context, because an id is unique only within a context.
    */
   'schemas.resolve': v.object({ subject, reference: v.union([v.number(), v.pipe(v.string(), v.uuid())]) }),
   /** Returns the latest version of a subject, for encoding messages. */
@@ -66,8 +69,8 @@ export type SubjectView = {
    */
   readonly level?: string | null;
   /**
-   * The effective level of a subject that has other settings but no level. Registries do not fall back to the global
-   * level in that case. If absent, the global level applies.
+   * The effective compatibility level of a subject that has other settings but no level of its own. Registries then
+   * apply their built-in default instead of the global level. If absent, the global level applies.
    */
   readonly builtInLevel?: string;
 };

@@ -25,7 +25,7 @@ const localSchema = v.object({
   schemaRegistry: v.optional(v.boolean()),
 });
 
-/** A certificate or key takes only a few kilobytes. */
+/** PEM text. The limit is ample, since a certificate or key takes only a few kilobytes. */
 const pem = v.pipe(v.string(), v.trim(), v.maxLength(64 * 1024));
 
 const headerValue = v.pipe(v.string(), v.trim(), v.regex(/^[\w.,-]{0,256}$/, 'is not an id of Confluent Cloud'));
@@ -92,13 +92,13 @@ export const secretsSchema = v.object({
 });
 /** Omitted secrets keep their saved values. */
 const changedSecrets = v.optional(v.partial(secretsSchema));
-/** Confirms that the user agreed to turn off TLS for a connection that used it. */
+/** Confirms that the user agreed to turn off TLS for a connection that previously used it. */
 const withoutTls = v.optional(v.boolean());
 
 export const workspaceInputs = {
   'workspaces.list': v.object({}),
   'workspaces.create': v.object({ name, settings: settingsSchema, secrets: changedSecrets }),
-  /** The workspace must be stopped. The broker count cannot change once the cluster has data. */
+  /** Changes a stopped workspace's name and settings. The broker count cannot change once the cluster has data. */
   'workspaces.update': v.object({ id, name, settings: settingsSchema, secrets: changedSecrets, withoutTls }),
   'workspaces.start': v.object({ id }),
   'workspaces.stop': v.object({ id }),
@@ -106,7 +106,10 @@ export const workspaceInputs = {
   /** Deletes the workspace's data and keeps its settings. */
   'workspaces.reset': v.object({ id }),
   'workspaces.delete': v.object({ id }),
-  /** Secrets are exported only with `withSecrets`, because anyone who has the file could then log in. */
+  /**
+   * Exports a workspace file. Secrets are included only with `withSecrets`, because anyone who has the file could then
+   * log in.
+   */
   'workspaces.export': v.object({ id, withSecrets: v.optional(v.boolean()) }),
   'workspaces.import': v.object({ text: v.pipe(v.string(), v.maxLength(256 * 1024)), name: v.nullable(name) }),
   /** Returns the disk space that a reset or deletion would free. */
@@ -148,7 +151,9 @@ export type WorkspaceOutputs = {
   'workspaces.dataSize': { readonly bytes: number };
   'workspaces.testConnection': { readonly testId: string };
   'workspaces.openKeyStore': {
-    /** Each field is null if the file does not contain that part. */
+    /**
+     * The trusted certificates as PEM text. This and the following fields are null if the file does not contain them.
+     */
     readonly trusted: string | null;
     readonly chain: string | null;
     readonly privateKey: string | null;

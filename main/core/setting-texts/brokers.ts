@@ -1,4 +1,5 @@
-// Descriptions of general broker settings. The broker defaults for topic and group settings are described with those.
+// Descriptions of general broker settings. Broker settings that are defaults for topics or groups are described
+// together with the topic and group settings.
 
 export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
   'add.partitions.to.txn.retry.backoff.max.ms':

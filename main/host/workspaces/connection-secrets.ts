@@ -33,7 +33,7 @@ export function readSecrets(disk: Disk, directory: ClusterDirectory): Connection
   }
 }
 
-/** The disk layer creates files that only their owner can read. */
+/** Writes secrets.json. The disk layer creates all files so that only their owner can read them. */
 export function writeSecrets(disk: Disk, directory: ClusterDirectory, secrets: ConnectionSecrets): void {
   const path = directory.file(fileName);
   if (secretNames(secrets).length === 0) disk.remove(path);

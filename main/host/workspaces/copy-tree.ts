@@ -1,4 +1,4 @@
-// Copies and measures directories in small steps, so that the telemetry of brokers is not delayed.
+// Copies and measures directories in small steps, so that broker telemetry is not delayed by a blocked event loop.
 
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 

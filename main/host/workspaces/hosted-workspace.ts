@@ -25,7 +25,7 @@ export class HostedWorkspace {
   #cluster: HostedCluster | null = null;
   #isDrilling = false;
   #isClosed = false;
-  /** Identifies the open in progress. `stop` clears it, which cancels the start. */
+  /** Identifies the `open` call in progress. `stop` clears it, which cancels the start. */
   #opening: symbol | null = null;
 
   constructor(options: HostedWorkspaceOptions) {
@@ -93,7 +93,7 @@ export class HostedWorkspace {
     this.#become(state);
   }
 
-  /** Starts the cluster that was attached. */
+  /** Starts a cluster that is already attached to this workspace. */
   async run(cluster: HostedCluster): Promise<{ readyMs: number }> {
     this.#become('starting');
     // The workspace may have been stopped or restarted in the meantime.

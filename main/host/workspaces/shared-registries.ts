@@ -18,8 +18,8 @@ export class SharedRegistries {
   }
 
   /**
-   * Returns the connection's saved registry, or that of the connections it is joining. `id` is null for a new
-   * connection. Throws ClusterError if the name belongs to a different registry.
+   * Returns the saved registry of the connection, or that of the other connections whose shared registry it is joining.
+   * `id` is null for a new connection. Throws ClusterError if the name belongs to a different registry.
    */
   keptFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
     const own = id === null ? null : this.#keptBy(id);
@@ -50,8 +50,8 @@ export class SharedRegistries {
   }
 
   /**
-   * An imported file joins a shared registry only if its settings and secrets are identical. Otherwise it drops the
-   * name, so that it can neither change nor obtain other connections' secrets.
+   * An imported connection joins a shared registry only if its settings and secrets are identical. Otherwise its
+   * registry name is removed, so that an import can neither change nor obtain other connections' secrets.
    */
   imported(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
     const { registry } = file.settings;

@@ -10,8 +10,8 @@ import {
 } from '../../cluster/supervisor/topology.ts';
 
 /**
- * `known` is the existing topology, or null for a new cluster. Existing brokers keep their ids and quorum roles,
- * because their data depends on them. They also keep their ports unless the first port has changed.
+ * Builds the broker list. `known` is the existing topology, or null for a new cluster. Existing brokers keep their ids
+ * and quorum roles, because their data depends on them. They also keep their ports unless the first port has changed.
  */
 export function buildTopologyBrokers(
   first: number,

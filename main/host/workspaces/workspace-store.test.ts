@@ -13,7 +13,7 @@ function local(changes: Partial<LocalSettings> = {}): LocalWorkspace {
   return { kind: 'local', brokers: 2, racks: ['a', 'b'], profile: 'laptop', port: null, configs: {}, ...changes };
 }
 
-/** `lockedBy` is the pid that holds the lock of every directory. */
+/** Opens a store on a simulated disk. `lockedBy` is the pid that holds the lock of every directory. */
 function open({ alive = [], lockedBy = null }: { alive?: readonly number[]; lockedBy?: number | null } = {}) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
@@ -37,7 +37,7 @@ test('created workspaces are read back with their own saved port ranges', async 
   ]);
 });
 
-test('an unnamed home workspace uses homeName until it is renamed', async () => {
+test('the startup workspace is listed as homeName until the user renames it', async () => {
   const { runtime, processes } = open();
   runtime.disk.makeDirectory('/tmp/highwater-EtcXmz/highwater');
   const home = '/tmp/highwater-EtcXmz';
@@ -76,7 +76,7 @@ test('concurrently created workspaces get distinct names and ports', async () =>
   expect(store.list().workspaces).toMatchObject([{ settings: { port: 19092 } }, { settings: { port: 19292 } }]);
 });
 
-test('a duplicate gets its own ports, and a reset deletes data but keeps settings', async () => {
+test('a duplicated workspace gets its own ports, and a reset deletes its data but keeps its settings', async () => {
   const { store, runtime, write } = open();
   const id = await store.create({ name: 'one', settings: local() });
   runtime.disk.makeDirectory(`${root}/${id}/node-1/orders-0`);

@@ -58,7 +58,8 @@ export class WorkspaceStore {
   #lastChange: Promise<unknown> = Promise.resolve();
 
   /**
-   * The display name of the home workspace until the user names it. A generated directory name would be meaningless.
+   * The display name of the startup workspace until the user names it. Its generated directory name would be
+   * meaningless.
    */
   readonly #unnamedHome: { readonly path: string; readonly name: string } | null;
 
@@ -300,13 +301,16 @@ export class WorkspaceStore {
       path: directory.path,
       secrets: settings?.kind === 'external' ? secretNames(readSecrets(disk, directory)) : [],
       name: file?.name ?? this.#nameOf(directory.path),
-      // An adopted directory that has not been started yet has no stored settings.
+      // A directory given on the command line has no stored settings until it is first started.
       settings: settings ?? { kind: 'local', brokers: 3, racks: [], profile: 'laptop', port: null, configs: {} },
       runBy: pid === this.#processes.pid ? null : pid,
     };
   }
 
-  /** Secrets are optional, since an import may have none. Throws before writing anything if the address is invalid. */
+  /**
+   * Saves an external connection. Secrets are optional, since an imported file may have none. Throws before writing
+   * anything if the address is invalid.
+   */
   #writeConnection(id: string, file: WorkspaceFile & { readonly settings: ExternalWorkspace }): void {
     const { disk } = this.#runtime;
     const directory = this.#directory(id);

@@ -72,7 +72,7 @@ test('secret configs are hidden in lists and exports, and survive an update that
   expect(store.get(id).settings).toMatchObject({ configs: { ...configs, 'num.partitions': '3' } });
 });
 
-test('a placeholder without a saved value is rejected', async () => {
+test('a `[hidden]` placeholder is rejected if no value was saved for that config', async () => {
   const { handlers } = open();
   const made = handlers['workspaces.create']({ name: 'orders', settings: { ...local, configs: hidden } });
   await expect(made).rejects.toMatchObject({ code: 'HIDDEN_VALUE' });
@@ -102,7 +102,7 @@ test('a saved password is reused only for the addresses it was saved for', async
   expect(password()).toBe('theirs');
 });
 
-test('a saved password is dropped when the address changes together with a switch to a protocol without SASL', async () => {
+test('a saved password is discarded when one update changes the address and switches to a protocol without SASL', async () => {
   const { change, password } = await connection();
   await change({ ...elsewhere, protocol: 'SSL' });
   expect(password()).toBeNull();

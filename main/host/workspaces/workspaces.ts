@@ -244,7 +244,7 @@ export class Workspaces implements AppApi {
     });
   }
 
-  /** `id` is null for a new workspace. Throws ClusterError. */
+  /** Returns the secrets that the connection may use. `id` is null for a new workspace. Throws ClusterError. */
   #secretsFor(
     id: string | null,
     settings: ExternalSettings,

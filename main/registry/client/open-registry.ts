@@ -4,7 +4,7 @@ import type { SchemaHandlers } from '../schema-handlers.ts';
 import { resolveEndpoint, type RegistryAccess } from './registry-endpoint.ts';
 import { RemoteRegistry } from './remote-registry.ts';
 
-/** Sends no request yet. Throws ClusterError if the settings are invalid. */
+/** Creates the `schemas.*` handlers without sending any request. Throws ClusterError if the settings are invalid. */
 export function openRegistry(access: RegistryAccess): SchemaHandlers {
   return new RemoteRegistry(resolveEndpoint(access)).handlers();
 }

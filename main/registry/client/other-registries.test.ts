@@ -32,7 +32,7 @@ const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
 const sent = { subject: 'orders', kind: 'AVRO' as const, text: avro(id, note), references: [] };
 
-test('Apicurio: handles the missing /schemas endpoint, error code 0, and NONE for an inherited level', async () => {
+test('Apicurio: tolerates the missing /schemas endpoint, error code 0, and NONE for an inherited compatibility level', async () => {
   const gone = { message: 'RESTEASY003210: Could not find resource for full path', error_code: 0 };
   const first = [200, { id: 1, subject: 'orders', version: 1, schema: avro(id), references: [] }] as const;
   const handlers = await answering(
@@ -77,7 +77,7 @@ test('Apicurio: shows a Base64 descriptor registered by Python’s serializer as
   expect(versions[0]?.text).toContain('message Order {\n  int64 id = 1;');
 });
 
-test('Karapace: checks one version at a time and replaces its terse reasons', async () => {
+test('Karapace: checks compatibility against one version at a time, and replaces its terse reasons', async () => {
   const version = (number: number, schema: string) =>
     [200, { subject: 'orders', id: number, version: number, schema }] as const;
   const handlers = await answering(

@@ -24,9 +24,11 @@ export class RemoteRegistryError extends ClusterError {
 
 const mediaType = 'application/vnd.schemaregistry.v1+json';
 const timeoutMs = 10_000;
-/** Writes get more time, because a registry blocks them while its topic has no leader. */
+/**
+ * The timeout for writes. It is longer than for reads, because a registry blocks writes while its topic has no leader.
+ */
 const changeTimeoutMs = 20_000;
-/** A page of a thousand schemas can be several megabytes. */
+/** The response size limit. A page of a thousand schemas can be several megabytes. */
 const answerBytesMax = 64 * 1024 * 1024;
 /** Statuses that a proxy returns while its registry is down or starting. Another address may work. */
 const notServed = [502, 503, 504];

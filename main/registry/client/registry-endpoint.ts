@@ -70,7 +70,7 @@ function authorizationOf(
   return async () => `Bearer ${await next()}`;
 }
 
-/** Throws ClusterError. */
+/** Parses a comma-separated list of registry URLs. Throws ClusterError if it is invalid. */
 export function registryAddresses(text: string): readonly URL[] {
   const urls = registryUrls(text).map(addressOf);
   if (urls.length > 0) return urls;

@@ -121,14 +121,14 @@ test('removing a compatibility level keeps the subject’s other settings', asyn
   await handlers['schemas.setLevel']({ subject: 'orders-value', level: null });
   const left = { compatibilityLevel: 'BACKWARD', normalize: true, defaultMetadata: { properties: { owner: 'shop' } } };
   expect(await ask('GET')).toEqual(left);
-  // A subject that has other settings does not inherit the global level.
+  // A subject that has other settings does not inherit the global compatibility level.
   await handlers['schemas.setLevel']({ subject: null, level: 'FULL' });
   const [row] = await handlers['schemas.rows']({ subjects: ['orders-value'] });
   expect(row).toMatchObject({ level: null, builtInLevel: 'BACKWARD' });
   expect((await handlers['schemas.subject']({ subject: 'orders-value' })).level).toBe('BACKWARD');
 });
 
-test('reports levels that the credentials cannot read as unknown, not as the default', async () => {
+test('reports a compatibility level that the credentials cannot read as unknown, not as the default', async () => {
   const { url } = await startRegistry({ secret: /^\/config/ });
   const handlers = openRegistry(testRegistryAccess(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));

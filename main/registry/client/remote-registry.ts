@@ -84,7 +84,10 @@ export class RemoteRegistry {
     };
   }
 
-  /** DELETE removes all of a subject's settings, so clear only the level if it has others. */
+  /**
+   * Removes a subject's compatibility level. DELETE would remove all of its settings, so if it has others, only the
+   * level is cleared.
+   */
   async #deleteLevel(path: string): Promise<void> {
     const config = await this.#client.request('GET', path).catch(unlessGone);
     if (hasOthersThanLevel(config)) await this.#client.request('PUT', path, { compatibility: null });
@@ -120,7 +123,10 @@ export class RemoteRegistry {
     return names.flatMap((subject) => (typeof subject === 'string' ? [{ subject, latest: null }] : []));
   }
 
-  /** The all-contexts prefix is safe only if the registry has contexts. Other registries would match it literally. */
+  /**
+   * Whether the registry supports contexts. The `:*:` subject prefix may be used only then, because other registries
+   * would match it literally.
+   */
   async #hasContexts(): Promise<boolean> {
     try {
       return arrayOrEmpty(await this.#client.request('GET', '/contexts')).length > 1;
@@ -189,7 +195,10 @@ export class RemoteRegistry {
     return { problem: null, known: known?.version ?? null, conflict, changes };
   }
 
-  /** The registry decides compatibility. If the local check also finds reasons, its wording is used. */
+  /**
+   * Returns the conflict that the remote registry reports. If the local compatibility check also finds reasons, their
+   * wording is shown instead.
+   */
   async #conflict(sent: SubmittedSchema, parsed: ParsedSchema): Promise<SchemaOutputs['schemas.check']['conflict']> {
     const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
     const level = own ?? builtInLevel ?? (await this.#defaultLevel()) ?? '';
@@ -225,7 +234,10 @@ export class RemoteRegistry {
     return level === undefined ? null : (level ?? builtInLevel ?? this.#defaultLevel());
   }
 
-  /** Omits `level` if it is unknown. Credentials that can read schemas may not be allowed to read settings. */
+  /**
+   * Returns the subject's own compatibility level, and omits `level` if it is unknown. Credentials that can read
+   * schemas may not be allowed to read settings.
+   */
   async #ownLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;
     try {
@@ -234,8 +246,8 @@ export class RemoteRegistry {
       // Apicurio also reports NONE for subjects that inherit the default, so NONE is ambiguous there.
       if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
       if (!hasOthersThanLevel(config)) return { level };
-      // For a subject that has only other settings, Confluent's registry reports the global level but enforces the
-      // built-in one.
+      // For a subject that has other settings but no compatibility level, Confluent's registry reports the global level
+      // but enforces its built-in default.
       const inForce = levelOf(await this.#client.request('GET', `${path}?defaultToGlobal=true`));
       return inForce === null || inForce === level ? { level } : { level: null, builtInLevel: inForce };
     } catch (error) {
@@ -244,7 +256,10 @@ export class RemoteRegistry {
     }
   }
 
-  /** Registries without `/mode` do not distinguish an unset level from NONE. */
+  /**
+   * Whether the registry has the `/mode` endpoint. Registries without it do not distinguish an unset compatibility
+   * level from NONE.
+   */
   #hasModes(): Promise<boolean> {
     this.#modes ??= this.#client.request('GET', '/mode').then(
       () => true,
@@ -338,7 +353,7 @@ export class RemoteRegistry {
     return found;
   }
 
-  /** Throws InvalidSchema. */
+  /** Parses a remote schema together with its references. Throws InvalidSchema. */
   async #parsed(subject: string, schema: Pick<RemoteSchema, 'kind' | 'text' | 'references'>): Promise<ParsedSchema> {
     const references = new Map<string, ResolvedReference>();
     await this.#collect(subject, schema.references, references);
@@ -392,7 +407,8 @@ function unlessGone(error: unknown): null {
 }
 
 /**
- * These errors mean that the subject already has no level. Others, such as an unsupported DELETE, are real failures.
+ * These errors mean that the subject already has no compatibility level. Others, such as an unsupported DELETE, are
+ * real failures.
  */
 const withoutLevel: readonly number[] = [errorCodes.subjectNotFound, errorCodes.configNotFound];
 

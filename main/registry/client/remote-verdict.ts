@@ -29,7 +29,10 @@ export async function findRemoteConflict(
   return null;
 }
 
-/** Omits `schemaType` for Avro, because older registries support only Avro and do not know the field. */
+/**
+ * Builds the request body for a schema. Omits `schemaType` for Avro, because older registries support only Avro and do
+ * not know the field.
+ */
 export function schemaRequestBody({ kind, text, references }: SubmittedSchema): Json {
   return {
     schema: text,
@@ -43,7 +46,8 @@ function readConflict(answer: Json, asked: number | 'latest'): RemoteConflict | 
   if (isCompatible === true) return null;
   const texts = arrayOrEmpty(messages).filter((each) => typeof each === 'string');
   const version = texts.map((each) => /^\{oldSchemaVersion: (\d+)\}$/.exec(each)?.[1]).find((each) => each);
-  // Keep only the descriptions. Confluent's registry also returns the whole old schema, the level and error type names.
+  // Keep only the descriptions. Confluent's registry also returns the whole old schema, the compatibility level and
+  // error type names.
   const reasons = texts
     .filter((each) => !/^\{(?:oldSchema|validateFields|compatibility)/.test(each))
     .map((each) => /description:'([\s\S]*?)'(?:, additionalInfo:[\s\S]*)?\}$/.exec(each)?.[1] ?? each);

@@ -2,7 +2,7 @@
 
 import type { Incompatibility, ParsedSchema } from './parsed-schema.ts';
 
-/** Returns the reasons why `level` does not allow `next` to follow `old`. */
+/** Returns the reasons why the compatibility level does not allow `next` as the successor of `old`. */
 export function findIncompatibilities(
   next: ParsedSchema,
   old: ParsedSchema,

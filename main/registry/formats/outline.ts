@@ -3,7 +3,7 @@
 
 /** One field or type in a flattened schema. */
 export type OutlineEntry = {
-  /** Identifies the part across versions. For a Protobuf field it uses the number, which survives a rename. */
+  /** Identifies the entry across versions. For a Protobuf field it uses the field number, which survives a rename. */
   readonly key: string;
   readonly name: string;
   /** Describes the type and its constraints. */
@@ -35,7 +35,7 @@ export class OutlineExpansionLimiter<Type> {
   }
 }
 
-/** Merges parts with the same key. They arise where several alternatives have a field of the same name. */
+/** Merges outline entries with the same key. They arise where several alternatives have a field of the same name. */
 export function mergeOutlineEntries(parts: readonly OutlineEntry[]): readonly OutlineEntry[] {
   const byKey = new Map<string, { readonly first: OutlineEntry; readonly texts: Set<string> }>();
   for (const part of parts) {

@@ -20,7 +20,10 @@ export function parseSchema(type: SchemaType, text: string, options: ParseOption
 
 const originals = new WeakMap<ParsedSchema, ParsedSchema>();
 
-/** Makes every operation throw InvalidSchema for a chain of types that exhausts the stack. */
+/**
+ * Wraps a schema so that its operations throw InvalidSchema instead of a stack overflow when types are nested too
+ * deeply.
+ */
 function guarded(schema: ParsedSchema): ParsedSchema {
   const wrapper: ParsedSchema = {
     type: schema.type,

@@ -84,7 +84,7 @@ test('recreates a deleted topic and drops the old state', async () => {
   expect(logged.registry.state.subjects('all')).toEqual(['new']);
 });
 
-test('without a majority, writes time out, reads succeed, and queued writes are dropped', async () => {
+test('without a quorum majority, writes time out and queued writes are dropped, while reads still succeed', async () => {
   const cluster = new SimulatedCluster(8);
   const { world } = cluster;
   await cluster.startAll();

@@ -1,5 +1,5 @@
-// Connects the registry to its log. Writes are serialized: each is decided on the state that the previous one produced,
-// and gets its response only after its records are written.
+// Connects the registry to its log. Writes are serialized: each is validated against the state that the previous one
+// produced, and gets its response only after its records are written.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { Clock } from '../../runtime/runtime.ts';

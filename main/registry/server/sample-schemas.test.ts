@@ -56,7 +56,7 @@ function latest(subject: string) {
   };
 }
 
-test('writes, generates and builds a form for a JSON Schema with a reference', async () => {
+test('a JSON Schema with a reference can be used to encode, generate and build a form for messages', async () => {
   await register('customer', 'JSON', schemaFixture('customer.json'));
   await register('order', 'JSON', schemaFixture('order.json'), { 'customer.json': 'customer' });
   const { schema, write, example } = latest('order');
@@ -98,7 +98,7 @@ test('lists the fields of a union of records once', async () => {
   expect(latest('events').fields().slice(1)).toEqual([{ name: 'id', text: 'string; or long' }]);
 });
 
-test('like Confluent’s registry, refuses an edition as text and keeps the features of a compiled one', async () => {
+test('like Confluent’s registry, rejects Protobuf editions as text but keeps the features of a compiled descriptor', async () => {
   expect(await register('edition', 'PROTOBUF', schemaFixture('edition.proto'))).toEqual({
     status: 422,
     body: expect.stringMatching(/42201.*editions/),
@@ -116,17 +116,20 @@ test('like Confluent’s registry, refuses an edition as text and keeps the feat
   }
 });
 
-test('registers a name that is split at its dots', async () => {
+test('registers a Protobuf schema in which a qualified type name is split across lines', async () => {
   await register('split', 'PROTOBUF', schemaFixture('split-name.proto'));
   expect(latest('split').schema.text).toContain('shop.Kinds.Kind kind = 1;');
 });
 
-test.each(['AVRO', 'PROTOBUF', 'JSON'] as const)('accepts or refuses a long chain of %s types', async (kind) => {
-  for (const length of [5000, 5001]) {
-    const { body } = await register(`chain-${kind}`, kind, chainOfTypes(kind, length));
-    expect(body).toMatch(/"id":\d+|40901|42201.*a chain that is too long/);
-  }
-});
+test.each(['AVRO', 'PROTOBUF', 'JSON'] as const)(
+  'a chain of 5,000 %s types is registered or rejected without an internal error',
+  async (kind) => {
+    for (const length of [5000, 5001]) {
+      const { body } = await register(`chain-${kind}`, kind, chainOfTypes(kind, length));
+      expect(body).toMatch(/"id":\d+|40901|42201.*a chain that is too long/);
+    }
+  },
+);
 
 test('refuses an Avro default that contains itself', async () => {
   const schema = { type: 'record', name: 'A', fields: [{ name: 'a', type: 'A', default: {} }] };
@@ -138,7 +141,7 @@ test.each(['AVRO', 'JSON'] as const)('lists the fields of %s types that are reac
   expect(latest(`paths-${kind}`).fields().length).toBeLessThan(5000);
 });
 
-test('checks the compatibility of a oneOf of 1,000', async () => {
+test('checks the compatibility of a oneOf with 1,000 alternatives', async () => {
   const oneOf = Array.from({ length: 1000 }, (_, kind) => ({ type: 'object', properties: { kind: { const: kind } } }));
   const statuses: number[] = [];
   for (const next of [oneOf, [{ type: 'null' }, ...oneOf], [{ type: 'null' }, { type: 'string' }, ...oneOf.slice(1)]]) {

@@ -9,7 +9,7 @@ import type { ISocketFactory } from 'kafkajs';
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
 import { CheckedSocket } from './checked-socket.ts';
 
-/** Resolves the address at which a broker from the metadata is reached. */
+/** Maps a broker's advertised host and port to the socket address to connect to. */
 export type AddressResolver = (broker: { readonly host: string; readonly port: number }) => NetConnectOpts;
 
 export class BrokerSockets {

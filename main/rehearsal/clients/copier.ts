@@ -1,6 +1,6 @@
-// One process of a read-process-write program. It reads a topic, writes a copy of each record to another, and commits
-// its offsets before writing (at most once), after (at least once), or in the same transaction (exactly once). A drill
-// can crash or freeze it between the two writes, where the difference shows.
+// One process of a read-process-write program. It reads a topic and writes a copy of each record to another. It commits
+// its offsets before writing (at most once), after writing (at least once), or in the same transaction (exactly once).
+// A drill can crash or freeze it between the write and the commit, which is where the three modes differ.
 
 import { produceErrorCode, TransactionalProducer } from '../../wire/net/transactional-producer.ts';
 import { errorMessage } from '../../core/error-message.ts';
@@ -43,7 +43,7 @@ const retryMs = 50;
 const idleMs = 20;
 const partitionMaxBytes = 65_536;
 
-/** Another process has taken over the transactional id, so this one can no longer write. */
+/** Thrown when another process has taken over the transactional id, so that this one can no longer write. */
 class Fenced extends Error {
   override readonly name = 'Fenced';
 }
@@ -120,13 +120,13 @@ export class Copier {
     this.#done = this.#run();
   }
 
-  /** Crashes the process the next time it is between its two writes. Resolves when it has ended. */
+  /** Crashes the process the next time it is between producing and committing. Resolves when it has ended. */
   async crash(): Promise<void> {
     this.#dieBetween = true;
     await this.#done;
   }
 
-  /** Freezes the process the next time it is between its two writes, like a long garbage collection pause. */
+  /** Freezes the process the next time it is between producing and committing, like a long garbage collection pause. */
   async freeze(): Promise<void> {
     this.#freezeBetween = true;
     while (!this.#isFrozen && this.#state === 'running') await pause(this.#options.runtime.clock, idleMs);
@@ -273,7 +273,7 @@ export class Copier {
     this.#options.worked(partition, offsets);
   }
 
-  /** The point between the two writes at which a requested crash or freeze happens. */
+  /** Runs between producing and committing, and performs any crash or freeze that was requested. */
   async #betweenWrites(): Promise<void> {
     if (this.#dieBetween) {
       this.#addMark('crashed', 'crashed between its two writes');

@@ -27,14 +27,14 @@ export type DemoWorkloadOptions = {
 const partitions = 6;
 const batchesPerSecond = 20;
 const viewIntervalMs = 250;
-/** After a stall, one batch catches up on at most this much time. */
+/** After a stall, the next batch makes up for at most this much missed sending time. */
 const backlogMsMax = 1000;
 const keys = 500;
 const disconnectMsMax = 2000;
 /**
- * kafkajs does not refresh metadata after a request timeout or an empty fetch, which is all that a deposed leader
- * returns, so only expiry reveals the new leader. An unresponsive broker is avoided for the same time, so that the next
- * refresh of both clients uses another broker.
+ * A short metadata.max.age.ms. kafkajs does not refresh metadata after a request timeout or an empty fetch, which is
+ * all that a deposed leader returns, so it finds the new leader only when its metadata expires. An unresponsive broker
+ * is avoided for the same time, so that the producer and the consumer both refresh from another broker.
  */
 const metadataMaxAgeMs = 2000;
 

@@ -26,7 +26,7 @@ export type PartitionPosition = {
 type PartitionProgress = {
   nextOffset: number;
   highWatermark: number;
-  /** The time since which unread records have been waiting, or null while the group is caught up. */
+  /** The time since which the partition has had unread records, or null while the group is caught up. */
   behindSinceMs: number | null;
   lastReadMs: number;
   owner: string | null;
@@ -36,7 +36,7 @@ type PartitionProgress = {
 
 /** The delay before a crashed consumer is replaced. */
 const restartMs = 500;
-/** Records that wait for longer than this while nothing is read count as unavailability. */
+/** The group counts as unavailable if it has a backlog but reads nothing for longer than this. */
 const unavailableFromMs = 500;
 
 export class GroupLoad {
@@ -47,7 +47,7 @@ export class GroupLoad {
   readonly gaps: ClientOutage[] = [];
   #number = 0;
   #workPerRecordMs: number;
-  /** The poison record: 'next' until a member receives a record, then that record's position. */
+  /** The position of the poison record, which crashes any consumer. It is 'next' until a member receives a record. */
   #poison: 'next' | { readonly partition: number; readonly offset: number } | null = null;
   #sendsDeadLetters = false;
   #crashes = 0;

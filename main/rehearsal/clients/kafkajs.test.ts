@@ -8,7 +8,7 @@ import { loadKafka } from './kafkajs.ts';
 type Runner = { start(): Promise<void>; stop(): Promise<void> };
 const Runner: new (options: object) => Runner = createRequire(import.meta.url)('kafkajs/src/consumer/runner.js');
 
-/** Ends a busy loop, which no test timeout could. */
+/** Limits the number of polls, because a test timeout cannot interrupt a busy loop. */
 const pollsMax = 1000;
 
 test('a consumer that is stopped while its brokers change does not block the event loop', async () => {

@@ -5,7 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { connectSocketPath } from '../../runtime/node/private-sockets.ts';
 import type { AddressResolver } from './broker-sockets.ts';
 
-/** `socketDirectory` holds the sockets of ports that only the current user account may connect to. */
+/** `socketDirectory` holds the local sockets that stand in for TCP ports which only this user account may use. */
 export function socketAddressResolver(socketDirectory: string): AddressResolver {
   return ({ host, port }) => {
     const path = connectSocketPath(socketDirectory, port);

@@ -5,7 +5,7 @@ const offsetsMax = 64_000_000;
 export class OffsetSet {
   #bits = new Uint8Array(1024);
 
-  /** Ignores offsets of `offsetsMax` and above. */
+  /** Adds an offset to the set. Offsets of `offsetsMax` and above are ignored. */
   add(offset: number): void {
     if (offset < 0 || offset >= offsetsMax) return;
     const at = offset >> 3;

@@ -142,7 +142,7 @@ export class PacedProducer {
     return oldest === undefined ? 0 : nowMs - oldest.sentMs;
   }
 
-  /** Whether every recent record was acknowledged within `withinMs`, or still can be. */
+  /** Whether no recent record has failed or has waited longer than `withinMs` for its acknowledgement. */
   isAnswered(withinMs: number, nowMs: number): boolean {
     if (this.unansweredMs(nowMs) > withinMs) return false;
     for (let index = this.sentRecords.length - 1; index >= 0; index--) {
@@ -190,7 +190,7 @@ export class PacedProducer {
     const { clock } = this.#options.runtime;
     const nowMs = clock.monotonicMs();
     this.#timer = clock.at(nowMs + tickMs, () => this.#tick());
-    // After a stall, catch up on at most one second of records.
+    // After a stall, send at most one second's worth of the missed records.
     this.#recordsDue += (this.#rate * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
     this.#lastTickMs = nowMs;
     while (this.#recordsDue >= 1) {
@@ -249,7 +249,7 @@ export class PacedProducer {
     const where = `${event.topic}-${event.partition}`;
     const base = { atMs: this.#nowMs, client: plan.name, partition: where };
     if (event.type === 'new-epoch') {
-      // Omit the epoch number, so that repeated events have the same text.
+      // Omit the epoch number, so that repeated events have the same text and are merged on the timeline.
       addMark({ ...base, kind: 'note', text: `continues with a new producer epoch on ${where}` });
       return;
     }

@@ -73,7 +73,7 @@ it('sends to the new leader as soon as metadata names it, ignoring any pending b
   expect(outcomes.every((outcome) => outcome.type === 'acknowledged')).toBe(true);
 });
 
-it('an unreachable leader does not use up an attempt, so without retries only in-flight records fail', async () => {
+it('an unreachable leader does not count as a send attempt, so with retries=0 only in-flight records fail', async () => {
   const { world, producer, second, events, outcomes, elect, stopWriting } = await start('no-retries');
   await world.runFor(500);
   world.kill(1);

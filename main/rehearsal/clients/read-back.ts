@@ -17,7 +17,7 @@ const earliest = -2;
 const latest = -1;
 const partitionMaxBytes = 1 << 20;
 const retryMs = 50;
-/** A record's name lies within this many leading bytes of its value. */
+/** The text that identifies a record lies within this many leading bytes of its value. */
 export const recordNameBytesMax = 80;
 
 /**
@@ -45,7 +45,7 @@ export async function readRecordNames(
   return { names, nextOffset };
 }
 
-/** Throws ClusterError when a partition can't be read to its end before the deadline. */
+/** Reads the partitions to their end. Throws ClusterError if one cannot be read before the deadline. */
 export async function readFinalLogs(
   client: ClusterClient,
   clock: Clock,

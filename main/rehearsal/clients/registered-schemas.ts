@@ -8,7 +8,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { readTopic } from './read-topic.ts';
 import type { SchemaRegistrationLoad } from './registrar.ts';
 
-/** Sets `lost` on each registrar. Throws ClusterError if the topic cannot be read. */
+/** Sets `lost` on each schema registration client. Throws ClusterError if the topic cannot be read. */
 export async function findLostSchemas(
   client: ClusterClient,
   clock: Clock,

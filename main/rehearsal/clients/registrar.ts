@@ -23,7 +23,7 @@ export type SchemaRegistration = {
 };
 
 const retryMs = 100;
-/** Longer than a registration takes while the schemas topic has a leader. */
+/** A registration that takes at least this long counts as slow. It takes less while the schemas topic has a leader. */
 const slowFromMs = 250;
 /** How long a pending registration is retried after `stop`, so that a run always ends. */
 const closeMs = 30_000;
@@ -34,7 +34,7 @@ export class SchemaRegistrationLoad {
   lost: readonly SchemaRegistration[] | null = null;
   readonly #options: SchemaRegistrationLoadOptions;
   readonly #client: RegistryClient;
-  /** Unique to this run, so that every registered version is new. */
+  /** The first schema number. It is unique to this run, so that every registered version is new. */
   readonly #firstNumber: number;
   #untilMs = Infinity;
   #isStopped = false;
@@ -110,7 +110,7 @@ export class SchemaRegistrationLoad {
   }
 }
 
-/** Returns a schema in canonical form that is compatible with those of all other numbers. */
+/** Returns a canonical schema that is unique to `number` and compatible with the schemas of all other numbers. */
 function schemaText(number: number): string {
   const fields = [
     { name: 'amount', type: 'long' },

@@ -173,7 +173,7 @@ describe('losses after power losses', () => {
     inSyncReplicas,
   });
 
-  it('are excused when every in-sync replica lost its disk', () => {
+  it('a lost record is not a violation if every in-sync replica lost its disk', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 6, broker: 2 },
@@ -183,7 +183,7 @@ describe('losses after power losses', () => {
     expect(report.counts.lostExcused).toBe(1);
   });
 
-  it('do not make the surviving copy of a non-idempotent duplicate count as moved', () => {
+  it('a non-idempotent record that survives only as a duplicate at another offset is not reported as moved', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 6, broker: 2 },
@@ -195,7 +195,7 @@ describe('losses after power losses', () => {
     expect(rules(history(twice('plain'), log(stored(0, 0, 'plain')), { ...facts, diskLosses: [] }))).toEqual(['moved']);
   });
 
-  it('excuse a surviving copy of an idempotent record only if it is from an older leader epoch', () => {
+  it('an idempotent record that survives at another offset is accepted only if that copy is from an older leader epoch', () => {
     const diskLosses = [
       { atMs: 15, broker: 1 },
       { atMs: 16, broker: 2 },
@@ -212,12 +212,12 @@ describe('losses after power losses', () => {
     expect(rules(history(twice, log(stored(5, 0, 'safe', 0)), facts))).toEqual(['moved']);
   });
 
-  it('are violations while one in-sync replica keeps its disk', () => {
+  it('a lost record is a violation if one in-sync replica kept its disk', () => {
     const diskLosses = [{ atMs: 5, broker: 1 }];
     expect(rules(history(events, log(), { inSync: [inSync(0, 1, 1, 2)], diskLosses }))).toEqual(['lost']);
   });
 
-  it('are violations if a replica that joined the ISR later holds the record', () => {
+  it('a lost record is a violation if a replica that joined the ISR later still holds it', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 7, broker: 2 },
@@ -227,7 +227,7 @@ describe('losses after power losses', () => {
   });
 });
 
-it('excuses records read from a deposed leader if the topic allows unclean elections', () => {
+it('a record read from a deposed leader may be lost if the topic allows unclean elections', () => {
   const elected = { ...orders, atMs: 2, leader: 3, leaderEpoch: 2, isUnclean: true, inSyncReplicas: [3] };
   const inSync = [{ ...orders, atMs: 0, leader: 1, leaderEpoch: 0, inSyncReplicas: [1] }, elected];
   const shown = (leaderEpoch: number) => history([read([stored(0, 0)], 10, leaderEpoch)], log(), { inSync });
@@ -261,35 +261,35 @@ describe('losses that Kafka accepts (KIP-966)', () => {
   ];
   const uncleanEnds = [end(7, 3), end(9, 2), end(11, 1)];
 
-  it('are counted as given up when a disk still held the record but all in-sync replicas shut down uncleanly', () => {
+  it('a loss is accepted if all in-sync replicas shut down uncleanly, even though a disk still held the record', () => {
     const report = checkHistory(history(events, log(), { inSync, diskLosses, uncleanEnds }));
     expect(report.violations).toEqual([]);
     expect(report.counts).toMatchObject({ lostGivenUp: 1, lostExcused: 0 });
   });
 
-  it('are violations if one in-sync replica did not shut down uncleanly', () => {
+  it('a loss is a violation if one in-sync replica did not shut down uncleanly', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
     const stays = [...inSync.slice(0, 3), fact(12, 1, true, 1)];
     expect(rules(history(events, log(), { inSync: stays, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
-  it('are violations if the last trusted replica left the ISR without an unclean shutdown', () => {
+  it('a loss is a violation if the last trusted replica left the ISR without an unclean shutdown', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
     expect(rules(history(events, log(), { inSync, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
-  it('are violations without an unclean election', () => {
+  it('a loss is a violation if no unclean election took place', () => {
     expect(rules(history(events, log(), { inSync: inSync.slice(0, 4), diskLosses, uncleanEnds }))).toEqual(['lost']);
   });
 
-  it('are excused once no disk holds the record, even if the ISR is not empty', () => {
+  it('a loss is accepted once no disk holds the record, even if the ISR is not empty', () => {
     const all = [...diskLosses, end(6, 2), end(7, 3)];
     const report = checkHistory(history(events, log(), { inSync, diskLosses: all, uncleanEnds }));
     expect(report.violations).toEqual([]);
     expect(report.counts).toMatchObject({ lostGivenUp: 0, lostExcused: 1 });
   });
 
-  it('are excused after an unclean election only for topics that allow it', () => {
+  it('a loss after an unclean election is accepted only for topics that allow such elections', () => {
     const unclean = { inSync: [fact(0, 1, false, 1, 2), fact(6, 3, true, 3)], diskLosses: [], uncleanEnds: [] };
     expect(rules(history(events, log(), unclean))).toEqual(['lost']);
     const report = checkHistory(history(events, log(), { ...unclean, uncleanTopics: ['orders'] }));
@@ -364,7 +364,7 @@ describe('deleted records, compaction and group ownership', () => {
   });
 });
 
-it("nameFromText parses the name that nameToText puts in a record's value", () => {
+it("parseRecordName parses the name that formatRecordName puts in a record's value", () => {
   expect(parseRecordName(`${formatRecordName({ producer: 'p', number: 12 })}padding`)).toEqual({
     producer: 'p',
     number: 12,

@@ -163,7 +163,8 @@ class HistoryCheck {
       const { offset } = event;
       // Without acks=all, a record may be lost and sent again, so its offset is not guaranteed.
       if (acks !== 'all' || offset === null || copies.some((copy) => copy.offset === offset)) return;
-      // The record was written twice. The acknowledged copy was excusably lost, and the other copy survived.
+      // The record was written twice. The acknowledged copy was lost in a way that Kafka permits, and the other copy
+      // survived.
       if (this.#mayBeWrittenTwice(event, copies) && this.#verdictOn(event) !== 'broken-promise') return;
       const places = copies.map((copy) => copy.offset).join(', ');
       this.#violation('moved', log, `${nameOf(event)} was acknowledged at offset ${offset} but is stored at ${places}`);
@@ -181,9 +182,9 @@ class HistoryCheck {
   }
 
   /**
-   * Whether a record may have been written twice. This is always possible without idempotence. With idempotence, the
-   * other copies must be from epochs before that of the acknowledging leader: that leader did not know them, and they
-   * survive only on disks that lost their truncation.
+   * Whether a record may legitimately have been written twice. Without idempotence it always may. With idempotence, the
+   * other copies must be from epochs before that of the acknowledging leader. That leader did not have those copies,
+   * and they survive only on a disk whose truncation was undone by a power loss.
    */
   #mayBeWrittenTwice(event: EventOf<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;

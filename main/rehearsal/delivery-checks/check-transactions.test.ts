@@ -173,7 +173,7 @@ describe('violations', () => {
   });
 });
 
-it('accepts either result for an unknown outcome, and excuses partitions that lost their disks', () => {
+it('accepts a commit or an abort when the outcome is unknown, and ignores partitions that lost their disks', () => {
   expect(rules(history([transaction('unknown', [copy(0, 0)], 1)], [log(0, [])]))).toEqual([]);
   const inSync = [{ ...copies(), atMs: 0, leader: 1, inSyncReplicas: [1] }];
   const more = { inSync, diskLosses: [{ atMs: 5, broker: 1 }] };

@@ -48,8 +48,8 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   const isExcused = missing.every(({ topic, partition }) =>
     isLossExcused({ topic, partition, atMs: event.startMs }, history),
   );
-  // A partial transaction is acceptable if the partition excusably lost its records, or if the coordinator may have
-  // lost the decision.
+  // A partly visible transaction is acceptable if the partition lost records in a way that Kafka permits, or if the
+  // coordinator may have lost its commit decision.
   if (isExcused || mayHaveLostRecords(transactionsTopic, history)) return;
   if (first !== undefined && event.outcome !== 'aborted') {
     const what = `${nameOf(first)} is visible in ${placeOf(first)}, but ${nameOf(gone)} of the same transaction is not`;

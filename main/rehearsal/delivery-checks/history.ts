@@ -150,7 +150,7 @@ export type FinalLog = InPartition & {
   readonly committed?: readonly StoredRecord[];
 };
 
-/** A partition's leader and ISR according to the metadata, from `atMs` on. */
+/** A partition's leader and ISR according to the metadata, valid from `atMs` until the next snapshot. */
 export type IsrSnapshot = InPartition & {
   readonly atMs: number;
   readonly leader: number;
@@ -178,7 +178,10 @@ export type History = {
   readonly producers: readonly ProducerDeliverySettings[];
   readonly events: readonly HistoryEvent[];
   readonly logs: readonly FinalLog[];
-  /** In chronological order. Used to excuse losses, so it may be empty if there are no disk losses. */
+  /**
+   * The ISR history in chronological order. It is used to decide whether a loss is permitted, so it may be empty if no
+   * disk lost data.
+   */
   readonly inSync: readonly IsrSnapshot[];
   readonly diskLosses: readonly DiskLoss[];
   /** If present, `inSync` must list every metadata change of the partitions, in order. */
@@ -223,13 +226,16 @@ export type HistoryCounts = {
   readonly sent: number;
   readonly acknowledged: number;
   readonly failed: number;
-  /** Acknowledged records missing from the final log, excused or not, by the producer's acks setting. */
+  /**
+   * Acknowledged records that are missing from the final log, by the producer's acks setting. This includes losses that
+   * Kafka permits.
+   */
   readonly lost: { readonly all: number; readonly leader: number };
   /** Lost acks=all records for which no in-sync replica's disk survived. Kafka does not guarantee these. */
   readonly lostExcused: number;
   /**
-   * Lost acks=all records that a disk still held, but all in-sync replicas shut down uncleanly and the last known
-   * leader, which had lost them, was elected (KIP-966). Apache Kafka loses these too.
+   * Lost acks=all records that a disk still held. All in-sync replicas had shut down uncleanly, so the last known
+   * leader was elected although it had lost them (KIP-966). Apache Kafka loses these records too.
    */
   readonly lostGivenUp: number;
   /** Lost acks=all records that were removed by an unclean election that the topic allows. */

@@ -50,7 +50,7 @@ export function classifyLoss(promise: GuaranteedWrite, facts: Facts): LossVerdic
   return 'broken-promise';
 }
 
-/** Whether any partition of the topic could have excusably lost records at any time. */
+/** Whether any partition of the topic could at some time have lost records in a way that Kafka permits. */
 export function mayHaveLostRecords(topic: string, facts: Facts): boolean {
   const isExcused = ({ partition, atMs }: IsrSnapshot): boolean => isLossExcused({ topic, partition, atMs }, facts);
   return facts.inSync.some((fact) => fact.topic === topic && isExcused(fact));
@@ -64,9 +64,10 @@ function inOrder(promise: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: 
 }
 
 /**
- * Tracks the disks that certainly hold the record: the ISR at the time of the write, plus replicas that later joined
- * the ISR under a leader that held it, minus disks that lost unsynced data. With incomplete facts, a replica that
- * leaves the ISR no longer counts. With complete facts, it counts until it is removed from the assignment.
+ * Whether every disk that certainly held the record has lost it. These disks are the ISR at the time of the write, plus
+ * replicas that later joined the ISR under a leader that held the record, minus disks that lost unsynced data. If the
+ * ISR history is incomplete, a replica stops counting when it leaves the ISR. Otherwise it counts until it is removed
+ * from the assignment.
  */
 function areAllDisksLost(then: IsrSnapshot, steps: readonly Step[], areComplete: boolean): boolean {
   const holders = new Set(then.inSyncReplicas);
@@ -83,9 +84,9 @@ function areAllDisksLost(then: IsrSnapshot, steps: readonly Step[], areComplete:
 }
 
 /**
- * Tracks the replicas that Kafka trusts to hold the record: the ISR and ELR members since the write, minus those that
- * registered after an unclean shutdown. The last known leader may be elected only when none is left. If the last
- * trusted replica leaves the ISR without an unclean shutdown, the loss is not excused.
+ * Whether Kafka accepts the loss under KIP-966. Kafka trusts the ISR and ELR members since the write to hold the
+ * record, except those that registered after an unclean shutdown. The last known leader may be elected only when no
+ * trusted replica is left. If the last one leaves the ISR without an unclean shutdown, the loss is a violation.
  */
 function isGivenUp(then: IsrSnapshot, steps: readonly Step[]): boolean {
   const trusted = new Set(then.inSyncReplicas);

@@ -164,7 +164,7 @@ async function actOnProgram(action: ProgramAction, clients: DrillClients): Promi
       return 'processing records';
     case 'disturb': {
       const { moment, isAtStart } = action;
-      // Wait for in-flight records first, so that they are not attributed to the time before the disturbance.
+      // Let the program finish its in-flight records first, so that the trial starts with no backlog.
       await program.drain();
       const { counts, struckMs, stoodStill } = await runTrial(program, moment, isAtStart);
       if (struckMs === null) return `it sent no ${moment.api}`;

@@ -16,7 +16,10 @@ type Change = v.InferOutput<typeof changeSchema>;
 export class ChangedQuotas {
   readonly #changes: ListFile<Change>;
 
-  /** Pass null for a temporary cluster, which needs no file. */
+  /**
+   * `place` is the location of the file that records the changes. Pass null for a temporary cluster, which needs no
+   * file.
+   */
   constructor(place: ListFileLocation | null = null) {
     this.#changes = new ListFile(place, 'changed-quotas.json', changeSchema);
   }

@@ -4,7 +4,10 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillPlan } from './drill-plan.ts';
 
-/** A null `level` matches any level. Throws ClusterError if no incident matches. */
+/**
+ * Picks an incident of the given difficulty `level`, or of any difficulty if it is null. Throws ClusterError if none
+ * matches.
+ */
 export function chooseIncident(plans: readonly DrillPlan[], level: string | null, seed: number): DrillPlan {
   const fitting = plans.filter((plan) => plan.incident !== null && (level === null || plan.level === level));
   const chosen = fitting[seededRandom(seed, 'incident').below(Math.max(1, fitting.length))];

@@ -1,9 +1,12 @@
-// Records the view of the cluster during a run with timestamps, so that any moment can be shown later.
+// Records the cluster view during a run with timestamps, so that its state at any time can be replayed.
 
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterDelta, JournalEvent } from '../../contract/views.ts';
 
-/** Events older than this come from a broker that was unreachable, and are not used to date a delta. */
+/**
+ * Events that arrive later than this come from a broker that was unreachable. Their timestamps are not used to estimate
+ * when a delta happened.
+ */
 const telemetryMsMax = 400;
 const deltasMax = 6000;
 const eventsMax = 20_000;

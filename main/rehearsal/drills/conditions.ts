@@ -1,4 +1,5 @@
-// Checks whether the condition of a wait is met, and describes the current state. Pure: the runner passes the facts in.
+// Checks whether the condition of a `wait` step is met, and describes the current state. Pure: the runner passes its
+// observations in.
 
 import type { ClusterView, JournalEvent, PartitionView } from '../../contract/views.ts';
 import { formatCount, formatDuration, plural } from '../timeline/format.ts';

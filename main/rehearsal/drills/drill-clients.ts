@@ -12,7 +12,7 @@ import { ProgramUnderTest } from '../program/program-under-test.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import type { DrillEnvironment } from '../drill-world.ts';
 
-/** Identical marks within this interval are merged into one mark with a count. */
+/** Identical timeline marks within this interval are merged into one mark with a count. */
 const sameMarkMs = 1000;
 const marksMax = 2000;
 const producerCloseMs = 35_000;
@@ -45,7 +45,9 @@ export class DrillClients {
     return this.#marks;
   }
 
-  /** Returns the marks that are new or whose count has increased since the last call. See `joinMarks`. */
+  /**
+   * Returns the timeline marks that are new or whose count has increased since the last call. See `mergeClientMarks`.
+   */
   newMarks(): readonly ClientTimelineEvent[] {
     const again = [...this.#updatedMarks].flatMap((index) => this.#marks[index] ?? []);
     const fresh = this.#marks.slice(this.#marksTaken);
@@ -221,7 +223,7 @@ export class DrillClients {
     await Promise.all([...this.groups.values()].map((group) => group.stop()));
   }
 
-  /** Stops all clients and user programs after a run that failed to settle. */
+  /** Stops all clients and user programs after a run that could not finish normally. */
   async end(): Promise<void> {
     for (const group of this.groups.values()) {
       for (let member = group.takeFirst(); member !== null; member = group.takeFirst()) member.crash();

@@ -25,7 +25,7 @@ test('accepts topic names with dots, underscores and capitals, and rejects inval
   expect(() => plan(drill.replaceAll('orders', 'shop/orders'))).toThrow('a topic name has letters');
 });
 
-test('merge keys share settings between topics', () => {
+test('YAML merge keys share settings between topics', () => {
   const { topics } = plan(drill.replace('producers:', '  pays:\n    <<: *orders\n    partitions: 4\nproducers:'));
   expect(topics).toMatchObject([
     { name: 'orders', partitions: 1, configs: { 'min.insync.replicas': '2' } },

@@ -103,7 +103,7 @@ const wait = v.strictObject({
   registered: v.optional(more),
   refused: v.optional(v.strictObject({ by: name, error: v.optional(v.string()), more: v.optional(count, 1) })),
   failed: v.optional(more),
-  /** Every record of the last second was acknowledged within this time. */
+  /** Met when every record that the producer sent in the last second was acknowledged within this time. */
   answered: v.optional(v.strictObject({ by: name, within: duration })),
   writesResume: v.optional(name),
   writesStall: v.optional(v.strictObject({ by: name, for: duration })),
@@ -123,12 +123,12 @@ const wait = v.strictObject({
     }),
   ),
   groupStable: v.optional(v.strictObject({ of: name, members: count })),
-  /** A journal event since the last fault, with these fields. */
+  /** Met when a journal event with these fields has occurred since the last fault. */
   event: v.optional(v.looseObject({ kind: v.string() })),
   within: v.optional(duration),
 });
 
-/** Each step has exactly one of these, and may have `as` and `note`. */
+/** The actions of a step. Each step has exactly one, and may also have `as` and `note`. */
 const actions = {
   /** Waits for a condition or a duration. */
   wait: valueOrSettings(duration, wait),
@@ -194,7 +194,7 @@ const incident = v.strictObject({
   why: v.string(),
   /** Conditions that all hold while the clients are healthy. */
   well: v.pipe(v.array(wait), v.minLength(1)),
-  /** The signs that reveal the cause: when each appears and where it can be seen. */
+  /** The observable signs of the cause: when each appears and where it can be seen. */
   signals: v.pipe(
     v.array(
       v.strictObject({
@@ -218,7 +218,10 @@ const bound = v.union([
 
 const question = v.strictObject({
   ask: v.string(),
-  /** In ascending order. Each answer applies up to its bound, and the last one to everything above. */
+  /**
+   * The possible answers, in ascending order of `upTo`. An answer is correct for measured values up to its `upTo`, and
+   * the last one for all higher values.
+   */
   answers: v.pipe(
     v.array(v.strictObject({ say: v.string(), upTo: v.optional(v.number()) })),
     v.minLength(2),
@@ -240,7 +243,7 @@ export const drillSchema = v.pipe(
         brokers: v.optional(v.pipe(count, v.maxValue(9)), 3),
         profile: v.optional(v.picklist(['laptop', 'kafka']), 'laptop'),
         configs: v.optional(v.record(v.string(), setting), {}),
-        /** Starts a schema registry for your own programs. A drill with registrars always has one. */
+        /** Starts a schema registry for the user's programs. A drill with `registrars` always has one. */
         schemaRegistry: v.optional(v.boolean(), false),
       }),
       {},
@@ -264,7 +267,7 @@ export type DrillFileStep = DrillFile['steps'][number];
 export type DrillFileWait = v.InferOutput<typeof wait>;
 export type ExpectationBound = v.InferOutput<typeof bound>;
 
-/** Excludes the legacy step names. */
+/** The names of all step actions, except legacy ones. */
 export const actionNames = Object.keys(actions);
 export const isActionName = (key: string): boolean => Object.hasOwn(allActions, key);
 

@@ -38,7 +38,7 @@ export type DrillHostOptions = {
 type DrillEndpoint = Extract<keyof EndpointHandlers, `${'drill' | 'incident'}.${string}`>;
 
 const seedsMax = 1_000_000;
-/** A random incident is drawn again, up to `choicesMax` times, if it is among this many recent ones. */
+/** A random incident is chosen again, up to `choicesMax` times, if it is one of this many most recent incidents. */
 const knownIncidents = 4;
 const choicesMax = 20;
 
@@ -186,7 +186,7 @@ export class DrillHost {
       onProgress: (told) => {
         const progress = { ...told, isOnOwnCluster };
         this.#progress = joined(this.#progress, progress);
-        // `#onEnd` publishes the end, once the saved run can be read.
+        // The final progress update is pushed by `#onEnd`, once the saved run can be read.
         if (!progress.isOver) this.#options.push(progress);
       },
     });
@@ -252,8 +252,8 @@ function joined(known: DrillProgress | null, added: DrillProgress): DrillProgres
 }
 
 /**
- * Whether the drill needs a temporary cluster. Throws ClusterError if the current one fits but has too few running
- * brokers.
+ * Whether the drill needs a temporary cluster. Throws ClusterError if the current cluster meets the drill's
+ * requirements but too few of its brokers are running.
  */
 function needsOwnCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
   const { brokers, schemaRegistryUrl } = world.view();
@@ -275,7 +275,7 @@ function needsOwnCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
   );
 }
 
-/** A drill file can run any command, so the user must see and approve it first. */
+/** Throws if the drill runs programs. A drill file can run any command, so the user must see and approve it first. */
 function requireNoPrograms({ programs: [program] }: DrillPlan): void {
   if (program === undefined) return;
   throw new ClusterError(

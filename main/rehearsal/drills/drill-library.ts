@@ -1,4 +1,5 @@
-// Loads the built-in drills and users' drill files. Each is planned on load, so that errors appear immediately.
+// Loads the built-in drills and users' drill files. Each file is validated and converted to a plan on load, so that
+// errors appear immediately.
 
 import type { DrillSummary } from '../../contract/drill-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -8,7 +9,7 @@ import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { planDrill } from './plan-drill.ts';
 
-/** The levels in display order, starting with the drills for newcomers. */
+/** The difficulty levels in display order, starting with the drills for newcomers. */
 export const difficultyLevels: readonly string[] = ['first', 'basic', 'advanced'];
 const fileBytesMax = 262_144;
 

@@ -77,7 +77,7 @@ export type Action =
 
 export type Step = {
   readonly action: Action;
-  /** The name that later steps use for the broker of this one. */
+  /** The name by which later steps can refer to the broker that this step acted on. */
   readonly as: string | null;
   /** The step's description: its `note` from the file, or a generated sentence. */
   readonly text: string;

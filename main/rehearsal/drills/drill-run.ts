@@ -1,5 +1,6 @@
 // One run of a drill: creates topics and clients, performs the steps in order, ends all faults, reads the logs and
-// computes the verdict. It accesses the cluster only through DrillWorld, and records everything needed for a replay.
+// computes the verdict. It accesses the cluster only through DrillEnvironment, and records everything needed for a
+// replay.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillVerdict, RunState } from '../../contract/drill-views.ts';
@@ -52,14 +53,17 @@ const sampleMs = 100;
 const placementMs = 30_000;
 /** The range of the seeded random delay before an incident begins. */
 const calmMs = { least: 3000, most: 12_000 };
-/** An incident ends after this time even if it was not closed. Producers reach their record limit slightly later. */
+/**
+ * An incident ends after this time even if the user has not closed it. Producers reach their record limit slightly
+ * later.
+ */
 const onCallMsMax = 1_200_000;
-/** How long an unattended incident lasts before it is fixed. Anything shorter would not count as a symptom. */
+/** Without a user on call, the incident is fixed after this time. A shorter disruption would not count as a symptom. */
 const unattendedMs = 2500;
 /** Clients that take longer than this to stop are assumed to be waiting for an unavailable cluster. */
 const endingMs = 10_000;
 
-/** The user stopped the run. */
+/** Thrown when the user stops the run. */
 class Aborted extends Error {
   override readonly name = 'Aborted';
 }

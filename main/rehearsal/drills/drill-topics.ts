@@ -4,12 +4,12 @@ import type { ClusterView } from '../../contract/views.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
 import type { DrillPlan } from './drill-plan.ts';
 
-/** Prepends `prefix`, except to the schemas topic. */
+/** Returns a drill topic's name in the cluster by prepending `prefix`. The `_schemas` topic gets no prefix. */
 export function clusterTopicName(prefix: string, name: string): string {
   return name === schemasTopic ? name : prefix + name;
 }
 
-/** Returns the cluster names of the topics that a run displays. */
+/** Returns the topics that a run displays, under their names in the cluster. */
 export function displayedTopics(plan: Pick<DrillPlan, 'topics' | 'registrars'>, prefix: string): readonly string[] {
   const own = plan.topics.map(({ name }) => prefix + name);
   return plan.registrars.length === 0 ? own : [...own, schemasTopic];

@@ -21,7 +21,7 @@ export type EarlierRuns = {
   notePresent(topicIds: ReadonlySet<string>): void;
 };
 
-/** Deletes the topic if it exists. Throws ClusterError if it holds other records than a drill's, or cannot be read. */
+/** Deletes the topic if it exists. Throws ClusterError if it cannot be read or holds records that no drill wrote. */
 export async function removeEarlierTopic(client: ClusterClient, clock: Clock, name: string): Promise<void> {
   await client.refresh([name]);
   if (client.topic(name) === null) return;
@@ -61,7 +61,7 @@ export async function removeEarlierRunResources(
   const isDrills = async ({ name, topicId }: TopicMetadata): Promise<boolean> => {
     if (!name.startsWith(prefix)) return false;
     if (earlier.isMade(topicId)) return true;
-    // Highwater 0.1.0 did not record the ids of its topics.
+    // Highwater 0.1.0 did not record topic ids, so also recognize a drill's topic by its name and contents.
     return earlier.hadTopic(name) && (await holdsDrillRecords(client, clock, name));
   };
   const proven = await Promise.all(topics.map(isDrills));

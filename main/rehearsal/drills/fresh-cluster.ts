@@ -10,5 +10,5 @@ export type FreshCluster = {
   close(): Promise<void>;
 };
 
-/** Throws ClusterError when it can't be started. */
+/** Starts a temporary cluster. Throws ClusterError if it cannot be started. */
 export type OpenFreshCluster = (needs: ClusterRequirements) => Promise<FreshCluster>;

@@ -1,4 +1,4 @@
-// The verdict on an incident that is closed before its fix has taken effect, on a virtual clock.
+// Tests, on a virtual clock, the verdict on an incident that the user closes before the fix has taken effect.
 
 import { expect, test } from 'vitest';
 import { areClientsHealthy } from '../../contract/incident-views.ts';

@@ -11,7 +11,7 @@ import { SymptomTracker } from '../incidents/symptoms.ts';
 const progressTimeoutMs = 15_000;
 /** After an incident is closed, a symptom that has not appeared within this time is taken as prevented. */
 const symptomTimeoutMs = 8000;
-/** The longest wait for a verdict, reached by a large backlog or a repair that hangs. */
+/** The longest wait for an incident's outcome. It is reached only with a large backlog or a repair that hangs. */
 const closingMsMax = 120_000;
 
 export class IncidentWatch {
@@ -22,7 +22,10 @@ export class IncidentWatch {
   readonly #seenMs: (number | null)[];
   #brokeMs: number | null = null;
   #places: readonly string[] = [];
-  /** Zero while the clients are well. Otherwise positive, and larger the more their consumer groups lag. */
+  /**
+   * How badly the clients are affected: zero while they are healthy, and otherwise positive and growing with consumer
+   * lag.
+   */
   #severity = 0;
 
   constructor(plan: IncidentPlan, originMs: number) {

@@ -1,4 +1,4 @@
-// The names of a verdict's measures, as used in expectations and questions.
+// The names of the measurements in a verdict, by which a drill's expectations and questions refer to them.
 
 const perClient = [
   'sent',

@@ -6,7 +6,7 @@ import { planDrill } from './plan-drill.ts';
 
 const catalog = fileURLToPath(new URL('./catalog/', import.meta.url));
 
-describe('the library', () => {
+describe('the drill library', () => {
   const files = readdirSync(catalog);
 
   test('has at least sixteen valid drills, each named after its file', () => {
@@ -20,7 +20,7 @@ describe('the library', () => {
     }
   });
 
-  test('has incidents of every level, each with a different cause', () => {
+  test('has incidents of every difficulty level, each with a different cause', () => {
     const plans = files.map((file) => planDrill(readFileSync(`${catalog}${file}`, 'utf8'), file));
     const incidents = plans.filter(({ incident }) => incident !== null);
     expect(incidents.length).toBeGreaterThanOrEqual(8);

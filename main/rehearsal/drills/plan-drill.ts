@@ -11,7 +11,7 @@ import { planSteps } from './planning/steps.ts';
 import { planWait } from './planning/waits.ts';
 import type { Role } from './roles.ts';
 
-/** Throws DrillFileError with every problem. */
+/** Parses a drill file and converts it to a plan. Throws DrillFileError, which lists every problem. */
 export function planDrill(text: string, where: string): DrillPlan {
   const located = parseDrillFile(text, where);
   const { file } = located;

@@ -3,7 +3,7 @@ import { rebalanceDrill, rebalanceDrillName, rebalanceEvents } from '../labs/mod
 import { planDrill } from './plan-drill.ts';
 
 test.each(rebalanceEvents)(
-  'the lab’s drill for "$title" is valid and has a group for each rebalance protocol',
+  'the rebalance lab’s drill for "$title" is valid and has a group for each rebalance protocol',
   (event) => {
     const plan = planDrill(rebalanceDrill(event), 'the lab');
     expect(plan.name).toBe(rebalanceDrillName(event.name));

@@ -21,7 +21,7 @@ export class RunChanges {
   readonly #view: Cluster['view'];
   /** Brokers that were not running when the run began, which it leaves alone. */
   readonly #idle: ReadonlySet<number>;
-  /** Compared by identity, since the cluster keeps the same objects. */
+  /** The faults that this run injected. They are compared by identity, since the cluster keeps the same objects. */
   readonly #faults = new Set<Fault>();
   /** Brokers that the run stopped, killed or froze. */
   readonly #stoppedByRun = new Set<number>();
@@ -32,8 +32,8 @@ export class RunChanges {
   readonly #pendingChanges: Promise<void>[] = [];
   readonly #quotas: ChangedQuotas;
   /**
-   * Before its first quota change, a run restores those of an interrupted run, so that all recorded changes are its
-   * own.
+   * Whether this run has changed a quota yet. Before its first change, it restores any quotas left by an interrupted
+   * run, so that all recorded changes are its own.
    */
   #hasSetQuota = false;
   #isOver = false;
@@ -136,13 +136,13 @@ export class RunChanges {
     return change;
   }
 
-  /** Rejects changes from an abandoned step, which would never be undone. */
+  /** Throws once `heal` has been called, because a change made by an abandoned step would never be undone. */
   #requireActive(): void {
     if (this.#isOver) throw new ClusterError('RUN_OVER', 'the run is over and can’t make further changes');
   }
 }
 
-/** A DrillWorld together with the run's changes to it. */
+/** The drill's environment, together with the changes that the run has made to it. */
 export type RunEnvironment = DrillEnvironment & { readonly own: RunChanges };
 
 function isDown(process: Broker['process']): boolean {

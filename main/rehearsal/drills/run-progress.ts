@@ -11,7 +11,7 @@ export class RunProgress {
   readonly #steps: DrillStepRecord[] = [];
   readonly #samples: DrillSample[] = [];
   #narration = '';
-  /** The weight and time of the current narration. */
+  /** The importance and start time of the current narration. */
   #narrated = { weight: 0, atMs: -Infinity };
   /** The number of steps and samples that were published and have not changed since. */
   #published = { steps: 0, samples: 0 };

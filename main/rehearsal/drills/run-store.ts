@@ -19,7 +19,7 @@ export class RunStore {
   readonly #options: RunStoreOptions;
   /** Newest first; null until the directory was read. */
   #summaries: DrillRunSummary[] | null = null;
-  /** The cluster names of the topics of all saved runs. */
+  /** The topics of all saved runs, under their names in the cluster. */
   readonly #topics = new Set<string>();
   /** The last run, if it could not be written. It stays readable until the next run ends. */
   #unwritten: DrillRunRecord | null = null;

@@ -40,7 +40,7 @@ function cluster() {
 
 const cut = (brokerId: number): Fault => ({ kind: 'cut', brokerId, peer: 'clients', direction: 'both' });
 
-test("hides an incident's faults until it is lifted, but shows the user's own", async () => {
+test("hides an incident's faults until the filter is lifted, but shows faults that the user injected", async () => {
   const { control, view, incidentFilter } = cluster();
   await incidentFilter.over(control).addFault(cut(1));
   await control.addFault(cut(2));
@@ -82,7 +82,7 @@ test('stops filtering a broker once it has been restarted', async () => {
   expect(incidentFilter.delta({ number: 2, events: view().events.slice(-1) }).events).toHaveLength(1);
 });
 
-test('removes the marks of a frozen client', () => {
+test('removes the timeline marks that reveal that a client was frozen', () => {
   const said = { atMs: 1, client: 'refunder', text: '', count: 1, untilMs: 1 };
   const marks = observableMarks([
     { ...said, kind: 'error' },

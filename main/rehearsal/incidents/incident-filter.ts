@@ -15,7 +15,9 @@ const eventOf = { paused: 'process.paused', killed: 'process.killed', stopped: '
 export class IncidentFilter {
   /** Returns the true process states from the supervisor. */
   readonly #processes: () => readonly Process[];
-  /** Compared by identity, since the journal and the fault list hold the same objects. */
+  /**
+   * The incident's faults. They are compared by identity, since the journal and the fault list hold the same objects.
+   */
   readonly #faults = new Set<Fault>();
   readonly #brokers = new Map<number, ProcessAction>();
 
@@ -48,7 +50,7 @@ export class IncidentFilter {
     return brokerId;
   }
 
-  /** Stops hiding. Returns false if nothing was hidden. */
+  /** Stops hiding the incident's faults. Returns false if nothing was hidden. */
   lift(): boolean {
     const hid = !this.#isEmpty;
     this.#faults.clear();

@@ -26,7 +26,7 @@ export type OnCallSessionOptions = {
   repair(repair: RepairKind, place: string): Promise<void>;
 };
 
-/** Further diagnoses and repairs are ignored. */
+/** The most diagnoses and repairs that are recorded. Further ones are ignored. */
 const entriesMax = 100;
 
 export class OnCallSession {

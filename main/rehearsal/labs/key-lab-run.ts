@@ -256,7 +256,10 @@ export class KeyLabRun {
     return Math.max(0, (this.#logEnds.get(partition) ?? 0) - nextOffset);
   }
 
-  /** Marks the last fix as drained once the lag falls from above one second's worth of records to below it. */
+  /**
+   * Records when the lag has drained after the last layout change, that is, when it falls below one second's worth of
+   * records.
+   */
   #noteDrained(atMs: number, lag: number): void {
     const { perSecond } = this.#options.setup;
     const last = this.#changes.at(-1);

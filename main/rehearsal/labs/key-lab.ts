@@ -1,4 +1,4 @@
-// Implements the key-skew lab's endpoints. Allows one run at a time and keeps the figures of the last.
+// Implements the key-skew lab's endpoints. Allows one run at a time and keeps the results of the last one.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { KeyLabRunView } from '../../contract/lab-views.ts';

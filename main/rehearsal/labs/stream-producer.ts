@@ -59,7 +59,7 @@ export class StreamProducer {
     const { runtime, topic, setup, settled } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
     this.#timer = runtime.clock.at(nowMs + tickMs, () => this.#tick());
-    // After a stall, catch up on at most one second of records.
+    // After a stall, send at most one second's worth of the missed records.
     this.#recordsDue += (setup.perSecond * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
     this.#lastTickMs = nowMs;
     for (; this.#recordsDue >= 1; this.#recordsDue -= 1) {

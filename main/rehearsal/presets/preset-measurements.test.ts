@@ -7,7 +7,7 @@ test('rotates the order of the presets in every round', () => {
   expect([1, 2, 3, 4].map((round) => rotateForRound(presets, round).join(''))).toEqual(['abc', 'bca', 'cab', 'abc']);
 });
 
-test('the median ignores one disturbed round', () => {
+test('the median throughput is not affected by one outlier round', () => {
   expect(medianOf([190_000, 56_000, 180_000])).toBe(180_000);
   expect(medianOf([10, 20])).toBe(15);
 });

@@ -13,12 +13,12 @@ const adminTimeoutMs = 10_000;
 const leadersTimeoutMs = 10_000;
 const pollMs = 50;
 
-/** Kafka's default of 1 would make acks=all as unsafe as acks=1. */
+/** Returns the trial topic's `min.insync.replicas`. Kafka's default of 1 would make acks=all as unsafe as acks=1. */
 export function minInSyncReplicas(replicationFactor: number): number {
   return Math.max(1, replicationFactor - 1);
 }
 
-/** Resolves when every partition has a leader. Throws ClusterError. */
+/** Creates the topic and resolves when every partition has a leader. Throws ClusterError. */
 export async function createTrialTopic(
   client: ClusterClient,
   clock: Clock,
@@ -50,7 +50,7 @@ export async function createTrialTopic(
   throw new ClusterError('NO_LEADER', `${name} got no leaders`);
 }
 
-/** Ignores errors, so it is safe to call for an interrupted trial or a missing topic. */
+/** Deletes the topic. It ignores errors, so it is safe to call for an interrupted trial or a missing topic. */
 export async function deleteTrialTopic(client: ClusterClient, name: string): Promise<void> {
   await client
     .sendToAny(deleteTopicsApi, { topics: [{ name }], timeoutMs: adminTimeoutMs }, adminTimeoutMs)

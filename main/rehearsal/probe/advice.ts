@@ -142,7 +142,7 @@ function libraryOf(clients: readonly string[]): Library {
   return names.includes('kafka-python') ? 'kafka-python' : 'other';
 }
 
-/** Turns a moment's description, such as `killed after …`, into the start of a sentence. */
+/** Turns a trial's description, such as `killed after …`, into the start of a sentence. */
 function sentence(when: string): string {
   return when.startsWith('killed') ? `The program was ${when}` : when.charAt(0).toUpperCase() + when.slice(1);
 }

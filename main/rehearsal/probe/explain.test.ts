@@ -35,7 +35,7 @@ const lost = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
 const twice = (moment: ProbeMoment, change: Partial<ProbeEvidence>) =>
   diagnoseCause({ moment, stoodStill: false, lost: [], twice: [fate(5, 2)] }, evidence(change));
 
-test('habitOf decides by the majority of records, so one early commit does not change the result', () => {
+test('detectCommitOrder decides by the majority of records, so one early commit does not change the result', () => {
   const records = [fed(0), fed(1), fed(2)];
   const copies = new Map([
     ['r0', [copy(10)]],

@@ -16,7 +16,10 @@ export type ProbeEvidence = {
   readonly from: string;
   readonly commits: readonly Commit[];
   readonly copies: ReadonlyMap<string, readonly ProgramResult[]>;
-  /** The wall-clock time at which the program was killed, or otherwise at which the request was caught. */
+  /**
+   * The wall-clock time at which the program was killed. If it was not killed, the time at which its request was
+   * intercepted.
+   */
   readonly lastMs: number;
 };
 
@@ -87,7 +90,7 @@ function hasDied({ disturbance }: ProbeMoment): boolean {
   return disturbance === 'kill';
 }
 
-/** Returns one finding per cause, starting with the one that affects the most moments. */
+/** Returns one finding per cause, starting with the cause of the most failed trials. */
 export function buildFindings(
   moments: readonly ProbeMomentResult[],
   clients: readonly string[],

@@ -72,7 +72,7 @@ const report: ProbeReport = {
   ],
 };
 
-test('saves the first finding as a valid drill file that repeats its moment', () => {
+test('saves the first finding as a valid drill file that repeats the failed trial', () => {
   const drill = planDrill(firstFindingDrill(report, plan, 2) ?? '', 'found.yaml');
   expect(drill.programs).toEqual([plan]);
   expect(drill.steps.map(({ action }) => action)).toEqual([
@@ -87,7 +87,7 @@ test('saves the first finding as a valid drill file that repeats its moment', ()
   expect(firstFindingDrill({ ...report, findings: [] }, plan, 2)).toBeNull();
 });
 
-test('text and HTML reports include the finding, the fix, the losses and the untried moments', () => {
+test('text and HTML reports include the finding, the fix, the losses and the skipped trials', () => {
   const text = reportText(report);
   const html = probeHtml(report);
   for (const each of [text, html]) {

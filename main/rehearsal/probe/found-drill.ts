@@ -1,4 +1,4 @@
-// Converts a moment that broke a program into a drill file, which serves as the program's regression test.
+// Converts a probe trial that a program failed into a drill file, which serves as the program's regression test.
 
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
@@ -11,13 +11,13 @@ export const guaranteeBounds: Readonly<Record<DeliveryGuarantee, Readonly<Record
   'at-most-once': { recordsTwice: 0, standstills: 0 },
 };
 
-/** Returns the drill for the first moment of the first finding, or null if there are no findings. */
+/** Returns the drill for the first trial of the first finding, or null if there are no findings. */
 export function firstFindingDrill(report: ProbeReport, plan: ProgramPlan, partitions: number): string | null {
   const first = report.findings[0]?.moments[0];
   return first === undefined ? null : momentDrill(report, plan, partitions, first);
 }
 
-/** Returns the drill for the moment at `index`, or null if there is none. */
+/** Returns the drill for the trial at `index` in the report's `moments`, or null if there is none. */
 export function momentDrill(report: ProbeReport, plan: ProgramPlan, partitions: number, index: number): string | null {
   const found = report.moments[index];
   if (found === undefined) return null;

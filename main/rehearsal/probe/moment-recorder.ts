@@ -1,4 +1,4 @@
-// Records each moment of a probe as a replayable run: the cluster, the program's processes and its progress.
+// Records each trial ("moment") of a probe as a replayable run: the cluster, the program's processes and its progress.
 
 import type {
   ClientTimelineEvent,

@@ -10,7 +10,7 @@ const step = (api: string, phase: ApiUsageSummary['phase'] = 'work'): ApiUsageSu
   count: 1,
 });
 
-test('ranks kills around commits and writes first, and lists each moment once', () => {
+test('lists each trial once, starting with kills around commits and writes', () => {
   const steps = [
     step('Metadata', 'start'),
     step('JoinGroup', 'start'),
@@ -31,6 +31,6 @@ test('ranks kills around commits and writes first, and lists each moment once', 
   expect(texts.join()).not.toContain('Metadata');
   expect(texts.filter((text) => text.includes('writes fail'))).toHaveLength(1);
   expect(texts.join()).toContain('frozen past its session');
-  // On a platform that cannot freeze processes, these moments must be omitted rather than counted as survived.
+  // On a platform that cannot freeze processes, the freeze trials must be omitted rather than counted as passed.
   expect(listProbeMoments(steps, false).map(momentText).join()).not.toContain('frozen');
 });

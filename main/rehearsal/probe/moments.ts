@@ -1,5 +1,5 @@
-// Lists the moments to try, most likely to cause harm first. A moment is a disturbance before or after one kind of
-// request.
+// Lists the trials ("moments") of a probe, starting with those most likely to lose or duplicate records. Each injects
+// one fault before or after one kind of request.
 
 import type { ApiUsageSummary, Disturbance, ProbeMoment } from '../../contract/probe-views.ts';
 
@@ -12,7 +12,7 @@ const ignored = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', 'GetTelemet
 
 type Rank = { readonly disturbance: Disturbance; readonly when: ProbeMoment['when']; readonly rank: number };
 
-/** The disturbances to try at decisive requests. Lower ranks are tried first. */
+/** The faults to inject at commits and writes. Lower ranks are tried first. */
 const atWork: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 0 },
   { disturbance: 'kill', when: 'before', rank: 1 },
@@ -26,7 +26,7 @@ const atWork: readonly Rank[] = [
   { disturbance: 'late', when: 'before', rank: 14 },
 ];
 
-/** Routine requests get only the disturbances that have distinct effects. */
+/** The faults to inject at routine requests. Only those with distinct effects are included. */
 const atUpkeep: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
   { disturbance: 'drop', when: 'after', rank: 12 },
@@ -38,7 +38,7 @@ const atStart: readonly Rank[] = [
   { disturbance: 'drop', when: 'before', rank: 16 },
 ];
 
-/** `canFreeze` is whether the platform can freeze a process. */
+/** Returns the trials for the APIs that the program uses. `canFreeze` is whether the platform can freeze a process. */
 export function listProbeMoments(steps: readonly ApiUsageSummary[], canFreeze: boolean): readonly ProbeMoment[] {
   const ranked = steps
     .filter(({ api }) => !ignored.includes(api))
@@ -49,7 +49,7 @@ export function listProbeMoments(steps: readonly ApiUsageSummary[], canFreeze: b
       return (
         ranks
           .filter(({ disturbance }) => disturbance !== 'freeze' || canFreeze)
-          // Only writes can be refused.
+          // The `refuse` fault applies only to Produce requests.
           .filter(({ disturbance }) => disturbance !== 'refuse' || api === 'Produce')
           .map(({ disturbance, when, rank }) => ({
             moment: { disturbance, api, when },

@@ -1,4 +1,4 @@
-// Runs a probe: observes the undisturbed program, then disturbs it at one moment after another and checks every record.
+// Runs a probe: observes the program without faults, then runs one trial after another and checks every record.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type {
@@ -22,9 +22,9 @@ export type ProbeRunOptions = {
   readonly world: ProbeEnvironment;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
-  /** No new moment starts after this much time. */
+  /** No new trial starts after this much time. */
   readonly forMs: number;
-  /** Tries only the moments whose description contains this text, or all if null. */
+  /** Runs only the trials whose description contains this text, or all trials if null. */
   readonly only: string | null;
   readonly onProgress?: (progress: ProbeProgress) => void;
   readonly onResult?: (result: ProbeMomentResult) => void;
@@ -32,12 +32,15 @@ export type ProbeRunOptions = {
   readonly observer?: ProbeObserver;
 };
 
-/** Receives callbacks while moments are tried. */
+/** Receives callbacks while a probe's trials run. */
 export type ProbeObserver = {
   trying(): void;
   /** Called many times per second while the program runs. */
   poll(program: ProgramUnderTest): void;
-  /** `struckMs` is the wall-clock time at which the request was caught, or null if it never arrived. */
+  /**
+   * Called after each trial. `struckMs` is the wall-clock time at which the request was intercepted, or null if it
+   * never arrived.
+   */
   tried(result: ProbeMomentResult, struckMs: number | null): void;
 };
 
@@ -57,7 +60,7 @@ export class ProbeRun {
   #habit: CommitOrder = 'never commits';
   /** The requests of the undisturbed program. */
   #conversation: readonly ApiUsageSummary[] = [];
-  /** All moments that apply to this program, before filtering by `only`. */
+  /** All trials that apply to this program, before filtering by `only`. */
   #possibleMoments: readonly ProbeMoment[] = [];
 
   constructor(options: ProbeRunOptions) {

@@ -1,4 +1,4 @@
-// Stores recent probes in a cluster's directory: one report each, and a replayable run for each moment.
+// Stores recent probes in a cluster's directory: one report per probe, and a replayable run for each trial.
 
 import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -17,7 +17,7 @@ export type SavedProbe = {
 
 const format = 'highwater-probe/1';
 const ending = '.hwprobe.json';
-/** Older probes are deleted together with their runs. */
+/** The number of probes that are kept. Older ones are deleted together with their runs. */
 const keptMax = 10;
 const fileSchema = v.looseObject({ format: v.literal(format) });
 
@@ -32,7 +32,7 @@ export class ProbeStore {
     this.#directory = directory;
   }
 
-  /** Ignores disk errors: the moment then has no replay, and the probe continues. */
+  /** Saves the run of one trial. Disk errors are ignored: the trial then has no replay, and the probe continues. */
   keepRun(run: DrillRunRecord): void {
     this.#write(`${this.#directory}/${run.runId}${runFileExtension}`, serializeRun(run));
   }

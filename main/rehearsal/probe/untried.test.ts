@@ -20,7 +20,7 @@ test.each<[string, Partial<ProbeCoverage>, RegExp | null]>([
     /the program repeated none of its requests/,
   ],
   ['a program that only reads files', { heard: [] }, /sent no request/],
-])('untriedReason handles %s', (_what, change, reason) => {
+])('whyNotDisturbed handles %s', (_what, change, reason) => {
   const told = whyNotDisturbed({ ...nothing, ...change });
   if (reason === null) expect(told).toBeNull();
   else expect(told).toMatch(reason);

@@ -8,7 +8,7 @@ export type ProbeCoverage = {
   readonly left: readonly ProbeMoment[];
   readonly only: string | null;
   readonly isAborted: boolean;
-  /** All moments that apply to the program. */
+  /** All trials that apply to the program. */
   readonly heard: readonly ProbeMoment[];
 };
 

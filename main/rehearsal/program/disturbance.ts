@@ -5,11 +5,11 @@ import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
-/** Long enough to catch a request from a program that commits every 5 s, as many do. */
+/** How long to wait for the chosen request. It is long enough for a program that commits every 5 s, as many do. */
 const reachMsMax = 12_000;
 const holdMsMax = 60_000;
 const lateMs = 3000;
-/** Longer than the 10 s after which kafkajs abandons a write. */
+/** How long writes are dropped. It is longer than the 10 s after which kafkajs abandons a write. */
 const refusedMs = 12_000;
 
 /**

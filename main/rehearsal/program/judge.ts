@@ -12,7 +12,10 @@ export type OutcomeCounts = {
   readonly slowestMs: number | null;
 };
 
-/** `before` holds the result counts of the records from before the trial, which may also be processed again. */
+/**
+ * Counts the lost, duplicated and reordered records of a trial. `before` holds the number of results that each earlier
+ * record already had, since those records may be processed again.
+ */
 export function countOutcomes(
   fed: readonly InputRecord[],
   copies: ReadonlyMap<string, readonly ProgramResult[]>,

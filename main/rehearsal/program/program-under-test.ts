@@ -30,7 +30,10 @@ const pollMs = 25;
 const startMsMax = 60_000;
 /** The program counts as idle after this long without progress. */
 const quietMs = 350;
-/** Longer than any client's default session timeout, so that a dead member has expired by then. */
+/**
+ * The program counts as stalled after this time. It is longer than any client's default session timeout, so that a dead
+ * member has expired by then.
+ */
 const stallTimeoutMs = 50_000;
 /** A working client sends requests more often than this, even when there are no records. */
 const silenceMs = 15_000;

@@ -31,7 +31,7 @@ export const probeClientId = 'highwater-ui-probe';
 
 const everyMs = 120;
 const burst = 3;
-/** The feed slows down when the backlog exceeds both this and one second of the program's throughput. */
+/** The feed slows down when the program's backlog exceeds both this many records and one second of its throughput. */
 const waitingMin = 6;
 const slowEveryMs = 1000;
 const ticksPerSecond = Math.round(1000 / everyMs);

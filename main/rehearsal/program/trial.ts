@@ -10,8 +10,8 @@ export type Trial = {
   /** The wall-clock time at which the request was caught, or null if it never arrived. */
   readonly struckMs: number | null;
   /**
-   * The wall-clock time of the kill, or otherwise of the catch. A program can do more work while one of its requests is
-   * held.
+   * The wall-clock time at which the program was killed. If it was not killed, the time at which its request was
+   * intercepted. The two differ because a program can keep working while one of its requests is held.
    */
   readonly lastMs: number;
   /** Whether the program stalled and had to be restarted. */
@@ -38,7 +38,7 @@ export async function runTrial(program: ProgramUnderTest, moment: ProbeMoment, i
   const isBack = await program.recover(struckMs === null ? 0 : graceMs);
   const lastWords = isBack ? null : (instances.lastLines.at(-1) ?? null);
   if (!isBack) program.standstills += 1;
-  // Return to a single working instance.
+  // Restart the program if it stalled or has several processes, so that the trial ends with one working process.
   if (!isBack || instances.running > 1) {
     await program.restart();
     await program.recover(deadMs);

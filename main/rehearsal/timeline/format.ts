@@ -57,7 +57,7 @@ export function formatPercent(share: number | null): string {
   return `${percent < 100 ? Math.min(99, Math.round(percent)) : Math.round(percent)} %`;
 }
 
-/** 612 ms · 1.2 s · 2 m 04 s · 3 h 12 m · 6 d 23 h. */
+/** Formats a duration, for example as `612 ms`, `1.2 s`, `2 m 04 s`, `3 h 12 m` or `6 d 23 h`. */
 export function formatDuration(ms: number): string {
   if (ms < 0) return formatDuration(0);
   if (ms < 1 && ms > 0) return `${ms.toFixed(1)} ms`;
@@ -102,12 +102,12 @@ export function plural(count: number, one: string, many = `${one}s`): string {
   return `${formatCount(count)} ${count === 1 ? one : many}`;
 }
 
-/** `≈ 1 record`, `≈ 12 records`. */
+/** Formats an approximate count, such as `≈ 1 record` or `≈ 12 records`. */
 export function pluralEstimate(count: number | null, one: string): string {
   return `${formatEstimate(count)} ${one}${count === 1 ? '' : 's'}`;
 }
 
-/** `1`, `1 and 2`, `1, 2 and 3`. */
+/** Joins items in English, as in `1 and 2` or `1, 2 and 3`. */
 export function formatList(items: readonly (number | string)[]): string {
   if (items.length <= 1) return String(items[0] ?? 'none');
   return `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`;

@@ -1,4 +1,5 @@
-// A sentence for every kind of journal entry, and each kind's family, tone and importance on the screen.
+// Describes every kind of journal event in a sentence, and assigns each kind a category, a severity and an importance
+// for display.
 
 import { describeFault, describeHeldMessage } from '../../core/fault-text.ts';
 import type { JournalEntry, JournalEvent, JournalKind } from '../../contract/views.ts';
@@ -41,7 +42,9 @@ type EventStyle = {
   readonly family: EventFamily;
   readonly label: string;
   readonly tone: EventTone;
-  /** 0: never narrated. 1: narrated if nothing else happened. 2: always narrated. */
+  /**
+   * The event's importance for narration. 0: never narrated. 1: narrated if nothing else happened. 2: always narrated.
+   */
   readonly weight: 0 | 1 | 2;
 };
 

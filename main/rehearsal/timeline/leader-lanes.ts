@@ -8,7 +8,10 @@ type Term = { readonly fromMs: number; readonly leader: number; readonly epoch: 
 /** A period in which a broker was frozen or dead. A frozen leader resumes its term, while a dead one does not. */
 type Absence = { readonly fromMs: number; readonly toMs: number | null; readonly isDead: boolean };
 
-/** Up to this many partitions all get a lane. With more, only those whose leader changed or was down do. */
+/**
+ * If a run has at most this many partitions, each gets a lane. Otherwise only partitions whose leader changed or was
+ * down get one.
+ */
 const calmPartitionsMax = 3;
 const partitionsMax = 8;
 

@@ -1,4 +1,4 @@
-// Labels and formats a verdict's figures for screens, reports and the command line.
+// Labels and formats a verdict's metrics for screens, reports and the command line.
 
 import type { ShortTimeout } from '../../contract/drill-views.ts';
 import { formatCount, formatPeriod, formatList, plural } from './format.ts';
@@ -59,7 +59,7 @@ const labels: Readonly<Record<string, string>> = {
   repairMs: 'Failure to fix',
 };
 
-/** Describes the harm that consumers and copiers can do to records that are intact in the log. */
+/** Descriptions of the ways in which consumers and copiers can mishandle records that are intact in the log. */
 const harms: Readonly<Record<string, (count: number) => string>> = {
   skipped: (count) => `${formatCount(count)} never processed`,
   overtaken: (count) => `${formatCount(count)} read out of order`,
@@ -68,12 +68,14 @@ const harms: Readonly<Record<string, (count: number) => string>> = {
   copiesDuplicated: (count) => plural(count, 'extra copy', 'extra copies'),
   workedAgain: (count) => `${formatCount(count)} processed again`,
 };
-/** Measures that are mentioned only if the drill expects a value for them. Every restart repeats some work. */
+/**
+ * Metrics that are mentioned only if the drill has an expectation for them, because every restart repeats some work.
+ */
 const toldWhenAsked: ReadonlySet<string> = new Set(['workedAgain']);
 
 /**
- * Returns a text such as `mailer: 98 never processed` for each client and harm. `asked` lists the drill's expected
- * measures.
+ * Returns a text such as `mailer: 98 never processed` for each client that mishandled records. `asked` lists the
+ * metrics for which the drill has expectations.
  */
 export function describeConsumerFailures(
   measures: Readonly<Record<string, number | null>>,
@@ -97,7 +99,7 @@ export type CopierMetrics = {
   readonly fenced: number | null;
 };
 
-/** Extracts the figures of each copier from a verdict's measures. */
+/** Extracts each copier's metrics from those of a verdict. */
 export function extractCopierMetrics(measures: Readonly<Record<string, number | null>>): readonly CopierMetrics[] {
   const clients = Object.keys(measures).flatMap((name) => /^copies\.(.+)$/.exec(name)?.[1] ?? []);
   const of = (measure: string, client: string): number | null => measures[`${measure}.${client}`] ?? null;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { verdictLine } from './probe-words.ts';
 
-test('verdictLine counts only the moments that were reached', () => {
+test('verdictLine counts only the trials whose request the program actually sent', () => {
   const verdict = (...outcomes: ProbeMomentResult['outcome'][]): string =>
     verdictLine({
       moments: outcomes.map((outcome) => ({ outcome })),

@@ -1,4 +1,4 @@
-// Describes a probe's moments and results for the page and for reports.
+// Describes a probe's trials and results for the page and for reports.
 
 import type { ProbeMoment, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from './format.ts';
@@ -54,7 +54,7 @@ export function disturbanceLabel({ disturbance, when }: ProbeMoment): string {
 }
 
 /**
- * Describes a moment, such as `killed after it committed its offsets`. `--only` matches this text, so it must stay
+ * Describes a trial, such as `killed after it committed its offsets`. `--only` matches this text, so it must stay
  * stable.
  */
 export function momentText({ disturbance, api, when }: ProbeMoment): string {
@@ -77,7 +77,7 @@ export function momentText({ disturbance, api, when }: ProbeMoment): string {
   }
 }
 
-/** Summarizes the harm that a moment caused. */
+/** Summarizes the effects of a trial, such as lost or duplicated records. */
 export function momentImpactText({
   outcome,
   lost,

@@ -32,7 +32,7 @@ export type GroupRebalance = {
 const leadMs = 50;
 
 /**
- * Considers the rebalances between the wall-clock times `sinceMs` and `endMs`. Groups that did not rebalance are
+ * Compares the rebalances between the wall-clock times `sinceMs` and `endMs`. Groups that did not rebalance are
  * omitted.
  */
 export function compareRebalances(

@@ -11,11 +11,11 @@ export type RebalanceDiagram = Edges & {
   readonly unowned: readonly { readonly fromMs: number; readonly toMs: number; readonly count: number }[];
 };
 
-/** The minimum time span of a picture, and the fraction of the span that is added on each side. */
+/** The minimum time span of a diagram, and the fraction of the span that is added as a margin on each side. */
 const spanMsMin = 200;
 const margin = 0.12;
 
-/** `nowMs` is used as the end of anything that is still in progress. */
+/** Lays out one rebalance. `nowMs` is used as the end of anything that is still in progress. */
 export function layOutRebalanceDiagram(
   rebalance: Rebalance,
   lanes: readonly MemberLane[],
@@ -58,7 +58,7 @@ function unownedIn(moves: readonly PartitionMove[], endMs: number): RebalanceDia
 }
 
 export type DiagramAxis = {
-  /** Returns the position of a time between the picture's edges, from 0 to 100. */
+  /** Returns the horizontal position of a time in the diagram, from 0 to 100. */
   percentOf(atMs: number): number;
   /** Tick times in ms, relative to the trigger. Earlier ticks are negative. */
   readonly ticks: readonly number[];

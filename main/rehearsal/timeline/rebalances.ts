@@ -23,7 +23,7 @@ export type Rebalance = {
   readonly id: string;
   readonly wallMs: number;
   readonly reason: string;
-  /** The generation of a classic group, the group epoch of the newer protocols. */
+  /** The generation of a classic group, or the group epoch in the newer protocols. */
   readonly generation: number;
   readonly kind: RebalanceKind;
   /** The member count once the group is stable, or null while the rebalance is in progress. */
@@ -81,7 +81,7 @@ export function movedPartitionCount({ moves }: Pick<Rebalance, 'moves'>): number
 /** The wall-clock times at which members crashed, by client id. The coordinator cannot know these. */
 export type MemberCrashTimes = ReadonlyMap<string, number>;
 
-/** `protocolType` comes from the group's view. */
+/** Builds a group's rebalance history from the journal. `protocolType` comes from the group's view. */
 export function buildGroupHistory(
   groupId: string,
   protocolType: string,
@@ -184,7 +184,7 @@ class HistoryFold {
     begun.members = entry.kind === 'group.empty' ? 0 : entry.members;
     this.#open = null;
     if (entry.kind === 'group.empty') return;
-    // Groups of the newer protocols name their type where a classic group names its assignor.
+    // In this event, `protocol` is the assignor for a classic group, and the group type for the newer protocols.
     if (newerTypes.has(entry.protocol)) begun.kind = this.#serverKind();
     else begun.assignor = entry.protocol;
     if (begun.kind === null && begun.assignor?.startsWith('cooperative') === true) begun.kind = 'cooperative';

@@ -59,7 +59,7 @@ test('ignores topics and groups that do not belong to the drill', () => {
   ).toEqual([null, null, 'Group drill-billing is stable again with 2 members.']);
 });
 
-test("plainReason removes UUIDs and empty details from a coordinator's reason", () => {
+test("simplifyRebalanceReason removes UUIDs and empty details from a coordinator's reason", () => {
   const id = '4cf1833e-fb15-436a-bb66-f58655e44507';
   expect(
     simplifyRebalanceReason(

@@ -7,7 +7,7 @@ import { faultClause } from './journal-sentences.ts';
 
 export type Narration = {
   readonly sentence: string;
-  /** 3: central to the drill. 2: worth knowing. 1: incidental. */
+  /** The sentence's importance. 3: central to the drill. 2: worth knowing. 1: incidental. */
   readonly weight: 1 | 2 | 3;
 };
 

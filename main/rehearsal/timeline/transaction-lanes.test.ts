@@ -52,7 +52,7 @@ it('shows each transaction from its first partition to its last marker, and mark
   ]);
 });
 
-it('withOpen adds open transactions that have no begin event in the journal', () => {
+it('withOpenTransactions adds open transactions that have no begin event in the journal', () => {
   const told = transactionLanes({
     topics: null,
     events: timed(

@@ -76,7 +76,8 @@ export class ConnectionAdmission {
   offer(connection: Connection): void {
     const address = canonicalAddress(connection.remoteAddress);
     if (this.#isClosed || this.#waiting.length >= waitingMax) return this.#refuse(connection);
-    // Only the head of the queue counts against the rate, because the others have not been accepted yet.
+    // Only the first waiting connection counts against the creation rate, because the others have not been accepted
+    // yet.
     const waitMs = this.#waiting.length === 0 ? this.#waitMs() : null;
     if (waitMs === 0 && this.#hasRoom()) {
       if (this.#checkAddressLimits(connection, address)) this.#admit(connection, address);

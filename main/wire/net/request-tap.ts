@@ -6,11 +6,11 @@ import type { OpenedRequest, RequestSource } from './router.ts';
 
 /** Follows one request. If the connection closes first, `RequestTap.closed` is called and the trace is not notified. */
 export type RequestTrace = {
-  /** The handler returned a promise, so the response is delayed. */
+  /** Called when the handler returns a promise, which means that the response is delayed. */
   waits(): void;
-  /** The handler has produced its response. Null means that no response is sent. */
+  /** Called when the handler has produced its response. Null means that no response is sent. */
   decided(response: unknown): void;
-  /** The response is written to the connection, after the responses to earlier requests. */
+  /** Called when the response is written to the connection, after the responses to earlier requests. */
   sent(answer: EncodedChunks | null): void;
 };
 

@@ -27,7 +27,7 @@ test('closes the connection that has gone longest without reading when unread re
   expect(lost).toEqual(['b']);
 });
 
-test('allows a single response above the limit, and shrinks the record budget as memory fills', () => {
+test('allows a single response above the memory limit, and allows fewer record bytes per response as memory fills', () => {
   const memory = new ResponseMemory();
   const lost: string[] = [];
   const only = holderIn(lost, 'only');

@@ -227,7 +227,7 @@ export class RpcClient {
   #renewLogin(): void {
     this.#renewLoginAtMs = Infinity;
     this.#renewal = this.#logIn().catch(() => undefined);
-    // Clear it in a later tick, so that the waiting requests are sent before any new ones.
+    // Clear `#renewal` in a later tick, so that the requests that waited for it are sent before any new ones.
     void this.#renewal.then(() => this.#options.clock.soon(() => (this.#renewal = null)));
   }
 

@@ -110,11 +110,11 @@ export class ServerConnection implements RequestSource {
   /** False while the socket's write buffer is full. No request starts until it drains. */
   #isDrained = true;
   #isStarting = false;
-  /** Ends the current throttle period, if there is one. */
+  /** The timer that ends the current throttle period, or null if the connection is not throttled. */
   #unmute: Timer | null = null;
   /** The bytes charged to the shared RequestMemory for this connection. */
   #heldBytes = 0;
-  /** Delays the rejection of a client that failed to authenticate. */
+  /** The timer that delays the rejection of a client that failed to authenticate. */
   #refusal: Timer | null = null;
   readonly #resume = (): void => {
     if (this.#isOpen) this.#proceed();

@@ -92,7 +92,7 @@ describe('request ordering', () => {
     expect(correlationIds(await client.frames(2))).toEqual([1, 2]);
   });
 
-  it('starts pipelined Produce requests at once, responds in order, and delays other APIs behind them', async () => {
+  it('starts pipelined Produce requests concurrently and responds in order, while other APIs wait for them', async () => {
     const produce = gate();
     const heartbeat = gate();
     const { server } = await start({ produce: produce.handler, heartbeat: heartbeat.handler });
@@ -353,7 +353,7 @@ describe('invalid requests', () => {
 });
 
 describe('handler failures', () => {
-  it('closes the connection and reports a throw, a rejection or an unencodable response', async () => {
+  it('a handler that throws, rejects or returns an unencodable response closes the connection and is reported', async () => {
     for (const heartbeat of [
       () => {
         throw new Error('boom');
@@ -370,7 +370,7 @@ describe('handler failures', () => {
     }
   });
 
-  it('closes the connection without reporting a problem on CloseConnection', async () => {
+  it('a handler that throws CloseConnection closes the connection without reporting an error', async () => {
     const { server, problems } = await start({
       produce: () => {
         throw new CloseConnection('acks=0 failed');
@@ -385,7 +385,7 @@ describe('handler failures', () => {
 });
 
 describe('limits', () => {
-  it('accepts part of a 100 MB request and releases the connection when the client disconnects', async () => {
+  it('releases a connection whose client disconnects in the middle of a 100 MB request', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
     const prefix = Buffer.alloc(4);
@@ -496,7 +496,7 @@ describe('limits', () => {
 });
 
 describe('updateLimits', () => {
-  it('closes the longest-idle connection when the limit drops, and admits a waiting one when it rises', async () => {
+  it('lowering max.connections closes the longest-idle connection, and raising it admits a waiting one', async () => {
     const { server } = await start();
     const silent = await byteClient(server.port);
     silent.send(heartbeatFrame(1));
@@ -546,7 +546,7 @@ describe('shared request memory (queued.max.request.bytes)', () => {
     return { head: frame.subarray(0, 1000), rest: frame.subarray(1000) };
   }
 
-  it('pauses new requests above the limit, finishes a partial one, and then resumes', async () => {
+  it('above the limit, finishes reading a partial request and pauses new ones until memory is released', async () => {
     const { server } = await start({}, { queuedRequestBytesMax: 100_000 });
     const slow = await byteClient(server.port);
     const { head, rest } = largeFrame(1, 150_000);

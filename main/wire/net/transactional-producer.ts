@@ -1,6 +1,6 @@
 // The client side of Kafka's transaction protocol: the producer id, its epoch and sequence numbers, and the requests of
-// a transaction. The copiers of drills and of the simulation share it. They differ in how they find brokers and when
-// they retry, so each provides its own transport.
+// a transaction. The read-process-write clients of drills and of the simulation share it. They differ in how they find
+// brokers and when they retry, so each provides its own transport.
 
 import { ErrorCode } from '../protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../protocol/messages/add-offsets-to-txn.ts';
@@ -30,7 +30,10 @@ export type TransactionTransport = {
 
 export type TransactionOptions = {
   readonly transactionalId: string;
-  /** In version 1 the client adds partitions. In version 2 brokers do, and each EndTxn bumps the epoch (KIP-890). */
+  /**
+   * The transaction protocol version. In version 1 the client adds partitions to the transaction. In version 2 the
+   * brokers do, and each EndTxn bumps the epoch (KIP-890).
+   */
   readonly version: 1 | 2;
   readonly transactionTimeoutMs: number;
   readonly produceTimeoutMs: number;

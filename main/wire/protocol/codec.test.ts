@@ -173,7 +173,7 @@ describe('64-bit integers', () => {
     }
   });
 
-  test('returns a bigint in wide mode for values that a number cannot hold', () => {
+  test('with the `wide` option, returns a bigint for values that a number cannot hold', () => {
     const reader = new WireReader(Buffer.from('7fffffffffffffff0000000000000005', 'hex'), { wide: true });
     expect(reader.int64()).toBe(0x7fffffffffffffffn);
     expect(reader.int64()).toBe(5);

@@ -68,7 +68,8 @@ function isDefaultPresent({ kind, element, default: standard }: Field): IsDefaul
       return isDefaultStruct(isStructFields(element) ? element : {});
     case 'int64':
     case 'int64Saturating':
-      // The engine represents Kafka's 2^63−1, the only default beyond the safe integers, as 2^53−1.
+      // Kafka's default of 2^63−1 is the only one beyond the safe integers. Highwater represents it as 2^53−1, so treat
+      // the two as equal.
       return (value) => value === standard || (value === 0x7fffffffffffffffn && standard === Number.MAX_SAFE_INTEGER);
     case 'float64':
       return (value) => Object.is(value, standard);

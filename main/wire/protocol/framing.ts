@@ -6,7 +6,10 @@ import { FrameSizeError } from './protocol-error.ts';
 
 const prefixBytes = 4;
 const eagerFrameBytesMax = 1024 * 1024;
-/** Below this size, a separate read into the frame costs more than the copy that it saves. */
+/**
+ * The socket reads directly into a frame's buffer only if at least this much is missing. For less, the extra read costs
+ * more than the copy that it saves.
+ */
 const roomBytesMin = 16 * 1024;
 
 export class FrameSplitter {

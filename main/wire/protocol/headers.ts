@@ -19,7 +19,10 @@ export type RequestHeader = {
   readonly clientId: string;
 };
 
-/** Also valid for versions newer than the schema, because an ApiVersions header must be readable in any version. */
+/**
+ * Returns the request header version for an API version. It also works for versions newer than the schema, because an
+ * ApiVersions header must be readable in any version.
+ */
 export function requestHeaderVersion(api: Api, apiVersion: number): number {
   return api.request.isFlexible(apiVersion) ? 2 : 1;
 }

@@ -100,8 +100,8 @@ export class WireReader {
     throw new ProtocolError(`64-bit integer ${value} is outside ±(2^53−1)`);
   }
 
-  // In wide mode, ±(2^53−1) itself also becomes a bigint. This distinguishes a value that was really sent from the
-  // default of a saturating field, which the engine represents as 2^53−1.
+  // Reads a saturating int64 in wide mode. Here ±(2^53−1) itself also becomes a bigint, to distinguish a value that was
+  // really sent from the field's default, which Highwater represents as 2^53−1.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);
@@ -125,13 +125,13 @@ export class WireReader {
     throw new ProtocolError('varint is longer than 5 bytes');
   }
 
-  /** Zigzag varint. */
+  /** Reads a zigzag varint. */
   varint(): number {
     const value = this.unsignedVarint();
     return (value >>> 1) ^ -(value & 1);
   }
 
-  /** Unsigned LEB128 of at most 10 bytes. */
+  /** Reads an unsigned LEB128 value of at most 10 bytes. */
   unsignedVarlong(): bigint {
     const value = readBase128(() => {
       const byte = this.buffer[this.position];
@@ -153,7 +153,7 @@ export class WireReader {
     throw new ProtocolError(`varlong ${value} is outside ±(2^53−1)`);
   }
 
-  /** 22 characters of url-safe base64, as Kafka prints a uuid. */
+  /** Reads a uuid as 22 characters of URL-safe Base64, as Kafka prints it. */
   uuid(): string {
     const start = this.take(16);
     return this.buffer.toString('base64url', start, start + 16);

@@ -6,7 +6,8 @@ import { nativeLibrary } from './native-library.ts';
 
 const nativeFromBytes = 320;
 /**
- * Load the native library only after this many bytes. They take 1 to 2 ms in JavaScript, whereas loading takes 10 ms.
+ * Load the native library only after checksumming this many bytes. That much takes 1 to 2 ms in JavaScript, whereas
+ * loading takes 10 ms.
  */
 const loadAfterBytes = 512 * 1024;
 

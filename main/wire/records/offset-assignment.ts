@@ -22,7 +22,10 @@ export type OffsetAssignment = {
 const longMax = 2 ** 63;
 const recordErrorsShown = 3;
 
-/** `records` must contain only complete batches with valid checksums. Throws RecordsError. */
+/**
+ * Validates the records and assigns their offsets. `records` must contain only complete batches with valid checksums.
+ * Throws RecordsError.
+ */
 export function assignOffsets(
   records: Buffer,
   source: CompressionType,
@@ -69,7 +72,7 @@ function checkClientBatch(batch: RecordBatch, settings: LeaderAppendSettings): v
       `Invalid sequence number ${batch.baseSequence} in record batch with producerId ${batch.producerId} ${where}`,
     );
   }
-  // No broker assigns such ids, and rounding them could merge two producers.
+  // Reject producer ids beyond 2^53. No broker assigns them, and rounding could merge two producers.
   if (!Number.isSafeInteger(batch.producerId)) {
     throw invalidRecord(`Producer id ${batch.producerId} in record batch is beyond 2^53 ${where}`);
   }

@@ -6,7 +6,10 @@ import type { AwsCredentials } from './sigv4.ts';
 
 const elsewhere = ['role_arn', 'sso_session', 'sso_start_url', 'credential_process', 'credential_source'];
 
-/** Accepts both `[NAME]` (credentials file) and `[profile NAME]` (config file). Throws ClusterError. */
+/**
+ * Reads the credentials of one profile. Accepts both `[NAME]` (credentials file) and `[profile NAME]` (config file)
+ * headings. Throws ClusterError.
+ */
 export function readAwsProfile(text: string, name: string, path: string): AwsCredentials {
   const values = new Map<string, string>();
   const names: string[] = [];

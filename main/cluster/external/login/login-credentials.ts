@@ -23,7 +23,10 @@ export type CredentialSources = {
 
 type Login = { readonly user: string; readonly password: string };
 
-/** Returns null if the protocol does not use SASL. Throws ClusterError if credentials are missing. */
+/**
+ * Resolves the connection's SASL credentials, or returns null if its protocol does not use SASL. Throws ClusterError if
+ * credentials are missing.
+ */
 export function resolveSaslCredentials(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,

@@ -28,7 +28,7 @@ afterEach(async () => {
   for (const close of closing.splice(0)) await close();
 });
 
-/** Starts a fake broker that accepts the tokens that `judge` accepts. */
+/** Starts a fake broker that validates OAUTHBEARER tokens with the `judge` callback. */
 async function startBroker(judge: (token: string) => string): Promise<string> {
   const clock = nodeClock();
   const validate = (token: string) => ({ user: judge(token), endsMs: clock.wallMs() + 60_000 });

@@ -4,7 +4,7 @@
 import { presign, type AwsCredentials } from './sigv4.ts';
 
 const service = 'kafka-cluster';
-/** The longest validity that AWS accepts. */
+/** The lifetime of the presigned URL. This is the longest that AWS accepts. */
 const expiresSeconds = 900;
 
 export function mskToken(region: string, credentials: AwsCredentials, atMs: number): string {

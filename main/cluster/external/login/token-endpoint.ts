@@ -37,7 +37,7 @@ export function tokenSource(endpoint: TokenEndpoint): () => Promise<string> {
   };
   return () => {
     if (known !== null && clock.monotonicMs() < known.untilMs) return Promise.resolve(known.token);
-    // Share one request, because connections to all brokers open at the same time.
+    // Concurrent callers share one token request, because the connections to all brokers open at the same time.
     asked ??= renew().finally(() => (asked = null));
     return asked;
   };

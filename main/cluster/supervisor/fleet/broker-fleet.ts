@@ -1,5 +1,6 @@
-// Adds and removes brokers of a running cluster. New brokers receive replicas; removed brokers hand theirs over first.
-// It uses Kafka's own means: reassignments, cordoned log directories and UnregisterBroker.
+// Adds and removes brokers of a running cluster. A new broker receives replicas, and a leaving broker's replicas are
+// moved away first. Only standard Kafka mechanisms are used: reassignments, cordoned log directories and
+// UnregisterBroker.
 
 import { errorMessage } from '../../../core/error-message.ts';
 import type { ClusterOutputs } from '../../../contract/endpoints/cluster.ts';
@@ -21,7 +22,10 @@ import { brokerNotEmptyError, ReplicaHandover, handoverRoundsMax, type HandoverC
 export type FleetEndpoint = Extract<keyof ClusterOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
 
 const timeoutMs = 10_000;
-/** A killed broker is fenced when its session expires, which takes 9 s with Kafka's defaults. */
+/**
+ * How long to wait for a stopped broker to be fenced. A killed broker is fenced when its session expires, which takes 9
+ * s with Kafka's defaults.
+ */
 const fencedWithinMs = 20_000;
 
 /** The reassignments for adding or removing one broker. Only one such change runs at a time. */
@@ -70,7 +74,8 @@ export class BrokerFleet {
 
   handlers(): Pick<EndpointHandlers, FleetEndpoint> {
     return {
-      // Replicas may take minutes to move, so respond early. Progress and errors appear in the cluster view.
+      // Replicas may take minutes to move, so by default the response is sent before they have. Progress and errors
+      // appear in the cluster view.
       'broker.add': async ({ rack = null, takesShare = true, waitsForMoves = false }) => {
         const brokerId = await this.#join(rack);
         if (takesShare && waitsForMoves) await this.#takeShare(brokerId);
@@ -142,14 +147,16 @@ export class BrokerFleet {
         if (this.#isRunning(brokerId)) await this.#cordon.set(brokerId);
         await this.#leave(brokerId, move);
       } catch (error) {
-        // Report the original error. A broker that is down now has its cordon lifted when it is serving again.
+        // Report the original error rather than a cleanup failure. If the broker is down, its cordon is lifted once it
+        // is serving again.
         await this.liftCordons(null).catch(() => undefined);
         throw error;
       }
       await this.#supervisor.dropBroker(brokerId);
       this.#options.onProcess();
       this.#cordon.forget(brokerId);
-      // A new topic may have been explicitly assigned to the broker after it stopped. Such replicas hold no records.
+      // Empty the broker once more: a new topic may have been explicitly assigned to it after it stopped. Such replicas
+      // hold no records.
       await this.#answersWithout(brokerId, { includeFencedBrokers: true });
       await this.#empty(brokerId, move);
     });
@@ -164,11 +171,11 @@ export class BrokerFleet {
   }
 
   /**
-   * Stops and unregisters the broker. The controller keeps it cordoned meanwhile, because only its own heartbeats can
-   * change that.
+   * Stops and unregisters the broker. It stays cordoned while it is down, because only its own heartbeats can lift a
+   * cordon.
    *
-   * Returns false if it still has a replica, which was assigned explicitly or before the cordon took effect. The broker
-   * is then restarted, since it may hold records.
+   * Returns false if the broker still has a replica, which was assigned explicitly or before the cordon took effect.
+   * The broker is then restarted, since that replica may hold records.
    */
   async #retire(brokerId: number): Promise<boolean> {
     const wasAlive = this.#supervisor.isAlive(brokerId);
@@ -201,8 +208,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits until the queried broker sees this one as fenced or unregistered. By then it also knows every replica
-   * assigned to it.
+   * Waits until DescribeCluster no longer lists the broker, because it is fenced or unregistered. By then the
+   * responding broker also knows every replica that was assigned to it.
    */
   #answersWithout(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {
@@ -218,7 +225,8 @@ export class BrokerFleet {
   }
 
   /**
-   * An added broker may have become a voter (KIP-853). Removing it would leave a permanently dead voter in the quorum.
+   * Throws if the broker is a quorum voter, which an added broker can become (KIP-853). Removing it would leave a
+   * permanently dead voter in the quorum.
    */
   async #requireNoVote(brokerId: number): Promise<void> {
     const { replicas } = await describeQuorum(this.#client);

@@ -9,7 +9,9 @@ import { LeavingBrokerCordon, type CordonRecord } from './leaving-cordon.ts';
 const name = 'cordoned.log.dirs';
 const id = 2;
 
-/** `begin` simulates an app start, with the cordons saved by earlier runs. */
+/**
+ * Starts a simulated cluster. The returned `begin` simulates an app start that loads the cordons saved by earlier runs.
+ */
 async function started() {
   const cluster = new SimulatedCluster(1, 3, { 'log.dirs': '/data,/data-b' });
   await cluster.startAll();
@@ -54,7 +56,7 @@ test('lifting a cordon restores the user’s setting, even after an app crash', 
   expect(await given()).toBe('');
 });
 
-test('a value changed during the cordon is kept, and clearInherited removes it', async () => {
+test('lifting a cordon keeps a setting that was changed in the meantime, and clearInherited removes it', async () => {
   const { begin, settle, give, given } = await started();
   const cordon = begin();
   await settle(cordon.set(id));

@@ -10,7 +10,7 @@ import { pollUntil } from '../../client/poll-until.ts';
 import { requireOk } from '../../cluster-error.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 
-/** Each broker's original setting, or null if it was not set. */
+/** Each broker's original `cordoned.log.dirs` value, or null if it was not set. */
 export type CordonRecord = Readonly<Record<string, string | null>>;
 
 export type CordonStore = {

@@ -48,7 +48,7 @@ test('a reassignment to the leaving broker is redirected without adding a replic
   expect(await replicas()).toEqual([[1, 2]]);
 });
 
-test('a reassignment that adds a replica on the leaving broker adds it elsewhere', async () => {
+test('a reassignment that adds a replica on the leaving broker is redirected to another broker', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 2, 5]);
   await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));

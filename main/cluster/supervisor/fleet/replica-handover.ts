@@ -21,10 +21,15 @@ const timeoutMs = 10_000;
 const pollIntervalMs = 200;
 /** Limit on concurrent reassignments. More would only compete for bandwidth. */
 const movesAtOnceMax = 200;
-/** Emptying a broker is repeated because new topics may be placed on it meanwhile. It fails after this many rounds. */
+/**
+ * The most attempts to empty a broker. One may not be enough, because new topics can be placed on the broker meanwhile.
+ */
 export const handoverRoundsMax = 10;
 
-/** Errors that indicate a stale plan: the partition was deleted, has already moved, or has different replicas now. */
+/**
+ * Errors that indicate a stale reassignment plan: the partition was deleted, has already moved, or has different
+ * replicas now.
+ */
 const outdated: readonly number[] = [
   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
   ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
@@ -107,9 +112,9 @@ export class ReplicaHandover {
   }
 
   /**
-   * Redirects reassignments in progress. They are cancelled first, because the controller would otherwise keep waiting
-   * for the replica on the leaving broker. The replication factor may change here, because the user's reassignment may
-   * have changed it.
+   * Redirects reassignments whose target includes the leaving broker. They are cancelled first, because the controller
+   * would otherwise keep waiting for the replica on that broker. A change of the replication factor is allowed here,
+   * because the user's reassignment may have included one.
    */
   async #redirect(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
     await this.#reassign(moves.map(cancelling));
@@ -144,7 +149,8 @@ export class ReplicaHandover {
       if (done === moves.length) break;
       await pause(this.#clock, pollIntervalMs);
     }
-    // Brokers learn of the completion after the controller does, and until then list both the old and the new replicas.
+    // Brokers learn that a reassignment has completed later than the controller does. Until then their metadata lists
+    // both the old and the new replicas.
     const wanted = new Map(moves.map((each) => [nameOf(each), each.replicas.join()]));
     const isAsWanted = (each: PartitionPlacement): boolean =>
       !wanted.has(nameOf(each)) || wanted.get(nameOf(each)) === each.replicas.join();

@@ -35,7 +35,7 @@ class AvroSchema implements ParsedSchema {
     return avroText(this.#root, { known: [], isNormalized: false });
   }
 
-  /** Inlines references and ignores the order of properties. */
+  /** Returns a key for comparing schemas, with references inlined and properties sorted. */
   meaning(): string {
     return avroText(this.#root, { known: [], isNormalized: true });
   }

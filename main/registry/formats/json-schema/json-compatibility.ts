@@ -91,8 +91,8 @@ class Comparison {
   readonly #compared: Pairs = new Map();
   readonly #verdicts: Verdicts;
   /**
-   * 'reports' visits the whole schema once and collects errors. 'judges' checks one pair and uses the memoized verdicts
-   * for its subschemas.
+   * In 'reports' mode, the comparison visits the whole schema once and collects errors. In 'judges' mode, it checks one
+   * pair and uses the memoized results for its subschemas.
    */
   readonly #task: 'reports' | 'judges';
 
@@ -142,7 +142,10 @@ class Comparison {
       : [createIncompatibility('TYPE_CHANGED', path, `the type was ${old.kind} and is ${next.kind}`)];
   }
 
-  /** A schema that became a choice is compatible if one alternative accepts the old values. */
+  /**
+   * A single schema that became a combination of alternatives is compatible if one alternative accepts all the old
+   * values.
+   */
   #becameCombined(old: SchemaNode, next: CombinedNode): boolean {
     const isChoice = next.criterion !== 'allOf' || next.parts.length === 1;
     return isChoice && next.parts.some((part) => this.#fits(wrapped(old), part));
@@ -197,7 +200,7 @@ class Comparison {
     return is === undefined ? [] : this.#added(name, old, is, next.required.has(name), path);
   }
 
-  /** A removed property in old data is now validated as an additional property. */
+  /** Checks a removed property. Its values in old data are now validated as an additional property. */
   #removed(name: string, was: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const others = othersOf(next, name);
     if (others === 'anything') return [];
@@ -215,7 +218,7 @@ class Comparison {
     ];
   }
 
-  /** An added property may already appear in old data as an additional property. */
+  /** Checks an added property. Old data may already contain it as an additional property. */
   #added(name: string, old: ObjectNode, is: Subschema, isRequired: boolean, path: SchemaPath): Incompatibilities {
     const others = othersOf(old, name);
     const missing = isRequired && !is.hasDefault;
@@ -304,7 +307,7 @@ class Comparison {
       : this.compare(was, is, path);
   }
 
-  /** Applies the rules for properties to a tuple position. */
+  /** Checks one position of a tuple, with the same rules as for an object's properties. */
   #item(index: number, old: ArrayNode, next: ArrayNode, path: SchemaPath): Incompatibilities {
     const [was, is] = [old.tuple[index], next.tuple[index]];
     if (was !== undefined && is !== undefined) return this.compare(was, is, path);
@@ -342,7 +345,8 @@ class Comparison {
 function othersOf({ patterns, rest }: ObjectNode, name: string): AdditionalConstraint {
   const matching = patterns.find(([pattern]) => matches(pattern, name));
   if (matching !== undefined) return matching[1];
-  // An object with patterns no longer counts as open, so an unmatched name needs an `additionalProperties` schema.
+  // An object with `patternProperties` does not count as open, so a name that matches no pattern is allowed only by an
+  // `additionalProperties` schema.
   return rest === 'anything' && patterns.length > 0 ? 'nothing' : rest;
 }
 

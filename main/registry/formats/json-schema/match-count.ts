@@ -2,7 +2,8 @@
 
 /**
  * Returns the size of a maximum bipartite matching. Most alternatives do not change between versions, so each is first
- * paired with the one that has the same text, or else the same position. Only the rest is compared with every other.
+ * paired with the one that has the same text, or else the same position. Only the unpaired alternatives are compared
+ * with all others.
  */
 export function maximumMatchingSize<Item extends { readonly text: string }>(
   was: readonly Item[],
@@ -22,10 +23,13 @@ export function maximumMatchingSize<Item extends { readonly text: string }>(
   return holders.size;
 }
 
-/** A candidate for a new partner. It was reached because `from` can take over its current partner. */
+/**
+ * A step of an augmenting path. `one` needs a new match, because the item of the previous step (`from`) can take over
+ * its `current` match.
+ */
 type Step<Item> = { readonly one: Item; readonly current: Item | null; readonly from: Step<Item> | null };
 
-/** Searches breadth-first for a chain of changes of partner that frees one for `start`, and applies it. */
+/** Searches breadth-first for an augmenting path from `start`, and applies it to the matching. */
 function augment<Item>(
   start: Item,
   is: readonly Item[],
@@ -35,7 +39,8 @@ function augment<Item>(
   const steps: Step<Item>[] = [{ one: start, current: null, from: null }];
   const reached = new Set<Item>();
   for (const step of steps) {
-    // Query the whole row. `fits` is optimistic about a new pair, so stopping at the first would refute one per round.
+    // Test all candidates instead of stopping at the first fit. `fits` assumes that an unseen pair is compatible, so
+    // stopping early would rule out only one pair per fixed-point round.
     const partners = is.filter((other) => !reached.has(other) && fits(step.one, other));
     for (const other of partners) {
       const holder = holders.get(other);

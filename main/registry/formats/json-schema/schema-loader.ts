@@ -32,15 +32,18 @@ const keywordsOf: readonly (readonly [type: TypeName, keywords: readonly string[
   ],
   ['number', ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf']],
 ];
-/** Ignored before draft 2019-09, as in Confluent's registry. */
+/** Keywords that are ignored before draft 2019-09, as in Confluent's registry. */
 const modernKeywords: ReadonlySet<string> = new Set([
   ...['prefixItems', 'dependentRequired', 'dependentSchemas', 'unevaluatedProperties', 'unevaluatedItems'],
 ]);
-/** Replaced by other keywords in draft 2019-09 and later. */
+/** Keywords that draft 2019-09 replaced with others. */
 const formerKeywords: ReadonlySet<string> = new Set(['dependencies', 'additionalItems']);
 const criteria: readonly Combinator[] = ['allOf', 'anyOf', 'oneOf'];
 
-/** Shared instances, because a comparison terminates only when it meets pairs of nodes that it has seen. */
+/**
+ * These nodes are singletons, because a comparison terminates only when it meets pairs of nodes that it has already
+ * seen.
+ */
 const anything: SchemaNode = { kind: 'any' };
 const nothing: SchemaNode = { kind: 'never' };
 

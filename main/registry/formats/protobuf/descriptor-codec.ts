@@ -5,8 +5,9 @@ import { base128 } from '../../../core/base-128.ts';
 import { ByteReader } from '../../../serde/schemas/byte-reader.ts';
 
 /**
- * Each field has a number and a kind: `text`, `number`, `flag` or another message. `[]` marks a list, and `?` a field
- * that is undefined when absent. Other absent fields default to '', 0 or false.
+ * The messages of descriptor.proto. Each field has a number and a kind: `text`, `number`, `flag` or another message.
+ * `[]` marks a repeated field, and `?` a field that is undefined when absent. Other absent fields default to '', 0 or
+ * false.
  */
 const shapes = {
   file: {

@@ -147,7 +147,10 @@ function newEnum(type: ProtoEnum): WritableDescriptor<'enum'> {
   };
 }
 
-/** `beyond` is 1 if range ends are exclusive, and 0 if they are inclusive. */
+/**
+ * Converts number ranges for a descriptor. `beyond` is added to each end: 1 where the descriptor's ends are exclusive,
+ * and 0 where they are inclusive.
+ */
 function rangesOf(numbers: NumberRanges, beyond: 0 | 1): { start: number; end: number }[] {
   return numbers.flatMap((each) => {
     if (typeof each === 'string') return [];

@@ -36,7 +36,7 @@ class ProtobufSchema implements ParsedSchema {
     return Buffer.from(writeDescriptor(this.#file, this.#names)).toString('base64');
   }
 
-  /** The main file comes first, because message indexes refer to it. */
+  /** Concatenates the file and its references. The main file comes first, because message indexes refer to it. */
   standalone(): string {
     // The syntax line marks the start of a file. Without it, a reference would become part of the previous file.
     const references = this.#references.map((file) => ({ ...file, syntax: file.syntax ?? 'proto2' }));

@@ -24,7 +24,10 @@ const rememberedMs = 60_000;
 const rememberedMax = 1000;
 const connectTimeoutMs = 2000;
 const requestTimeoutMs = 5000;
-/** PLAIN comes last: it knows only the users from the command line, who can also use SCRAM. */
+/**
+ * The SASL mechanisms to try, in order. PLAIN comes last, because it covers only the users from the command line, who
+ * can also use SCRAM.
+ */
 const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
 
 export class ClusterLogins {

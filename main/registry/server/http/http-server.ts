@@ -28,9 +28,9 @@ const served = [
   'application/json',
 ] as const;
 const taken: readonly string[] = [...served, 'application/octet-stream'];
-/** Larger than Kafka's default maximum message size, which already limits a schema. */
+/** The request body limit. It is larger than Kafka's default maximum message size, which already limits a schema. */
 const bodyBytesMax = 4 * 1024 * 1024;
-/** Host names that cannot be public domains, so that a remote page cannot use them for DNS rebinding. */
+/** Host names that cannot be public domains. A remote page cannot use them for DNS rebinding, so they are accepted. */
 const localNames = /^(?:[^.]+|.+\.(?:internal|local|localhost|test))$/;
 
 export async function serveHttp(

@@ -4,7 +4,10 @@ import type { Printable } from '../../../serde/json/json-tree.ts';
 import type { WriteDecision } from '../operations/settings.ts';
 import type { RouteRequest } from './route-request.ts';
 
-/** Runs `decide` after all earlier writes have finished, and resolves once its records are written. */
+/**
+ * Runs the `decide` callback after all earlier writes have finished, and resolves once the records that it returns are
+ * in the log.
+ */
 export type RegistryWriter = <RouteResponse>(decide: () => WriteDecision<RouteResponse>) => Promise<RouteResponse>;
 
 export type RouteResponse = Printable | RawTextResponse;

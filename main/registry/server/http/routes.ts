@@ -33,7 +33,7 @@ export function registryRoutes(registry: Registry, write: RegistryWriter, cluste
 
 export type RegistryRequest = { readonly method: string; readonly url: string; readonly body: string };
 
-/** Throws RegistryError. */
+/** Finds the request's route and runs it. Throws RegistryError. */
 export async function dispatchRequest(
   routes: readonly Route[],
   { method, url, body }: RegistryRequest,

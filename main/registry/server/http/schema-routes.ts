@@ -34,7 +34,7 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
       method: 'GET',
       path: '/schemas',
       answer: (call) => {
-        // Unlike /subjects, this lists only the default context unless a prefix is given.
+        // Unlike /subjects, this route lists only the default context unless a prefix is given.
         const subjects = state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix') || ':.:'));
         const versions = subjects.flatMap((subject) => {
           const all = state.versions(subject, call.filter);

@@ -2,7 +2,9 @@
 
 import { subjectContext, allContextsPrefix, splitSubject } from '../../subjects.ts';
 
-/** `:.:` matches only the default context. An empty prefix or `:*:` matches all contexts. */
+/**
+ * Returns a filter for subjects. `:.:` matches only the default context. An empty prefix or `:*:` matches all contexts.
+ */
 export function matchesSubjectPrefix(prefix: string): (subject: string) => boolean {
   if (prefix.startsWith(allContextsPrefix)) {
     const inContext = prefix.slice(allContextsPrefix.length);

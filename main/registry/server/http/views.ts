@@ -19,7 +19,10 @@ export function schemaResponseFields({ guid, schemaType, references, metadata, s
 
 type Changes = { readonly [key: string]: Printable };
 
-/** The full response for a stored version. `changes` overrides fields, and undefined omits one. */
+/**
+ * Builds the full response for a stored schema version. `changes` overrides fields, and an undefined value omits the
+ * field.
+ */
 export function versionView(version: SchemaVersion, { maxId, ...changes }: Changes = {}): Printable {
   const { subject, version: number, id, ruleSet, writtenMs, deleted } = version;
   const { schema, ...parts } = schemaResponseFields(version);

@@ -187,7 +187,8 @@ export class SchemaLog {
     const bytes = Array.isArray(found.records)
       ? Buffer.concat(found.records as Buffer[])
       : (found.records as Buffer | null);
-    // Load a codec only on demand: that takes longer than the rest of startup, and registries do not compress.
+    // Load a compression codec only if a batch needs it. Loading takes longer than the rest of startup, and registries
+    // normally do not compress.
     const codec = bytes === null ? null : requiredCodec(bytes);
     if (codec !== null) await prepareCompression(codec);
     const records: LoggedRecord[] = [];

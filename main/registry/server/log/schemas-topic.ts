@@ -16,7 +16,10 @@ const timeoutMs = 10_000;
 const replicasMax = 3;
 const cleanupPolicy = 'cleanup.policy';
 
-/** Resolves once the topic has a leader. Throws ClusterError if the topic cannot be used for schemas. */
+/**
+ * Creates the `_schemas` topic if it is missing, and resolves once it has a leader. Throws ClusterError if the topic
+ * cannot be used for schemas.
+ */
 export async function ensureSchemasTopic(client: ClusterClient, clock: Clock): Promise<void> {
   await client.refresh([schemasTopic]);
   if (client.topic(schemasTopic) === null) await create(client);

@@ -7,7 +7,7 @@ import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
 import { defaultContext, joinSubject } from '../../subjects.ts';
 import { requireWritable, type WriteDecision } from './settings.ts';
 
-/** The response is the deleted version number. */
+/** Deletes one version. The response is its version number. */
 export function deleteVersion(
   state: RegistryState,
   version: SchemaVersion,
@@ -41,7 +41,7 @@ export function deleteVersion(
   };
 }
 
-/** The response is the list of deleted version numbers. */
+/** Deletes a subject. The response lists the deleted version numbers. */
 export function deleteSubject(
   state: RegistryState,
   subject: string,
@@ -87,7 +87,10 @@ function withoutSettings(state: RegistryState, subject: string): readonly Regist
   ];
 }
 
-/** References from the subject `except` are ignored, since it is being deleted as a whole. */
+/**
+ * Throws if another schema references this one. References from the subject `except` are ignored, since it is being
+ * deleted as a whole.
+ */
 function requireUnreferenced(
   state: RegistryState,
   subject: string,

@@ -25,7 +25,8 @@ const defaultMode = 'READWRITE';
 export type WriteDecision<Answer> = { readonly records: readonly RegistryRecord[]; readonly answer: Answer };
 
 /**
- * The lookup order for a setting: the subject, its context, then all contexts. Null is the default context's setting.
+ * Returns the scopes in which a setting is looked up, in order: the subject, its context, then all contexts. Null
+ * stands for the default context.
  */
 function scopesOf(subject: string | null): readonly (string | null)[] {
   const context = subject === null ? defaultContext : subjectContext(subject);
@@ -33,8 +34,8 @@ function scopesOf(subject: string | null): readonly (string | null)[] {
 }
 
 /**
- * Returns the effective config, which always has a level. A subject's own config inherits most unset fields from the
- * global one, but an unset level falls back to BACKWARD.
+ * Returns the effective config, which always has a compatibility level. A subject's own config inherits most unset
+ * fields from the global config, but an unset level falls back to BACKWARD.
  */
 export function effectiveConfig(
   state: RegistryState,
@@ -80,7 +81,7 @@ export function requireWritable(state: RegistryState, subject: string | null): v
   throw new RegistryError('notPermitted', `${subject ?? 'the registry'} is read-only: its mode is ${mode}`);
 }
 
-/** `changes` holds the settings to set, and `cleared` the names of those to remove. */
+/** Updates a config. `changes` holds the settings to set, and `cleared` the names of those to remove. */
 export function updateConfig(
   state: RegistryState,
   subject: string | null,
@@ -118,7 +119,7 @@ export function deleteCompatibilityLevel(state: RegistryState, subject: string |
   return updateConfig(state, subject, { changes: {}, cleared: ['compatibilityLevel'] });
 }
 
-/** The response is the previous config. */
+/** Deletes a config. The response is the previous config. */
 export function deleteConfig(state: RegistryState, subject: string | null): WriteDecision<StoredConfig> {
   const config = state.config(subject);
   if (config === null && subject !== null) {
@@ -160,7 +161,7 @@ export function updateMode(
   return { records: [...records, { type: 'mode', subject, value: mode }], answer: mode };
 }
 
-/** `recursive` also removes the modes of all subjects in the context. */
+/** Deletes a mode setting. `recursive` also removes the modes of all subjects in the context. */
 export function deleteMode(state: RegistryState, subject: string | null, recursive: boolean): WriteDecision<string> {
   const mode = state.mode(subject);
   if (mode === null && subject !== null) {

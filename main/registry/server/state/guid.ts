@@ -8,7 +8,7 @@ type Hashed = Pick<StoredSchema, 'schema' | 'references' | 'metadata'> & { reado
 
 const partsOfRule = ['name', 'doc', 'kind', 'mode', 'type', 'tags', 'params', 'expr', 'onSuccess', 'onFailure'];
 const listsOfRules = ['migrationRules', 'domainRules', 'encodingRules'];
-/** A marker byte that distinguishes an empty part from an absent one. */
+/** A marker byte that distinguishes an empty component of the hash input from an absent one. */
 const isThere = Buffer.of(1);
 
 export function computeSchemaGuid({ schema, references, metadata, ruleSet = null }: Hashed): string {

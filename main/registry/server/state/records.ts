@@ -214,7 +214,7 @@ export function readMetadata(value: Json | undefined): Metadata | null {
   });
 }
 
-/** Drops empty parts, and returns null if all are empty. */
+/** Drops empty tags, properties and sensitive lists, and returns null if all three are empty. */
 export function normalizeMetadata({ tags, properties, sensitive }: Required<Metadata>): Metadata | null {
   const metadata: Metadata = {
     ...(tags.size === 0 ? {} : { tags: sorted([...tags]) }),

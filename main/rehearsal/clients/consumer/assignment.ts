@@ -52,7 +52,7 @@ export class Assignment {
     this.#positions.set(partition, position);
   }
 
-  /** Commits, then revokes all partitions except the given ones. */
+  /** Commits the offsets, then revokes all partitions except the given ones. */
   async keep(partitions: readonly number[]): Promise<void> {
     // A rebalancing group may reject the commit. The partitions are revoked regardless.
     await this.commit().catch(() => undefined);

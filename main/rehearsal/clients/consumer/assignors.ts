@@ -40,7 +40,7 @@ function balanced(members: readonly Member[], partitionCount: number): Map<strin
   let extra = partitionCount % sorted.length;
   const taken = new Set<number>();
   const result = new Map<string, number[]>();
-  // The members that own the most partitions keep the remainder.
+  // If the partitions do not divide evenly, the members that own the most keep the extra ones.
   for (const { memberId, owned } of [...sorted].sort((a, b) => b.owned.length - a.owned.length)) {
     const mine = owned.filter((partition) => partition < partitionCount && !taken.has(partition));
     const quota = least + (extra > 0 && mine.length > least ? 1 : 0);

@@ -50,7 +50,7 @@ export class ConsumerMembership implements Membership {
     session.mustRejoin = true;
   }
 
-  /** Only triggers a heartbeat, because the coordinator detects new partitions itself. */
+  /** Only requests a heartbeat, because the coordinator detects new partitions itself. */
   refreshTopic(): void {
     this.#options.session.mustRejoin = true;
   }

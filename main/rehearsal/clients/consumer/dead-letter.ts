@@ -18,7 +18,10 @@ export type DeadLetter = {
 
 const timeoutMs = 5000;
 
-/** Throws if the write fails, in which case the caller must not skip the record. */
+/**
+ * Writes one record to the dead letter topic. Throws if the write fails, in which case the caller must not skip the
+ * record.
+ */
 export async function sendDeadLetter(client: ClusterClient, letter: DeadLetter, to: string): Promise<void> {
   await client.refresh([to]);
   const index = letter.partition % Math.max(1, client.topic(to)?.partitions.length ?? 1);

@@ -35,7 +35,7 @@ const fetchWaitMs = 200;
 const partitionMaxBytes = 65_536;
 const idleMs = 20;
 const retryMs = 60;
-/** Records handed to the application at once. */
+/** The simulated application processes and reports fetched records in slices of this many. */
 const sliceRecords = 25;
 
 export class RecordReader {

@@ -54,7 +54,7 @@ export class ProducerMetadata {
 
   /** Idempotent producers raise their epoch themselves (KIP-360). */
   raiseEpoch(): void {
-    // The last epoch would require a new producer id, but no workload gets that far.
+    // Exhausting the epochs would require a new producer id, but no workload runs long enough for that.
     this.#producerEpoch = Math.min(this.#producerEpoch + 1, producerEpochMax);
   }
 
@@ -109,7 +109,7 @@ export class ProducerMetadata {
     this.#fruitlessRefreshes += 1;
     try {
       const isNews = await client.refresh(topics());
-      // A refresh caused only by the metadata's age also resets the backoff.
+      // Reset the backoff if the metadata changed, or if it was refreshed only because of its age.
       if (isNews || !this.#isStale) this.#fruitlessRefreshes = 0;
       this.noteFresh();
       isDone = true;

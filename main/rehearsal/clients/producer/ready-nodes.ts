@@ -19,8 +19,8 @@ export class ReadyNodes {
   readonly #options: ReadyNodesOptions;
   readonly #connecting = new Set<number>();
   /**
-   * Backoff deadlines. They also cover a leader that is missing from the broker list, which fails without a connection
-   * attempt.
+   * The end of each node's reconnect backoff. This also covers a leader that is missing from the broker list, for which
+   * no connection is attempted.
    */
   readonly #notBeforeMs = new Map<number, number>();
 

@@ -36,7 +36,7 @@ export class RecordAccumulator {
     for (const queues of this.#topics.values()) yield* queues.values();
   }
 
-  /** `buffer.memory` is not used up. */
+  /** Whether `buffer.memory` has space left. */
   get hasRoom(): boolean {
     return this.#bufferedBytes < this.#settings.bufferMemory;
   }
@@ -47,7 +47,10 @@ export class RecordAccumulator {
     return true;
   }
 
-  /** Returns the time at which the record's batch is due, or null if an earlier append already returned it. */
+  /**
+   * Appends a record and returns the time at which its batch must be sent, or null if an earlier append already
+   * returned that time.
+   */
   append(
     { topic, partition }: { readonly topic: string; readonly partition: number },
     record: NewRecord,
@@ -116,7 +119,7 @@ export class RecordAccumulator {
     this.#isFlushing = false;
   }
 
-  /** Call after batches were removed. */
+  /** Notifies callers that wait for space or for a flush. Call it after removing batches. */
   wake(): void {
     if (this.#isClosed || this.hasRoom) for (const wake of this.#roomWaiters.splice(0)) wake();
     if (this.#isClosed || this.isIdle) for (const wake of this.#idleWaiters.splice(0)) wake();

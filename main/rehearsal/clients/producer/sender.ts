@@ -203,8 +203,8 @@ export class Sender {
         next = Math.min(next, upkeepMs);
         continue;
       }
-      // A batch that is already due waits for a response, which wakes the sender, or for a connection, which may need a
-      // retry.
+      // Schedule the next run. A batch that is already due is waiting either for a response, which wakes the sender
+      // anyway, or for a connection, which may need a retry.
       const dueMs = this.#dueMs(queue, first);
       if (dueMs > nowMs) next = Math.min(next, dueMs);
       else if (!this.#nodes.isReady(leader)) next = Math.min(next, Math.max(this.#nodes.retryAtMs(leader), nowMs + 1));

@@ -15,7 +15,10 @@ export class StickyPartitioner {
     this.#stickyBytes = Math.max(1, stickyBytes);
   }
 
-  /** `candidates`: partitions with a leader, or all when none has one. */
+  /**
+   * Returns the partition for the next record. `candidates` are the partitions with a leader, or all partitions if none
+   * has one.
+   */
   choose(topic: string, candidates: readonly number[], recordBytes: number): number {
     let choice = this.#choices.get(topic);
     if (choice === undefined || choice.bytesLeft <= 0 || !candidates.includes(choice.partition)) {

@@ -52,11 +52,11 @@ function faultAction(step: DrillFileStep, path: DrillValuePath, planning: Planni
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
   const given = Object.entries(step).find(([key]) => key in faultSteps || key in legacyFaultSteps);
-  // `hold: 10s` is a duration, not a fault.
+  // The legacy form `hold: 10s` is a wait, not a fault.
   if (typeof given?.[1] !== 'object') return null;
   const { kind: fault, broker, from: peers, direction, amounts } = given[1] as FaultStep;
   const { on } = faultKindDefinition(fault);
-  // The sender of a message may be a producer, whose name is its client id.
+  // The sender of a held message may be one of the drill's producers, whose name is its client id.
   const producer = on === 'message' ? peers.find((each) => each in file.producers) : undefined;
   const from =
     producer === undefined ? peers.map((each) => planPeer(each, [...path, 'from'], planning)) : ['clients' as const];

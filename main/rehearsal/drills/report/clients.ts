@@ -25,7 +25,7 @@ i.refused{border-color:var(--bad);background:var(--bad-soft)}i.writing{backgroun
 /** The table is truncated to this many rows, with a note. */
 const rowsMax = 60;
 
-/** Returns an empty string if no client had an outage. */
+/** Renders the table of client outages, or returns an empty string if there were none. */
 export function clientOutagesHtml(run: DrillRunRecord): string {
   const outages = reconstructOutages(run.marks, run.verdict?.elections ?? []);
   if (outages.length === 0) return '';

@@ -1,5 +1,5 @@
-// Renders a run as a self-contained HTML file for readers without the app: the scenario, the verdict, the course of
-// events and the figures. It loads no external resources and contains no scripts.
+// Renders a run as a self-contained HTML file for readers without the app: the scenario, the verdict, the sequence of
+// events and the metrics. It loads no external resources and contains no scripts.
 
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
 import { reportPage, formatReportTime } from '../../report-page.ts';

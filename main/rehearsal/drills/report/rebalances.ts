@@ -37,7 +37,7 @@ h3{font-size:13px;margin:20px 0 2px}.rebalance{position:relative;font-size:12px;
 const rebalancesMax = 12;
 const lanesMax = 40;
 
-/** Returns an empty string if no group rebalanced. */
+/** Renders the rebalance section, or returns an empty string if no group rebalanced. */
 export function rebalancesHtml(run: DrillRunRecord): string {
   const origin = run.events[0];
   if (origin === undefined) return '';

@@ -1,4 +1,4 @@
-// Checks a drill's expectations and the user's predictions against the measured figures.
+// Checks a drill's expectations and the user's predictions against the measured metrics.
 
 import type { AnsweredQuestion, ExpectationResult } from '../../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../../contract/incident-views.ts';

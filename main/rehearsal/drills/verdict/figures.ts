@@ -1,5 +1,5 @@
-// Computes a verdict's figures under the names in measures.ts. `lost.checkout` is the figure of one client, and `lost`
-// that of all clients.
+// Computes a verdict's metrics under the names in measures.ts. `lost.checkout` is the value for one client, and `lost`
+// the value for all clients.
 
 import type { ElectionRecord, GroupVerdict, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { IncidentReport } from '../../../contract/incident-views.ts';
@@ -10,7 +10,7 @@ import { computeIsrMetrics, type ElectionInput } from './elections.ts';
 import type { RunEvidence } from './evidence.ts';
 import { countOutOfKeyOrderRecords } from './key-order.ts';
 
-/** Null means not measured. */
+/** Metric values by name. Null means not measured. */
 export type DrillMetrics = Readonly<Record<string, number | null>>;
 
 /** Measures that are aggregated over clients by maximum. All others are summed. */
@@ -21,14 +21,14 @@ const highest: ReadonlySet<string> = new Set([
 
 const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered', 'failedButWritten', 'violations']);
 
-/** Sets the figures that depend on the final logs to null, for runs whose logs could not be read. */
+/** Sets the metrics that depend on the final logs to null, for runs whose logs could not be read. */
 export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   return Object.fromEntries(
     Object.entries(figures).map(([name, value]) => [name, fromLogs.has(name.split('.', 1)[0] ?? '') ? null : value]),
   );
 }
 
-/** Computes the figures of each client and their totals. `brokenMs` is the time of the first fault. */
+/** Computes the metrics of each client and their totals. `brokenMs` is the time of the first fault. */
 export function computeClientMetrics(
   producers: readonly ProducerVerdict[],
   groups: readonly GroupVerdict[],

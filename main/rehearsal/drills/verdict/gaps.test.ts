@@ -21,7 +21,7 @@ const sending = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] =
   };
 };
 
-test('merges overlapping long waits into one gap, and counts failures of any duration', () => {
+test('merges overlapping slow writes into one outage, and counts failed writes of any duration', () => {
   const sentRecords = [
     sending(1000, 1010),
     sending(1100, 1900),
@@ -36,7 +36,7 @@ test('merges overlapping long waits into one gap, and counts failures of any dur
   ]);
 });
 
-test('merges consecutive immediate failures into one gap', () => {
+test('merges consecutive immediate failures into one outage', () => {
   const refused = Array.from({ length: 80 }, (_, index) => sending(1000 + index * 1000, 1002 + index * 1000, 'failed'));
   const sentRecords = [sending(900, 905), ...refused, sending(81_000, 81_005), sending(82_000, 82_004, 'failed')];
   const gaps = findWriteOutages('checkout', 'payments', sentRecords, 0);
@@ -46,7 +46,7 @@ test('merges consecutive immediate failures into one gap', () => {
   ]);
 });
 
-test('brokenAtMs returns the start of the first step that breaks something', () => {
+test('firstFaultAtMs returns the start of the first step that breaks something', () => {
   const step = (index: number, kind: DrillStepRecord['kind'], startMs: number): DrillStepRecord => {
     return { index, kind, startMs, text: '', endMs: null, outcome: 'done', detail: '', brokerId: null };
   };

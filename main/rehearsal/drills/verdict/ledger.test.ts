@@ -7,7 +7,7 @@ import { planDrill } from '../plan-drill.ts';
 
 const plan = planDrill(deliveryDrill(deliveryFaults[0] as (typeof deliveryFaults)[number]), 'the lab');
 
-test.each(deliveryFaults)('the lab’s drill for $name is valid', (fault) => {
+test.each(deliveryFaults)('the delivery lab’s drill for $name is valid', (fault) => {
   expect(planDrill(deliveryDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
 });
 
@@ -60,7 +60,7 @@ function ledgerOf(client: string, sentRecords: SentRecord[]) {
   return buildLedgers([{ plan: producer, sentRecords }], [], evidence)[0];
 }
 
-test('puts every record in one bucket, and counts an unconfirmed missing record as unknown rather than lost', () => {
+test('gives every record exactly one outcome, and counts an unacknowledged missing record as unknown rather than lost', () => {
   const ledger = ledgerOf('retries', [
     sending(0),
     sending(1, { attempts: 2 }),

@@ -16,7 +16,7 @@ export type LedgerEvidence = {
   readonly originMs: number;
 };
 
-/** The number of example records kept per bucket. Fewer are needed of those that arrived normally. */
+/** The number of example records kept per outcome. Fewer are kept of the records that were written exactly once. */
 const examplesMax = 30;
 const onceExamplesMax = 3;
 const readersMax = 8;

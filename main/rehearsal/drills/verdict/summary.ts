@@ -16,7 +16,8 @@ export function summarizeVerdict(
 ): string {
   if (failure !== null) return `The run failed: ${failure}.`;
   const asked = expectations.map(({ measure }) => measure);
-  // Also report consumer-side harm, since a record can be in the log and still never be processed.
+  // Also report records that consumers skipped or repeated, since a record can be in the log and still never be
+  // processed.
   const counted = [countedText(producers, measures), ...describeConsumerFailures(measures, asked)].join('; ');
   const broken = expectations.filter((each) => !each.passed);
   const outcome = incident === null ? null : outcomeText(incident);

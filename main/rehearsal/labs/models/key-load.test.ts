@@ -18,7 +18,7 @@ const setup: KeyLabSetup = { stream: blackFriday, perSecond: 400, recordBytes: 1
 const keys = expandKeyStream(blackFriday);
 const sum = (values: Iterable<number>): number => [...values].reduce((total, value) => total + value, 0);
 
-test('keysOf returns normalized shares, hottest first, for every kind of stream', () => {
+test('expandKeyStream returns normalized shares, hottest first, for every kind of stream', () => {
   const streams: KeyStream[] = [
     blackFriday,
     { kind: 'uniform', keys: 100 },
@@ -105,7 +105,7 @@ test('rangeOwners assigns consecutive blocks, longer ones first, and leaves surp
   expect(rangeOwners({ partitions: 2, members: 4 })).toEqual([0, 1]);
 });
 
-test('skewOf measures an even and a fully skewed load', () => {
+test('computeSkew measures an even and a fully skewed load', () => {
   expect(computeSkew([1, 1, 1, 1])).toMatchObject({ gini: 0, hottestOverEven: 1, p99OverMedian: 1 });
   expect(computeSkew([0, 0, 0, 4])).toMatchObject({
     gini: 0.75,

@@ -4,13 +4,16 @@
 import type { KeyShare, KeyStream } from '../../../contract/lab-views.ts';
 import { murmur2 } from '../../../wire/protocol/partitioning.ts';
 
-/** A key with its hash, which is independent of the partition count. */
+/** A key with its murmur2 hash, which is independent of the partition count. */
 export type HashedKey = KeyShare & { readonly hash: number };
 
 const encoder = new TextEncoder();
 const ascii = new Uint8Array(64);
 
-/** Short ASCII keys reuse one buffer, because every redraw hashes thousands of keys. */
+/**
+ * Returns a key's murmur2 hash. Short ASCII keys are encoded into a shared buffer, because every redraw hashes
+ * thousands of keys.
+ */
 export function hashOfKey(key: string): number {
   if (key.length > ascii.length) return murmur2(encoder.encode(key));
   for (let index = 0; index < key.length; index++) {

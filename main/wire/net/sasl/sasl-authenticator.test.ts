@@ -114,7 +114,7 @@ describe('SaslAuthenticator states', () => {
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });
   });
 
-  it('allows a second ApiVersions only if the first had an unsupported version', () => {
+  it('allows a second ApiVersions request before the login only if the first had an unsupported version', () => {
     const client = new Client();
     const future = Buffer.concat(encodeRequest(apiVersionsApi, 4, { correlationId: 7, clientId: 'c' }, {}).chunks);
     future.writeInt16BE(99, 6);
@@ -131,7 +131,7 @@ describe('SaslAuthenticator states', () => {
     expect(new Client().bare('GET / HTTP/1.1\r\n')).toEqual(refused(false));
   });
 
-  it('returns ILLEGAL_SASL_STATE for another request during the exchange if its response has an error code', () => {
+  it('responds with ILLEGAL_SASL_STATE to a non-SASL request during the login, if that API has an error code field', () => {
     const client = new Client();
     client.handshake('PLAIN');
     const { step, response } = client.heartbeat();
@@ -287,7 +287,7 @@ describe('re-authentication (KIP-368)', () => {
     });
   });
 
-  it('passes a second handshake within one second to the ordinary handler', async () => {
+  it('does not treat a second SaslHandshake within one second as a re-authentication', async () => {
     const client = await loggedIn();
     client.handshake('PLAIN');
     client.token('\0alice\0secret');

@@ -53,7 +53,10 @@ export class LoginError extends Error {
   }
 }
 
-/** Stops a server from making the client compute indefinitely. Kafka allows at most 16,384 iterations. */
+/**
+ * The most SCRAM iterations that the client accepts, so that a server cannot make it compute indefinitely. Kafka allows
+ * at most 16,384.
+ */
 const iterationsMax = 100_000;
 const nonceBytes = 18;
 

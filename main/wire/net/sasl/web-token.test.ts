@@ -112,7 +112,7 @@ describe('readSignedToken', () => {
     expect(() => read(make())).toThrow(message);
   });
 
-  it('readWebKeys rejects a malformed key set and skips unusable keys', () => {
+  it('parseJwks rejects a malformed key set and skips unusable keys', () => {
     expect(() => parseJwks('[]')).toThrow(/malformed JSON/);
     expect(() => parseJwks('{}')).toThrow(/no keys/);
     expect(keys.map(({ id }) => id)).toEqual(['one', 'two', 'three']);

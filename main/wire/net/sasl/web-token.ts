@@ -13,7 +13,7 @@ export type UnsecuredTokenRules = {
   readonly clockSkewMs: number;
 };
 
-/** Throws TokenRefused. */
+/** Validates an unsigned token and returns its principal and expiry. Throws TokenRefused. */
 export function readUnsecuredToken(token: string, rules: UnsecuredTokenRules, nowMs: number): BearerToken {
   const [header, claims, signature] = partsOf(token);
   if (header['alg'] !== 'none') throw new TokenRefused("Unsecured JWS must have 'none' for an algorithm");
@@ -61,7 +61,9 @@ export type JwksKey = {
 /** The token's signing key is not in the key set. The issuer may have published new keys since it was loaded. */
 export class UnknownSigningKey extends TokenRefused {}
 
-/** Throws TokenRefused or its subclass UnknownSigningKey. */
+/**
+ * Validates a signed token and returns its principal and expiry. Throws TokenRefused or its subclass UnknownSigningKey.
+ */
 export function readSignedToken(
   token: string,
   keys: readonly JwksKey[],
@@ -156,7 +158,7 @@ function jsonObject(text: string): Claims {
     const value = JSON.parse(text) as unknown;
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Claims;
   } catch {
-    // Falls through to the error below.
+    // Invalid JSON is reported by the error below.
   }
   throw new TokenRefused('malformed JSON');
 }

@@ -32,11 +32,11 @@ const javaNames: readonly (readonly [string, string])[] = [
   ],
 ];
 
-it.each(javaNames)('subjectOf formats %s as Java does', (name, certificate) => {
+it.each(javaNames)('certificateSubject formats %s as Java does', (name, certificate) => {
   expect(certificateSubject(Buffer.from(certificate, 'base64'))).toBe(name);
 });
 
-it('subjectOf throws DerError for a certificate truncated at any length', () => {
+it('certificateSubject throws DerError for a certificate truncated at any length', () => {
   const whole = Buffer.from(javaNames[0]?.[1] ?? '', 'base64');
   for (let length = 0; length < whole.length; length++) {
     expect(() => certificateSubject(whole.subarray(0, length))).toThrow(DerError);

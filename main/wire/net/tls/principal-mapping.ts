@@ -18,7 +18,10 @@ const ruleParts = /^RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?)/;
 /** Matches one rule and its trailing comma. Commas inside the pattern or the replacement belong to the rule. */
 const nextRule = /\s*(DEFAULT|RULE:(?:\\.|[^\\/])*\/(?:\\.|[^\\/])*\/[^,]*?|[^,]*?)\s*(?:,|$)/y;
 
-/** Throws MappingRuleError. The returned function throws NoMatchingRuleError. */
+/**
+ * Compiles the mapping rules, or throws MappingRuleError. The returned function throws NoMatchingRuleError if no rule
+ * matches.
+ */
 export function principalMapping(text: string): (distinguishedName: string) => string {
   const rules = splitRules(text).map(parseRule);
   return (name) => {

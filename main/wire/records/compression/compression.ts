@@ -21,7 +21,7 @@ export type DecompressOptions = {
   readonly legacyLz4?: boolean;
 };
 
-/** False until a codec that needs it has been loaded with `prepareCompression`. */
+/** Whether the codec can be used now. Only zstd may first need to be loaded with `prepareCompression`. */
 export function isCompressionReady(type: CompressionType): boolean {
   return type !== 'zstd' || isZstdReady();
 }

@@ -6,7 +6,7 @@ import { DerError, derElements, type DerElement } from '../der.ts';
 const constructed = 0x20;
 const octets = 0x04;
 const openLength = 0x80;
-/** Real key stores are nested about a dozen levels deep. */
+/** The nesting limit. Real key stores are nested about a dozen levels deep. */
 const depthMax = 50;
 
 type Read = { readonly der: Buffer; readonly end: number };

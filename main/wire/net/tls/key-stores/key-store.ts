@@ -7,7 +7,10 @@ import { isJks, openJks } from './jks.ts';
 import { openPkcs12 } from './pkcs12.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
 
-/** Without a password, the integrity check and encrypted contents are skipped. Throws KeyStoreError. */
+/**
+ * Reads a JKS or PKCS #12 store. Without a password, the integrity check and encrypted contents are skipped. Throws
+ * KeyStoreError.
+ */
 export function openKeyStore(bytes: Uint8Array, password: string | null): KeyStore {
   const store = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   try {
