@@ -1,5 +1,5 @@
-// Captures a Fetch response for inspection. For a response from a controller, only the batch headers are kept, even for
-// short batches, because metadata log records contain password configs and SCRAM keys.
+// Captures a Fetch response for inspection. If it holds metadata log records, only their batch headers are kept, even
+// for short batches, because those records contain password configs and SCRAM keys.
 
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import { readResponseHeader } from '../../wire/protocol/headers.ts';
