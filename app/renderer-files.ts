@@ -3,7 +3,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { extname, join, normalize, sep } from 'node:path';
-import { pagePolicy } from '../main/contract/page-policy.ts';
+import { buildContentSecurityPolicy } from '../main/contract/page-policy.ts';
 
 const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -18,7 +18,7 @@ const contentTypes: Readonly<Record<string, string>> = {
 /** Returns the security headers of the page. `connect` lists the additional origins that it may connect to. */
 export function pageHeaders(connect: readonly string[]): Record<string, string> {
   return {
-    'content-security-policy': `${pagePolicy(connect)}; frame-ancestors 'none'`,
+    'content-security-policy': `${buildContentSecurityPolicy(connect)}; frame-ancestors 'none'`,
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',
     'cache-control': 'no-store',

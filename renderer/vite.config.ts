@@ -4,14 +4,14 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin } from 'vite';
-import { localWebSocketOrigins, pagePolicy } from '../main/contract/page-policy.ts';
+import { localWebSocketOrigins, buildContentSecurityPolicy } from '../main/contract/page-policy.ts';
 
 /**
  * Adds the content security policy to production builds only, because the dev server injects inline styles. Electron
  * and the browser server also send it as a header.
  */
 function contentSecurityPolicy(): Plugin {
-  const content = pagePolicy(localWebSocketOrigins);
+  const content = buildContentSecurityPolicy(localWebSocketOrigins);
   return {
     name: 'content-security-policy',
     apply: 'build',

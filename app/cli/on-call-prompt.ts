@@ -5,7 +5,7 @@ import { errorMessage } from '../../main/core/error-message.ts';
 import { mergeClientMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
 import type { ClientTimelineEvent, DrillProgress, DrillSample } from '../../main/contract/drill-views.ts';
 import {
-  causes,
+  incidentCauses,
   repairs,
   type CauseKind,
   type IncidentTargetKind,
@@ -89,15 +89,16 @@ ${help}
       if (verb === 'clients') this.#print(this.#clientsText());
       else if (verb === 'noticed') onCall.notice();
       else if (verb === 'close') onCall.close();
-      else if (verb === 'cause' && Object.hasOwn(causes, kind)) onCall.diagnose(kind as CauseKind, place);
-      else if (verb === 'cause') this.#print(choicesText(causes, places));
+      else if (verb === 'cause' && Object.hasOwn(incidentCauses, kind)) onCall.diagnose(kind as CauseKind, place);
+      else if (verb === 'cause') this.#print(choicesText(incidentCauses, places));
       else if (verb === 'repair' && Object.hasOwn(repairs, kind)) await onCall.repair(kind as RepairKind, place);
       else if (verb === 'repair') this.#print(choicesText(repairs, places));
       else {
         this.#print(help);
         return;
       }
-      if (verb === 'noticed' || Object.hasOwn(causes, kind) || Object.hasOwn(repairs, kind)) this.#print('Noted.');
+      if (verb === 'noticed' || Object.hasOwn(incidentCauses, kind) || Object.hasOwn(repairs, kind))
+        this.#print('Noted.');
     } catch (error) {
       const { advice } = error as { advice?: string | null };
       this.#print(`${errorMessage(error)}${advice ? `: ${advice}` : ''}`);

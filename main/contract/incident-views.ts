@@ -12,7 +12,7 @@ type Choice = {
   readonly at: IncidentTargetKind;
 };
 
-export const causes = {
+export const incidentCauses = {
   'broker-gone': { say: 'A broker process has exited', sentence: 'The process of {target} has exited', at: 'broker' },
   'broker-hangs': {
     say: 'A broker is hung: its process runs but does not respond',
@@ -61,10 +61,10 @@ export const causes = {
     at: 'client',
   },
 } as const satisfies Readonly<Record<string, Choice>>;
-export type CauseKind = keyof typeof causes;
+export type CauseKind = keyof typeof incidentCauses;
 
 /** The recommended fix for each cause. */
-export const remedies: Readonly<Record<CauseKind, string>> = {
+export const incidentRemedies: Readonly<Record<CauseKind, string>> = {
   'broker-gone': 'Start the broker again, from its menu or as a repair.',
   'broker-hangs': 'Restart the broker.',
   'clients-cut-off': 'Ask for a repair of that broker’s network.',
@@ -81,7 +81,7 @@ export const remedies: Readonly<Record<CauseKind, string>> = {
   'slow-consumer': 'Roll the consumers back to their last release.',
   'open-transaction': 'Restart the processes of that client, or fence it on Producers under Transactions.',
 };
-export const causeKinds = Object.keys(causes) as readonly CauseKind[];
+export const causeKinds = Object.keys(incidentCauses) as readonly CauseKind[];
 
 /** Repairs outside Kafka that the user on call can request. */
 export const repairs = {

@@ -1,7 +1,7 @@
 // The page's content security policy. It is embedded in built pages, and the shells also send it as a header. Pure.
 
 /** `connect` lists the origins that the page may connect to in addition to its own. */
-export function pagePolicy(connect: readonly string[]): string {
+export function buildContentSecurityPolicy(connect: readonly string[]): string {
   return [
     "default-src 'none'",
     "script-src 'self'",

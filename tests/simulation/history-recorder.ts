@@ -6,7 +6,7 @@ import {
   parseRecordName,
   type DiskLoss,
   type FinalLog,
-  type History,
+  type ClientHistory,
   type HistoryEvent,
   type IsrSnapshot,
   type ProducerDeliverySettings,
@@ -69,7 +69,7 @@ export class HistoryRecorder {
     this.#note = note;
   }
 
-  get history(): History {
+  get history(): ClientHistory {
     const { producers, events, logs, inSync, diskLosses, uncleanEnds, groupPartitions, uncleanTopics } = this;
     return { producers, events, logs, inSync, diskLosses, uncleanEnds, groupPartitions, uncleanTopics };
   }

@@ -6,7 +6,7 @@ import { prepareCompression } from '../../main/wire/records/compression/compress
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { checkHistory } from '../../main/rehearsal/delivery-checks/check-history.ts';
-import type { History, HistoryCounts, UncleanShutdown } from '../../main/rehearsal/delivery-checks/history.ts';
+import type { ClientHistory, HistoryCounts, UncleanShutdown } from '../../main/rehearsal/delivery-checks/history.ts';
 import { isLossExcused, mayHaveLostRecords } from '../../main/rehearsal/delivery-checks/loss-excuse.ts';
 import {
   ClientFleet,
@@ -314,7 +314,7 @@ class SeedRun {
   }
 
   /** Returns the ISR history, and the registrations of brokers that had shut down uncleanly. */
-  #readMetadata(): Pick<History, 'inSync'> & {
+  #readMetadata(): Pick<ClientHistory, 'inSync'> & {
     readonly uncleanEnds: readonly UncleanShutdown[];
     readonly hasty: string[];
   } {

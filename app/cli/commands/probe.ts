@@ -9,7 +9,7 @@ import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
 import { firstFindingDrill } from '../../../main/rehearsal/probe/found-drill.ts';
 import { programPlan, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { probeHtml } from '../../../main/rehearsal/probe/report-html.ts';
-import { reportText, resultLine } from '../../../main/rehearsal/probe/report-text.ts';
+import { probeReportText, momentResultLine } from '../../../main/rehearsal/probe/report-text.ts';
 import { endSignal } from '../end-signal.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, integer, text, texts } from '../options.ts';
@@ -38,7 +38,7 @@ export async function run(args: string[]): Promise<number> {
     dataDir: makeTemporaryDirectory('highwater-probe-'),
     brokerScript,
     onStart: (probe) => void end.whenRequested.then(() => probe.abort()),
-    ...(isJson ? {} : { onResult: (result) => console.log(resultLine(result)) }),
+    ...(isJson ? {} : { onResult: (result) => console.log(momentResultLine(result)) }),
     ...(parsed.values['output'] === true
       ? { onOutput: (instance, line) => console.error(`${instance}: ${line}`) }
       : {}),
@@ -46,7 +46,7 @@ export async function run(args: string[]): Promise<number> {
   end.release();
   const found = firstFindingDrill(report, plan, partitions);
   // Print the report before writing files, so that an unwritable path cannot lose minutes of work.
-  console.log(isJson ? JSON.stringify(report, null, 1) : `\n${reportText(report)}`);
+  console.log(isJson ? JSON.stringify(report, null, 1) : `\n${probeReportText(report)}`);
   const [save, html] = [text(parsed, 'save'), text(parsed, 'report')];
   if (save !== undefined && found !== null) writeFile(save, found);
   if (html !== undefined) writeFile(html, probeHtml(report));

@@ -1,7 +1,7 @@
 // Metrics of the request servers and the process: the RequestMetrics, socket-server-metrics and KafkaServer MBeans.
 // Requests are summed over all listeners, as on a combined Kafka broker and controller.
 
-import { quantilesOf } from '../../wire/net/latency-histogram.ts';
+import { computeLatencyQuantiles } from '../../wire/net/latency-histogram.ts';
 import { findApi } from '../../wire/protocol/api-keys.ts';
 import type { ApiCounters, ServerCounters } from '../../wire/net/server-counters.ts';
 import type { ProcessUsage } from '../../runtime/runtime.ts';
@@ -60,7 +60,7 @@ function readApi(readings: MBeanReadings, apiKey: number, ofListeners: readonly 
     readings.meter(requestMetrics, 'RequestsPerSec', count, { request, version: String(version) });
   }
   const histograms = ofListeners.map((each) => each.latencies.counts(nowMs));
-  const quantiles = quantilesOf(
+  const quantiles = computeLatencyQuantiles(
     histograms,
     histogramQuantiles.map(([, quantile]) => quantile),
   );

@@ -3,10 +3,10 @@
 
 import {
   aclOperations,
-  patternTypes,
-  permissionTypes,
+  aclPatternTypes,
+  aclPermissionTypes,
   quotaKeys,
-  resourceTypes,
+  aclResourceTypes,
   type AccessOutputs,
   type AclList,
   type AclView,
@@ -80,13 +80,13 @@ export class AccessAdmin {
     requireOk(answer.errorCode, answer.errorMessage);
     const acls = answer.resources.flatMap(({ resourceType, resourceName, patternType, acls: entries }) =>
       entries.map((entry): AclView => ({
-        resourceType: resourceTypes[resourceType] ?? '',
+        resourceType: aclResourceTypes[resourceType] ?? '',
         resourceName,
-        patternType: patternTypes[patternType] ?? '',
+        patternType: aclPatternTypes[patternType] ?? '',
         principal: entry.principal,
         host: entry.host,
         operation: aclOperations[entry.operation] ?? '',
-        permission: permissionTypes[entry.permissionType] ?? '',
+        permission: aclPermissionTypes[entry.permissionType] ?? '',
       })),
     );
     return { isOff: false, acls };
@@ -94,13 +94,13 @@ export class AccessAdmin {
 
   async #createAcls(acls: readonly AclView[]): Promise<null> {
     const creations = acls.map((acl) => ({
-      resourceType: resourceTypes.indexOf(acl.resourceType),
+      resourceType: aclResourceTypes.indexOf(acl.resourceType),
       resourceName: acl.resourceName,
-      resourcePatternType: patternTypes.indexOf(acl.patternType),
+      resourcePatternType: aclPatternTypes.indexOf(acl.patternType),
       principal: acl.principal,
       host: acl.host,
       operation: aclOperations.indexOf(acl.operation),
-      permissionType: permissionTypes.indexOf(acl.permission),
+      permissionType: aclPermissionTypes.indexOf(acl.permission),
     }));
     const { results } = await this.#client.sendToAny(createAclsApi, { creations });
     for (const { errorCode, errorMessage } of results) requireOk(errorCode, errorMessage);
@@ -114,13 +114,13 @@ export class AccessAdmin {
 
   async #deleteAcl(acl: AclView): Promise<null> {
     const filter = {
-      resourceTypeFilter: resourceTypes.indexOf(acl.resourceType),
+      resourceTypeFilter: aclResourceTypes.indexOf(acl.resourceType),
       resourceNameFilter: acl.resourceName,
-      patternTypeFilter: patternTypes.indexOf(acl.patternType),
+      patternTypeFilter: aclPatternTypes.indexOf(acl.patternType),
       principalFilter: acl.principal,
       hostFilter: acl.host,
       operation: aclOperations.indexOf(acl.operation),
-      permissionType: permissionTypes.indexOf(acl.permission),
+      permissionType: aclPermissionTypes.indexOf(acl.permission),
     };
     const { filterResults } = await this.#client.sendToAny(deleteAclsApi, { filters: [filter] });
     for (const { errorCode, errorMessage } of filterResults) requireOk(errorCode, errorMessage);

@@ -38,7 +38,7 @@ const unwatchedEveryMs = 30_000;
  * The interval of broker health checks. Together with the response timeout, it ensures that a frozen broker is shown as
  * unreachable within 5 s.
  */
-const pulseEveryMs = 1500;
+const healthCheckIntervalMs = 1500;
 /** The pause after a poll is at least this many times the poll's duration. */
 const pauseFactor = 9;
 const retryMs = 2000;
@@ -80,7 +80,7 @@ export class ClusterWatch {
     this.#pulse = new BrokerHealthCheck({
       clock: options.clock,
       ask: (id, timeoutMs) => this.#askBroker(id, timeoutMs),
-      everyMs: () => (options.isWatched() ? pulseEveryMs : unwatchedEveryMs),
+      everyMs: () => (options.isWatched() ? healthCheckIntervalMs : unwatchedEveryMs),
       onChange: (id) => this.#onPulse(id),
     });
     const { bootstrap, environment, readOnly: isReadOnly, registry } = options.settings;

@@ -14,7 +14,7 @@ const waitMs = 5000;
 
 type Test = { readonly steps: ConnectionStep[]; report: ConnectionReport | null; readonly waiting: Set<() => void> };
 
-export class ConnectionTests {
+export class ConnectionTestRunner {
   readonly #runtime: Runtime;
   readonly #tests = new Map<string, Test>();
   #count = 0;

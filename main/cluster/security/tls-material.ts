@@ -41,14 +41,14 @@ export class TlsDirectory {
 
 /** The client certificate that is always generated. */
 export const defaultCertificateClient = 'client';
-export const defaultHosts: readonly string[] = ['localhost', '127.0.0.1', '::1'];
+export const defaultCertificateHosts: readonly string[] = ['localhost', '127.0.0.1', '::1'];
 
 const dayMs = 86_400_000;
 const authorityDays = 3650;
 /** The lifetime of a generated certificate. Browsers and Apple platforms accept at most 398 days. */
 const certificateDays = 397;
 /** A certificate that expires within this many days is reported by `status` and renewed at the next start. */
-export const renewalDays = 30;
+export const certificateRenewalDays = 30;
 /** Certificates are backdated because client clocks may be behind. */
 const backdatedMs = 3_600_000;
 
@@ -76,7 +76,7 @@ export async function ensureCertificates(options: CertificateSetupOptions): Prom
   // Check only for the CA certificate. Users may store its key elsewhere, and it is needed only for signing.
   if (!disk.exists(directory.authorityFile)) return await createCertificates(options);
   const certificates = await import('./certificates.ts');
-  const soonMs = clock.wallMs() + renewalDays * dayMs;
+  const soonMs = clock.wallMs() + certificateRenewalDays * dayMs;
   if (factsOf(disk, directory.authorityFile, certificates.readCertificate).endsMs < soonMs) {
     return await createCertificates(options);
   }
@@ -145,7 +145,7 @@ async function issueAll(options: CertificateSetupOptions, authority: Certificate
   const { disk, clock, directory, hosts = [], clients = [] } = options;
   const { issueCertificate } = await import('./certificates.ts');
   const valid = validity(clock, certificateDays);
-  const all = [...new Set([...defaultHosts, ...hosts].map((host) => host.toLowerCase()))];
+  const all = [...new Set([...defaultCertificateHosts, ...hosts].map((host) => host.toLowerCase()))];
   const broker = await issueCertificate(authority, { subject: brokerCertificateSubject, hosts: all, ...valid });
   write(disk, directory.brokerFile, broker.privateKey + broker.certificate + authority.certificate);
   for (const name of new Set([defaultCertificateClient, ...clients]))

@@ -14,7 +14,7 @@ import { Supervisor, type UnexpectedBrokerExit } from './supervisor.ts';
 import { ensureCertificates } from '../security/tls-material.ts';
 import { FreePorts } from './free-ports.ts';
 import {
-  host,
+  loopbackHost,
   assignBrokerPorts,
   assignExternalPorts,
   assignRegistryPort,
@@ -143,7 +143,7 @@ async function decideTopology(
     formatVersion: 1,
     clusterId: stored?.clusterId ?? directory.existingClusterId(1) ?? randomUuid(runtime.random),
     profile: options.profile ?? stored?.profile ?? 'laptop',
-    host,
+    host: loopbackHost,
     brokers,
     ...(logDirs === 1 ? {} : { logDirs }),
     configs,

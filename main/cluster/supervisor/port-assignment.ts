@@ -16,7 +16,7 @@ import {
   type Topology,
 } from './topology.ts';
 
-export const host = '127.0.0.1';
+export const loopbackHost = '127.0.0.1';
 
 export type PortSources = { readonly network: Network; readonly free: FreePorts };
 
@@ -165,7 +165,7 @@ function portsOf({ port, controllerPort, metricsPort, securedPort, externalPort 
   return [port, controllerPort, metricsPort, securedPort, externalPort].filter((each) => each !== undefined);
 }
 
-async function requireFree(network: Network, port: number, what: string, at = host): Promise<void> {
+async function requireFree(network: Network, port: number, what: string, at = loopbackHost): Promise<void> {
   if (port < 1 || port > 65535)
     throw new ClusterError('BAD_OPTION', `${what} would be ${port}`, 'choose another --port');
   try {

@@ -3,7 +3,7 @@
 
 import type { ClusterView, GroupView } from '../../contract/views.ts';
 import { samplesMax, type BrokerSample, type ClusterSample, type GroupSample } from '../../contract/sample-views.ts';
-import { StepRate } from './step-rate.ts';
+import { StepwiseCounterRate } from './step-rate.ts';
 
 const groupsMax = 500;
 const partitionsMax = 500;
@@ -83,8 +83,8 @@ function groupSample(view: GroupView, pace: GroupPace, monotonicMs: number): Gro
 
 /** Computes a group's consumption rate, the growth rate of its topics, and its time to drain. */
 class GroupPace {
-  readonly #committed = new StepRate();
-  readonly #ends = new StepRate();
+  readonly #committed = new StepwiseCounterRate();
+  readonly #ends = new StepwiseCounterRate();
   /**
    * A key for the partition count and membership over which the offsets were summed. Sums with different keys are not
    * comparable.

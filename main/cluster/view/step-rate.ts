@@ -17,7 +17,7 @@ const secondStepMs = 15_000;
 
 type Step = { readonly atMs: number; readonly value: number };
 
-export class StepRate {
+export class StepwiseCounterRate {
   #begin: Step | null = null;
   #last = 0;
   #steps: Step[] = [];

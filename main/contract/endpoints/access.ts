@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 
 /** In these four arrays, a name's index is its code in the Kafka protocol. */
-export const resourceTypes = [
+export const aclResourceTypes = [
   '',
   '',
   'topic',
@@ -13,7 +13,7 @@ export const resourceTypes = [
   'delegation-token',
   'user',
 ] as const;
-export const patternTypes = ['', '', '', 'literal', 'prefixed'] as const;
+export const aclPatternTypes = ['', '', '', 'literal', 'prefixed'] as const;
 export const aclOperations = [
   '',
   '',
@@ -32,7 +32,7 @@ export const aclOperations = [
   'DescribeTokens',
   'TwoPhaseCommit',
 ] as const;
-export const permissionTypes = ['', '', 'deny', 'allow'] as const;
+export const aclPermissionTypes = ['', '', 'deny', 'allow'] as const;
 
 export const quotaKeys = [
   'producer_byte_rate',
@@ -49,15 +49,15 @@ export type QuotaKey = (typeof quotaKeys)[number];
  */
 const nonEmptyString = v.pipe(v.string(), v.minLength(1));
 const acl = v.object({
-  resourceType: v.pipe(v.picklist(resourceTypes), v.minLength(1)),
+  resourceType: v.pipe(v.picklist(aclResourceTypes), v.minLength(1)),
   resourceName: nonEmptyString,
-  patternType: v.pipe(v.picklist(patternTypes), v.minLength(1)),
+  patternType: v.pipe(v.picklist(aclPatternTypes), v.minLength(1)),
   /** For example `User:alice` or `User:*`. */
   principal: nonEmptyString,
   /** An address, or `*`. */
   host: nonEmptyString,
   operation: v.pipe(v.picklist(aclOperations), v.minLength(1)),
-  permission: v.pipe(v.picklist(permissionTypes), v.minLength(1)),
+  permission: v.pipe(v.picklist(aclPermissionTypes), v.minLength(1)),
 });
 /**
  * The entity that a quota applies to. A null name selects the default entity, which covers every user, client id or IP

@@ -11,7 +11,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { nextAlignedTickMs } from '../../core/beat.ts';
 import { hideSecretValues, restoreHiddenSecrets, withoutSecrets } from '../../core/secret-settings.ts';
 import { resolveConnectionSettings } from '../../cluster/external/connection-settings.ts';
-import { ConnectionTests } from '../../cluster/external/connection-tests.ts';
+import { ConnectionTestRunner } from '../../cluster/external/connection-tests.ts';
 import { registryAddresses } from '../../registry/client/registry-endpoint.ts';
 import { testRegistryConnection } from '../../registry/client/test-registry.ts';
 import { openStoreFile } from '../../cluster/external/key-store-file.ts';
@@ -60,7 +60,7 @@ export class Workspaces implements AppApi {
   readonly #store: WorkspaceStore;
   readonly #registries: SharedRegistries;
   readonly #preferences: PreferenceFiles;
-  readonly #tests: ConnectionTests;
+  readonly #tests: ConnectionTestRunner;
   readonly #hosted = new Map<string, HostedWorkspace>();
   readonly #pushes = new PushDispatcher();
   #uiUrl: string | null = null;
@@ -76,7 +76,7 @@ export class Workspaces implements AppApi {
     this.homeId = this.#store.idOf(home.dataDir) ?? 'default';
     this.#registries = new SharedRegistries(this.#store);
     this.#preferences = new PreferenceFiles(runtime.disk);
-    this.#tests = new ConnectionTests(runtime);
+    this.#tests = new ConnectionTestRunner(runtime);
     this.handlers = this.#handlers();
     this.#workspace(this.homeId).attach(home.cluster, 'stopped');
     this.#tick();

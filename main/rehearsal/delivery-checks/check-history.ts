@@ -7,7 +7,7 @@ import { groupBy } from '../../core/group-by.ts';
 import type {
   EventOf,
   FinalLog,
-  History,
+  ClientHistory,
   HistoryCounts,
   HistoryReport,
   HistoryRule,
@@ -28,7 +28,7 @@ const offsetsTopic = '__consumer_offsets';
 type Seen = { readonly name: string; readonly atMs: number; readonly leaderEpoch: number | null };
 type Partition = { readonly topic: string; readonly partition: number };
 
-export function checkHistory(history: History): HistoryReport {
+export function checkHistory(history: ClientHistory): HistoryReport {
   const check = new HistoryCheck(history);
   return check.run();
 }
@@ -38,7 +38,7 @@ const partitionOf = ({ topic, partition }: Partition): Partition => ({ topic, pa
 const nameOf = ({ producer, number }: RecordName): string => `${producer}#${number}`;
 
 class HistoryCheck {
-  readonly #history: History;
+  readonly #history: ClientHistory;
   readonly #producers: Map<string, ProducerDeliverySettings>;
   readonly #logs: Map<string, FinalLog>;
   readonly #violations: HistoryViolation[] = [];
@@ -60,7 +60,7 @@ class HistoryCheck {
     transactions: { committed: 0, aborted: 0, unknown: 0 },
   } satisfies HistoryCounts;
 
-  constructor(history: History) {
+  constructor(history: ClientHistory) {
     this.#history = history;
     this.#producers = new Map(history.producers.map((each) => [each.producer, each]));
     this.#logs = new Map(history.logs.map((each) => [keyOf(each), each]));

@@ -2,7 +2,7 @@
 // keeps the latest record of each key, and a partition is never assigned to two members in one epoch or while another
 // member holds it (KIP-848).
 
-import type { EventOf, FinalLog, History, ReportViolation } from './history.ts';
+import type { EventOf, FinalLog, ClientHistory, ReportViolation } from './history.ts';
 import { isLossExcused } from './loss-excuse.ts';
 
 type Place = { readonly topic: string; readonly partition: number };
@@ -10,7 +10,7 @@ type Place = { readonly topic: string; readonly partition: number };
 const offsetsTopic = '__consumer_offsets';
 const placeOf = ({ topic, partition }: Place): string => `${topic}-${partition}`;
 
-export function checkTopics(history: History, report: ReportViolation): void {
+export function checkTopics(history: ClientHistory, report: ReportViolation): void {
   checkLogStarts(history, report);
   for (const log of history.logs) if (log.isCompacted) checkKeys(log, history, report);
   checkOwners(history, report);
@@ -18,7 +18,7 @@ export function checkTopics(history: History, report: ReportViolation): void {
 }
 
 /** A fetch is constrained only by deletions that were acknowledged before it started. */
-function checkLogStarts(history: History, report: ReportViolation): void {
+function checkLogStarts(history: ClientHistory, report: ReportViolation): void {
   const deleted = new Map<string, EventOf<'recordsDeleted'>[]>();
   for (const event of history.events) {
     if (event.type !== 'recordsDeleted') continue;
@@ -45,7 +45,7 @@ function checkLogStarts(history: History, report: ReportViolation): void {
 function tookPartInDeletion(
   { leader }: EventOf<'read'>,
   deleted: EventOf<'recordsDeleted'>,
-  { inSync }: History,
+  { inSync }: ClientHistory,
 ): boolean {
   const then = inSync.findLast((fact) => placeOf(fact) === placeOf(deleted) && fact.atMs <= deleted.startMs);
   if (then === undefined || leader === null) return true;
@@ -53,7 +53,7 @@ function tookPartInDeletion(
 }
 
 /** Checks that each key's latest acknowledged record, or a newer one, is in the log. */
-function checkKeys(log: FinalLog, history: History, report: ReportViolation): void {
+function checkKeys(log: FinalLog, history: ClientHistory, report: ReportViolation): void {
   const newest = new Map<string, number>();
   for (const { key, offset } of log.records) {
     if (key !== undefined) newest.set(key, Math.max(offset, newest.get(key) ?? -1));
@@ -75,7 +75,7 @@ function checkKeys(log: FinalLog, history: History, report: ReportViolation): vo
   }
 }
 
-function checkOwners(history: History, report: ReportViolation): void {
+function checkOwners(history: ClientHistory, report: ReportViolation): void {
   const owners = new Map<string, EventOf<'owned'>>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;
@@ -101,7 +101,7 @@ function checkOwners(history: History, report: ReportViolation): void {
  * Whether the group may have been recreated. An empty group without offsets is deleted by the next expiration check,
  * which resets its epochs.
  */
-function mayBeRecreated({ group, atMs }: EventOf<'owned'>, { events }: History): boolean {
+function mayBeRecreated({ group, atMs }: EventOf<'owned'>, { events }: ClientHistory): boolean {
   return !events.some((event) => event.type === 'committed' && event.group === group && event.atMs < atMs);
 }
 
@@ -110,7 +110,7 @@ function mayBeRecreated({ group, atMs }: EventOf<'owned'>, { events }: History):
  * heartbeats of a former member. A stale coordinator may still accept them, so only events of the same coordinator are
  * compared.
  */
-function checkHolders(history: History, report: ReportViolation): void {
+function checkHolders(history: ClientHistory, report: ReportViolation): void {
   const owners = new Map<string, EventOf<'owned'>[]>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { checkHistory } from './check-history.ts';
 import type {
   FinalLog,
-  History,
+  ClientHistory,
   HistoryEvent,
   HistoryRule,
   StoredRecord,
@@ -89,7 +89,11 @@ const inputs: FinalLog = {
   records: [stored(0, 0, 'safe'), stored(1, 1, 'safe'), stored(2, 2, 'safe')],
 };
 
-function history(events: readonly HistoryEvent[], logs: readonly FinalLog[], more: Partial<History> = {}): History {
+function history(
+  events: readonly HistoryEvent[],
+  logs: readonly FinalLog[],
+  more: Partial<ClientHistory> = {},
+): ClientHistory {
   const sent = [...logs, inputs].flatMap(({ topic, partition, records }) =>
     records.map(({ producer, number }): HistoryEvent => {
       return { type: 'sent', atMs: 0, topic, partition, producer, number };
@@ -99,7 +103,7 @@ function history(events: readonly HistoryEvent[], logs: readonly FinalLog[], mor
   return { ...facts, events: [...sent, ...events], logs: [inputs, ...logs] };
 }
 
-const rules = (each: History): HistoryRule[] => checkHistory(each).violations.map(({ rule }) => rule);
+const rules = (each: ClientHistory): HistoryRule[] => checkHistory(each).violations.map(({ rule }) => rule);
 const sound = [
   transaction('committed', [copy(0, 0), copy(1, 1, 1)], 2),
   transaction('aborted', [copy(2, 2)], 3),
@@ -119,7 +123,7 @@ it('reports no violations for a valid history, and counts its transactions', () 
 describe('violations', () => {
   const [whole] = sound;
   const events = whole === undefined ? [] : [whole];
-  const breaches: [HistoryRule, string, History][] = [
+  const breaches: [HistoryRule, string, ClientHistory][] = [
     ['transaction-torn', 'one of its partitions lacks it', history(events, [log(0, [stored(0, 0)]), log(1, [])])],
     [
       'transaction-torn',

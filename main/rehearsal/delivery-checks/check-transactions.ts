@@ -1,7 +1,14 @@
 // Checks the guarantees of transactions: read_committed consumers see all records of a transaction or none, they never
 // see an aborted one, and the committed offsets match exactly what was written.
 
-import type { FinalLog, History, RecordName, ReportViolation, TransactionEvent, TransactionRecord } from './history.ts';
+import type {
+  FinalLog,
+  ClientHistory,
+  RecordName,
+  ReportViolation,
+  TransactionEvent,
+  TransactionRecord,
+} from './history.ts';
 import { isLossExcused, mayHaveLostRecords } from './loss-excuse.ts';
 
 type Place = { readonly topic: string; readonly partition: number };
@@ -12,7 +19,7 @@ const transactionsTopic = '__transaction_state';
 const nameOf = ({ producer, number }: RecordName): string => `${producer}#${number}`;
 const placeOf = ({ topic, partition }: Place): string => `${topic}-${partition}`;
 
-export function checkTransactions(history: History, report: ReportViolation): void {
+export function checkTransactions(history: ClientHistory, report: ReportViolation): void {
   checkEpochs(history, report);
   const transactions = history.events.filter((event) => event.type === 'transaction');
   if (transactions.length === 0) return;
@@ -28,7 +35,7 @@ export function checkTransactions(history: History, report: ReportViolation): vo
 }
 
 type Facts = {
-  readonly history: History;
+  readonly history: ClientHistory;
   readonly logs: ReadonlyMap<string, FinalLog>;
   readonly visible: ReadonlySet<string>;
   readonly report: ReportViolation;
@@ -63,7 +70,7 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
  * If a marker or a decision is lost with the disks, the transaction stays open in the partition. The producer's next
  * writes become part of it, and the next marker ends both.
  */
-function mayStayOpen(topic: string, history: History): boolean {
+function mayStayOpen(topic: string, history: ClientHistory): boolean {
   return mayHaveLostRecords(topic, history) || mayHaveLostRecords(transactionsTopic, history);
 }
 
@@ -71,7 +78,7 @@ function mayStayOpen(topic: string, history: History): boolean {
  * Checks that each new producer instance of a transactional id gets an unused epoch. Otherwise its predecessor is not
  * fenced.
  */
-function checkEpochs(history: History, report: ReportViolation): void {
+function checkEpochs(history: ClientHistory, report: ReportViolation): void {
   // A coordinator that lost part of its log may reuse epochs.
   if (mayHaveLostRecords(transactionsTopic, history)) return;
   const holders = new Map<string, string>();
@@ -89,7 +96,7 @@ function checkEpochs(history: History, report: ReportViolation): void {
 }
 
 /** Checks that no read_committed consumer ever saw a record of an aborted transaction. */
-function checkReads(history: History, transactions: readonly TransactionEvent[], report: ReportViolation): void {
+function checkReads(history: ClientHistory, transactions: readonly TransactionEvent[], report: ReportViolation): void {
   const aborted = new Set<string>();
   for (const { outcome, records } of transactions) {
     if (outcome === 'aborted') for (const record of records) aborted.add(nameOf(record));

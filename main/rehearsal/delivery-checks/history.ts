@@ -174,7 +174,7 @@ export type DiskLoss = { readonly atMs: number; readonly broker: number };
 /** A broker registered after an unclean shutdown. KIP-966 removes it from the ISR and ELR, whatever its disk holds. */
 export type UncleanShutdown = { readonly atMs: number; readonly broker: number };
 
-export type History = {
+export type ClientHistory = {
   readonly producers: readonly ProducerDeliverySettings[];
   readonly events: readonly HistoryEvent[];
   readonly logs: readonly FinalLog[];

@@ -1,7 +1,7 @@
 // Decides whether the loss of a record is excusable: no in-sync replica that held it kept its disk, Kafka accepts the
 // loss (KIP-966), or the topic allowed an unclean election. Any other loss violates Kafka's guarantees.
 
-import type { DiskLoss, History, IsrSnapshot } from './history.ts';
+import type { DiskLoss, ClientHistory, IsrSnapshot } from './history.ts';
 
 type GuaranteedWrite = {
   readonly topic: string;
@@ -25,7 +25,7 @@ export type LossVerdict =
   /** The topic allows unclean elections, and one took place. */
   | 'unclean-election';
 
-type Facts = Pick<History, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
+type Facts = Pick<ClientHistory, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
 type Step = { readonly atMs: number; readonly fact: IsrSnapshot | null; readonly end: DiskLoss | null };
 
 export function isLossExcused(promise: GuaranteedWrite, facts: Facts): boolean {

@@ -7,23 +7,23 @@ import { describeFaultTarget } from '../../core/fault-text.ts';
 import type { FaultPeer } from '../../core/faults.ts';
 import { createTopic, electLeader, setTopicConfigs } from './drill-admin.ts';
 import type { DrillClients } from './drill-clients.ts';
-import type { Action, BrokerActionKind, DrillPlan, Peer } from './drill-plan.ts';
+import type { DrillAction, BrokerActionKind, DrillPlan, LinkPeer } from './drill-plan.ts';
 import { removeEarlierTopic } from './earlier-run.ts';
 import type { RunEnvironment } from './run-changes.ts';
-import type { Role } from './roles.ts';
+import type { BrokerRole } from './roles.ts';
 import { runTrial } from '../program/trial.ts';
 
 export type ActionResult = { readonly detail: string; readonly brokerId: number | null };
 
 /** Actions that do not wait for a condition or a duration. */
-export type ImmediateAction = Exclude<Action, { kind: 'wait' | 'pause' | 'rollingRestart' }>;
+export type ImmediateAction = Exclude<DrillAction, { kind: 'wait' | 'pause' | 'rollingRestart' }>;
 
 export type ActionContext = {
   readonly world: RunEnvironment;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
   /** Throws ClusterError if no broker currently has the role. */
-  resolve(role: Role): number;
+  resolve(role: BrokerRole): number;
 };
 
 export async function performAction(action: ImmediateAction, context: ActionContext): Promise<ActionResult> {
@@ -54,7 +54,7 @@ export async function performAction(action: ImmediateAction, context: ActionCont
   }
 }
 
-function peerOf(peer: Peer, { resolve }: ActionContext): FaultPeer {
+function peerOf(peer: LinkPeer, { resolve }: ActionContext): FaultPeer {
   return typeof peer === 'string' ? peer : resolve(peer);
 }
 

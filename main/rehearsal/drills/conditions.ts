@@ -4,7 +4,7 @@
 import type { ClusterView, JournalEvent, PartitionView } from '../../contract/views.ts';
 import { formatCount, formatDuration, plural } from '../timeline/format.ts';
 import type { PartitionName, WaitCondition } from './drill-plan.ts';
-import { resolveRole, type Role, type RoleContext } from './roles.ts';
+import { resolveRole, type BrokerRole, type RoleContext } from './roles.ts';
 
 /** The counters and state of a producer that conditions can check. */
 export type ProducerCounts = {
@@ -236,7 +236,7 @@ function checkInSync(
 }
 
 function checkBroker(
-  wait: { kind: 'fenced' | 'unfenced' | 'ended'; who: Role },
+  wait: { kind: 'fenced' | 'unfenced' | 'ended'; who: BrokerRole },
   { view, roles }: RunObservations,
 ): ConditionResult {
   const id = resolveRole(wait.who, roles);

@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import { closestName } from '../../core/nearest.ts';
 import { drillCharactersMax } from '../../contract/drill-source.ts';
-import { count, duration, name, role, valueOrSettings } from './drill-values.ts';
+import { count, durationSchema, name, role, valueOrSettings } from './drill-values.ts';
 import { faultSteps, legacyFaultSteps } from './fault-steps.ts';
 import { disturbSchema, programSchema } from './program-schema.ts';
 import { causeKinds } from '../../contract/incident-views.ts';
@@ -58,9 +58,9 @@ const group = v.strictObject({
   /** `consumer` is KIP-848, where the coordinator computes the assignment and its configs set the session timeout. */
   protocol: v.optional(v.picklist(['classic', 'consumer']), 'classic'),
   assignor: v.optional(v.picklist(['range', 'cooperative-sticky']), 'range'),
-  sessionTimeout: v.optional(duration, '6s'),
+  sessionTimeout: v.optional(durationSchema, '6s'),
   /** The processing time per record, which limits a member's throughput. */
-  workPerRecord: v.optional(duration, 0),
+  workPerRecord: v.optional(durationSchema, 0),
   /** `read_committed` does not read past an open transaction. */
   isolation: v.optional(v.picklist(['read_uncommitted', 'read_committed']), 'read_uncommitted'),
   /** `auto.offset.reset`: where the group starts without a committed offset. */
@@ -68,7 +68,7 @@ const group = v.strictObject({
   /** Processes records on another thread, while polling and auto-commit continue. */
   background: v.optional(v.boolean(), false),
   /** `max.poll.interval.ms`: a member that takes longer to process one poll leaves its group. */
-  maxPollInterval: v.optional(duration),
+  maxPollInterval: v.optional(durationSchema),
   /** The topic for unprocessable records, used after a `sendDeadLetters` step. */
   deadLetters: v.optional(topicName),
 });
@@ -80,7 +80,7 @@ const copier = v.strictObject({
   mode: v.picklist(['at-most-once', 'at-least-once', 'exactly-once']),
   batch: v.optional(v.pipe(count, v.maxValue(500)), 50),
   /** `transaction.timeout.ms`: the coordinator aborts a transaction that is open for longer. */
-  transactionTimeout: v.optional(duration, '60s'),
+  transactionTimeout: v.optional(durationSchema, '60s'),
   /** If false, the copier is started by a `startCopier` step. */
   atStart: v.optional(v.boolean(), true),
 });
@@ -104,9 +104,9 @@ const wait = v.strictObject({
   refused: v.optional(v.strictObject({ by: name, error: v.optional(v.string()), more: v.optional(count, 1) })),
   failed: v.optional(more),
   /** Met when every record that the producer sent in the last second was acknowledged within this time. */
-  answered: v.optional(v.strictObject({ by: name, within: duration })),
+  answered: v.optional(v.strictObject({ by: name, within: durationSchema })),
   writesResume: v.optional(name),
-  writesStall: v.optional(v.strictObject({ by: name, for: duration })),
+  writesStall: v.optional(v.strictObject({ by: name, for: durationSchema })),
   newLeader: v.optional(partition),
   leader: v.optional(v.strictObject({ of: partition, is: role })),
   offline: v.optional(partition),
@@ -125,13 +125,13 @@ const wait = v.strictObject({
   groupStable: v.optional(v.strictObject({ of: name, members: count })),
   /** Met when a journal event with these fields has occurred since the last fault. */
   event: v.optional(v.looseObject({ kind: v.string() })),
-  within: v.optional(duration),
+  within: v.optional(durationSchema),
 });
 
 /** The actions of a step. Each step has exactly one, and may also have `as` and `note`. */
 const actions = {
   /** Waits for a condition or a duration. */
-  wait: valueOrSettings(duration, wait),
+  wait: valueOrSettings(durationSchema, wait),
   kill: role,
   stop: role,
   start: role,
@@ -141,7 +141,7 @@ const actions = {
   rollingRestart: v.strictObject({ between: v.optional(wait) }),
   ...faultSteps,
   /** Holds a message. In older files, `hold: 10s` means `wait: 10s`. */
-  hold: valueOrSettings(duration, faultSteps.hold),
+  hold: valueOrSettings(durationSchema, faultSteps.hold),
   /** Drops the messages that `hold` has caught. */
   dropMessages: v.literal(true),
   powerLoss: role,
@@ -157,7 +157,7 @@ const actions = {
   /** Makes the group's next record unprocessable, so that every member that receives it crashes. */
   poison: name,
   sendDeadLetters: name,
-  work: v.strictObject({ of: name, perRecord: duration }),
+  work: v.strictObject({ of: name, perRecord: durationSchema }),
   restartClient: name,
   rollBackClient: name,
   startCopier: name,

@@ -12,7 +12,7 @@ import type {
   SchemaRegistrationPlan,
 } from '../clients/client-plans.ts';
 import type { ExpectationBound, DrillFile } from './drill-file.ts';
-import type { Role } from './roles.ts';
+import type { BrokerRole } from './roles.ts';
 
 export type PartitionName = { readonly topic: string; readonly partition: number };
 
@@ -25,10 +25,10 @@ export type WaitCondition =
   | { readonly kind: 'writesResume'; readonly by: string }
   | { readonly kind: 'writesStall'; readonly by: string; readonly forMs: number }
   | { readonly kind: 'newLeader' | 'offline'; readonly of: PartitionName }
-  | { readonly kind: 'leader'; readonly of: PartitionName; readonly is: Role }
+  | { readonly kind: 'leader'; readonly of: PartitionName; readonly is: BrokerRole }
   | { readonly kind: 'newController' }
   | { readonly kind: 'inSync'; readonly topic: string; readonly partition: number | null; readonly size: number }
-  | { readonly kind: 'fenced' | 'unfenced' | 'ended'; readonly who: Role }
+  | { readonly kind: 'fenced' | 'unfenced' | 'ended'; readonly who: BrokerRole }
   | { readonly kind: 'lag'; readonly of: string; readonly atLeast: number | null; readonly atMost: number | null }
   | { readonly kind: 'groupStable'; readonly of: string; readonly members: number }
   | { readonly kind: 'copied' | 'registered'; readonly by: string; readonly more: number }
@@ -40,25 +40,25 @@ export type TimedWait = { readonly wait: WaitCondition; readonly withinMs: numbe
 export type BrokerActionKind = 'kill' | 'stop' | 'start' | 'restart' | 'pause' | 'resume' | 'powerLoss';
 
 /** The other end of a link. */
-export type Peer = Role | 'clients' | 'brokers';
+export type LinkPeer = BrokerRole | 'clients' | 'brokers';
 
-export type Action =
+export type DrillAction =
   | (TimedWait & { readonly kind: 'wait' })
   | { readonly kind: 'pause'; readonly forMs: number }
-  | { readonly kind: 'broker'; readonly verb: BrokerActionKind; readonly who: Role }
+  | { readonly kind: 'broker'; readonly verb: BrokerActionKind; readonly who: BrokerRole }
   | { readonly kind: 'rollingRestart'; readonly between: TimedWait | null }
   | {
       readonly kind: 'fault';
       readonly fault: FaultKind;
-      readonly of: Role;
+      readonly of: BrokerRole;
       /** If empty, the fault's default peer is used. */
-      readonly from: readonly Peer[];
+      readonly from: readonly LinkPeer[];
       readonly direction: FaultDirection;
       /** The fault's parameters, in the fault's own names and units. */
       readonly amounts: Readonly<Record<string, unknown>>;
     }
   | { readonly kind: 'dropMessages' }
-  | { readonly kind: 'heal'; readonly who: Role | null }
+  | { readonly kind: 'heal'; readonly who: BrokerRole | null }
   | { readonly kind: 'startProducer' | 'stopProducer'; readonly producer: string }
   | { readonly kind: 'rate'; readonly producer: string; readonly perSecond: number }
   | { readonly kind: 'keys'; readonly producer: string; readonly keys: KeysSetting }
@@ -75,8 +75,8 @@ export type Action =
   | { readonly kind: 'config'; readonly topic: string; readonly set: Readonly<Record<string, string>> }
   | { readonly kind: 'elect'; readonly of: PartitionName; readonly isUnclean: boolean };
 
-export type Step = {
-  readonly action: Action;
+export type PlannedStep = {
+  readonly action: DrillAction;
   /** The name by which later steps can refer to the broker that this step acted on. */
   readonly as: string | null;
   /** The step's description: its `note` from the file, or a generated sentence. */
@@ -88,9 +88,9 @@ export type TopicPlan = {
   readonly partitions: number;
   readonly replicationFactor: number;
   /** The preferred leader, or null to let the controller place the replicas. */
-  readonly leadBy: Role | null;
+  readonly leadBy: BrokerRole | null;
   /** A broker that gets no replica. */
-  readonly without: Role | null;
+  readonly without: BrokerRole | null;
   readonly configs: Readonly<Record<string, string>>;
 };
 
@@ -106,11 +106,11 @@ export type IncidentSignal = {
 export type IncidentPlan = {
   readonly cause: CauseKind;
   /** The location of the cause: broker roles, or names of topics or clients. */
-  readonly at: readonly (Role | string)[];
+  readonly at: readonly (BrokerRole | string)[];
   readonly why: string;
   readonly well: readonly WaitCondition[];
   readonly signals: readonly IncidentSignal[];
-  readonly cure: readonly Step[];
+  readonly cure: readonly PlannedStep[];
 };
 
 export type DrillPlan = {
@@ -132,7 +132,7 @@ export type DrillPlan = {
   readonly programs: readonly ProgramPlan[];
   readonly registrars: readonly SchemaRegistrationPlan[];
   readonly questions: DrillFile['predict'];
-  readonly steps: readonly Step[];
+  readonly steps: readonly PlannedStep[];
   /** Null for an ordinary drill. */
   readonly incident: IncidentPlan | null;
   readonly expectations: readonly { readonly measure: string; readonly bound: ExpectationBound }[];

@@ -4,7 +4,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillVerdict, RunState } from '../../contract/drill-views.ts';
-import { causes } from '../../contract/incident-views.ts';
+import { incidentCauses } from '../../contract/incident-views.ts';
 import type { ClusterDelta, ClusterView } from '../../contract/views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -16,7 +16,7 @@ import type { ChangedQuotas } from './changed-quotas.ts';
 import { ClusterRecording } from './cluster-recording.ts';
 import { DrillClients } from './drill-clients.ts';
 import { areTopicsReady, displayedTopics } from './drill-topics.ts';
-import type { DrillPlan, IncidentPlan, Step } from './drill-plan.ts';
+import type { DrillPlan, IncidentPlan, PlannedStep } from './drill-plan.ts';
 import type { DrillEnvironment } from '../drill-world.ts';
 import { removeEarlierRunResources, type EarlierRuns } from './earlier-run.ts';
 import { IncidentWatch } from './incident-watch.ts';
@@ -26,7 +26,7 @@ import { observableMarks } from '../incidents/incident-filter.ts';
 import { RunChanges, type RunEnvironment } from './run-changes.ts';
 import { RunClock } from './run-clock.ts';
 import { RunProgress } from './run-progress.ts';
-import { telemetryDelayMs, settleRun } from './settling.ts';
+import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
 import { stepKindOf, StepRunner } from './step-runner.ts';
 import { stepText, defaultWaitTimeoutMs } from './step-text.ts';
 import { computeVerdict } from './verdict/verdict.ts';
@@ -148,7 +148,7 @@ export class DrillRun {
       this.#enterState('settling', `${outcome}Ending faults, waiting for the clients and reading the logs.`);
       world.incidentFilter.lift();
       const clients = this.#clients;
-      logs = await settleRun({ plan, world, client: this.#client, clients, clock: this.#clock });
+      logs = await finishRunAndReadLogs({ plan, world, client: this.#client, clients, clock: this.#clock });
     } catch (error) {
       failure ??= errorMessage(error);
       let isOver = false;
@@ -176,7 +176,7 @@ export class DrillRun {
     });
   }
 
-  async #step({ action, text, as }: Step): Promise<void> {
+  async #step({ action, text, as }: PlannedStep): Promise<void> {
     this.#checkAborted();
     const kind = stepKindOf(action);
     const index = this.#progress.beginStep({ text, kind, startMs: this.#clock.elapsedMs });
@@ -228,7 +228,7 @@ export class DrillRun {
   /** Resolves when the incident is closed and its outcome is known. With no one on call, the `cure` steps fix it. */
   async #awaitIncidentEnd(incident: IncidentPlan): Promise<void> {
     const { world } = this.#options;
-    const isTopic = causes[incident.cause].at === 'topic';
+    const isTopic = incidentCauses[incident.cause].at === 'topic';
     const lastAction = this.#progress.steps.findLast(({ kind }) => kind !== 'wait');
     const places = incident.at.map((at) => {
       if (typeof at !== 'string') return String(this.#steps.resolve(at));
@@ -339,7 +339,7 @@ export class DrillRun {
   }
 }
 
-function waitStep(kind: 'well' | 'unwell', { well }: IncidentPlan): Step {
+function waitStep(kind: 'well' | 'unwell', { well }: IncidentPlan): PlannedStep {
   const action = { kind: 'wait', wait: { kind, all: well }, withinMs: defaultWaitTimeoutMs * 2 } as const;
   return { action, as: null, text: stepText(action) };
 }

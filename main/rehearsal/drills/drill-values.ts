@@ -11,14 +11,14 @@ export const count = v.pipe(v.number(), v.integer(), v.minValue(1));
 
 const durationForm = 'a duration is like 250ms, 10s or 2m';
 /** `10s`, `250ms`, or milliseconds. */
-export const duration = v.union(
+export const durationSchema = v.union(
   [v.pipe(v.string(), v.regex(/^\d+(\.\d+)?(ms|s|m)$/, durationForm)), v.pipe(v.number(), v.minValue(0))],
   durationForm,
 );
 
 const offsetForm = 'an offset is like 10s or -2m';
 /** A duration that may be negative. */
-export const offset = v.union(
+export const signedDurationSchema = v.union(
   [v.pipe(v.string(), v.regex(/^[-+]?\d+(\.\d+)?(ms|s|m)$/, offsetForm)), v.number()],
   offsetForm,
 );

@@ -1,9 +1,9 @@
 // Every step name of version 0.1 must remain valid.
 import { expect, test } from 'vitest';
-import type { Action } from './drill-plan.ts';
+import type { DrillAction } from './drill-plan.ts';
 import { planDrill } from './plan-drill.ts';
 
-const actionOf = (step: string): Action | undefined =>
+const actionOf = (step: string): DrillAction | undefined =>
   planDrill(
     `name: mine
 title: Mine

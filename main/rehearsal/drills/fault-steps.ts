@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import { type FaultParameter, faultKindNames, faultKindDefinition } from '../../core/fault-kinds.ts';
 import type { FaultDirection, FaultKind } from '../../core/faults.ts';
-import { duration, durationMs, offset, role, valueOrSettings } from './drill-values.ts';
+import { durationSchema, durationMs, signedDurationSchema, role, valueOrSettings } from './drill-values.ts';
 
 /** A fault as written in the file, with roles not yet resolved. */
 export type FaultStep = {
@@ -101,7 +101,7 @@ function writtenSchema(amount: FaultParameter): v.GenericSchema {
       return v.pipe(v.array(v.picklist(amount.words)), v.minLength(1));
     case 'number': {
       const { unit, least, most } = amount;
-      if (unit === 'ms') return least < 0 ? offset : duration;
+      if (unit === 'ms') return least < 0 ? signedDurationSchema : durationSchema;
       if (unit === 'bytes') return v.pipe(v.number(), v.integer(), v.minValue(least));
       const scale = unit === 'percent' ? 100 : 1;
       return v.pipe(v.number(), v.minValue(least * scale), v.maxValue(most * scale));

@@ -1,7 +1,7 @@
 // Tracks when an incident affected its clients and when each signal first became visible. The report adds the diagnoses
 // and repairs of the person on call.
 
-import { remedies, type IncidentReport, type OnCallView } from '../../contract/incident-views.ts';
+import { incidentRemedies, type IncidentReport, type OnCallView } from '../../contract/incident-views.ts';
 import { checkWaitCondition, type RunObservations } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
 import type { RunClock } from './run-clock.ts';
@@ -82,7 +82,7 @@ export class IncidentWatch {
       cause,
       at: this.#places,
       why,
-      cure: remedies[cause],
+      cure: incidentRemedies[cause],
       brokeAtMs: sinceStart(this.#brokeMs),
       feltAtMs: sinceStart(this.#symptoms.feltSince(sinceMs)),
       wellAtMs: sinceStart(this.#symptoms.wellAgain(sinceMs)),

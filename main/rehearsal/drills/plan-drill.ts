@@ -1,15 +1,15 @@
 // Converts a drill file into a plan: durations in milliseconds, one action per step, and validated names. Every problem
 // is reported with its line.
 
-import { causes } from '../../contract/incident-views.ts';
+import { incidentCauses } from '../../contract/incident-views.ts';
 import { DrillFileError, parseDrillFile, type DrillValuePath, type DrillFileWait } from './drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
 import { DrillNames, type ReportProblem } from './planning/drill-names.ts';
 import { planCopiers, planGroups, planProducers, planPrograms, planTopics } from './planning/load.ts';
-import { stringifyValues, type PlanningContext } from './planning/planning.ts';
+import { stringifyConfigValues, type PlanningContext } from './planning/planning.ts';
 import { planSteps } from './planning/steps.ts';
 import { planWait } from './planning/waits.ts';
-import type { Role } from './roles.ts';
+import type { BrokerRole } from './roles.ts';
 
 /** Parses a drill file and converts it to a plan. Throws DrillFileError, which lists every problem. */
 export function planDrill(text: string, where: string): DrillPlan {
@@ -31,7 +31,7 @@ export function planDrill(text: string, where: string): DrillPlan {
     brokers: cluster.brokers ?? 3,
     profile: cluster.profile ?? 'laptop',
     schemaRegistry: names.hasRegistry,
-    configs: stringifyValues(cluster.configs ?? {}),
+    configs: stringifyConfigValues(cluster.configs ?? {}),
     topics: planTopics(planning),
     producers: planProducers(planning),
     groups: planGroups(planning),
@@ -59,7 +59,7 @@ function planIncident(planning: PlanningContext): IncidentPlan | null {
     waits.flatMap((wait, index) => planWait(wait, [...path, index], planning)?.wait ?? []);
   return {
     cause: cause.kind,
-    at: [cause.at].flat().flatMap((at) => causePlace(causes[cause.kind].at, at, planning.names) ?? []),
+    at: [cause.at].flat().flatMap((at) => causePlace(incidentCauses[cause.kind].at, at, planning.names) ?? []),
     why: why.trim(),
     well: conditions(incident.well, ['incident', 'well']),
     signals: signals.flatMap(({ when, sees, screen, metric = null, command = null }, index) =>
@@ -75,7 +75,7 @@ function planIncident(planning: PlanningContext): IncidentPlan | null {
   };
 }
 
-function causePlace(kind: 'broker' | 'topic' | 'client', at: string, names: DrillNames): Role | string | null {
+function causePlace(kind: 'broker' | 'topic' | 'client', at: string, names: DrillNames): BrokerRole | string | null {
   const path = ['incident', 'cause', 'at'];
   if (kind === 'broker') return names.role(at, path);
   if (kind === 'topic') names.topic(at, path);

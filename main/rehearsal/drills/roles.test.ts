@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterView } from '../../contract/views.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { parseRole, resolveRole, type RoleContext } from './roles.ts';
+import { parseBrokerRole, resolveRole, type RoleContext } from './roles.ts';
 
 test('resolves roles against the current view, and explains those that cannot be resolved', () => {
   const broker = (id: number) => ({ id, process: 'running' });
@@ -20,7 +20,7 @@ test('resolves roles against the current view, and explains those that cannot be
     groupName: (name) => `drill-${name}`,
   };
   const meaning = (text: string) => {
-    const role = parseRole(text);
+    const role = parseBrokerRole(text);
     return typeof role === 'string' ? role : resolveRole(role, context);
   };
   expect(meaning('leader of orders-0')).toBe(2);

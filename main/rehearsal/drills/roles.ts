@@ -6,7 +6,7 @@ import type { ClusterView, PartitionView } from '../../contract/views.ts';
 
 type OfPartition = { readonly topic: string; readonly partition: number };
 
-export type Role =
+export type BrokerRole =
   | ({ readonly kind: 'leader' | 'follower' | 'otherFollower' | 'isrFollower' | 'plainFollower' } & OfPartition)
   | { readonly kind: 'controller' }
   | { readonly kind: 'otherVoter' }
@@ -26,7 +26,7 @@ const kinds = {
 } as const;
 
 /** Returns the role, or an error message. A single word is a name defined with `as`. */
-export function parseRole(text: string): Role | string {
+export function parseBrokerRole(text: string): BrokerRole | string {
   const words = text.trim();
   const ofPartition = partitionRole.exec(words);
   if (ofPartition !== null) {
@@ -46,7 +46,7 @@ export function parseRole(text: string): Role | string {
   );
 }
 
-export function roleText(role: Role): string {
+export function roleText(role: BrokerRole): string {
   switch (role.kind) {
     case 'leader':
       return `the leader of ${role.topic}-${role.partition}`;
@@ -82,7 +82,7 @@ export type RoleContext = {
 };
 
 /** Returns the broker id, or the reason why no broker currently has the role. */
-export function resolveRole(role: Role, context: RoleContext): number | string {
+export function resolveRole(role: BrokerRole, context: RoleContext): number | string {
   const { view, remembered } = context;
   switch (role.kind) {
     case 'leader':
@@ -108,7 +108,7 @@ export function resolveRole(role: Role, context: RoleContext): number | string {
   }
 }
 
-function resolveReplica(role: Extract<Role, OfPartition>, context: RoleContext): number | string {
+function resolveReplica(role: Extract<BrokerRole, OfPartition>, context: RoleContext): number | string {
   const { view, remembered } = context;
   const topic = context.topicName(role.topic);
   const partition = view.partitions.find((each) => each.topic === topic && each.partition === role.partition);

@@ -8,7 +8,7 @@ import type { DrillPlan } from './drill-plan.ts';
 import type { RunEnvironment } from './run-changes.ts';
 import type { RunClock } from './run-clock.ts';
 
-export type SettleOptions = {
+export type FinishRunOptions = {
   readonly plan: DrillPlan;
   readonly world: RunEnvironment;
   readonly client: ClusterClient;
@@ -22,7 +22,7 @@ const readBackMs = 30_000;
 export const telemetryDelayMs = 300;
 
 /** Returns the final logs of the drill's topics. Throws if a client cannot finish or a log cannot be read. */
-export async function settleRun(options: SettleOptions): Promise<FinalLog[]> {
+export async function finishRunAndReadLogs(options: FinishRunOptions): Promise<FinalLog[]> {
   const { plan, world, client, clients, clock } = options;
   clients.stopSending();
   await clock.meanwhile(world.own.restore(client));
@@ -43,7 +43,7 @@ export async function settleRun(options: SettleOptions): Promise<FinalLog[]> {
   return logs;
 }
 
-async function untilRead({ clients, clock }: SettleOptions): Promise<void> {
+async function untilRead({ clients, clock }: FinishRunOptions): Promise<void> {
   const groups = [...clients.groups.values()];
   if (groups.length === 0) return;
   let quietSinceMs = clock.nowMs;
@@ -55,7 +55,7 @@ async function untilRead({ clients, clock }: SettleOptions): Promise<void> {
 }
 
 /** Waits until all remaining input is copied, starting a new process where none is running. */
-async function untilCopied({ clients, clock }: SettleOptions): Promise<void> {
+async function untilCopied({ clients, clock }: FinishRunOptions): Promise<void> {
   const copiers = [...clients.copiers.values()];
   for (const copier of copiers) copier.beginDrain();
   const isDone = await clock.until(() => copiers.every((copier) => copier.isDrained), drainMs);
@@ -69,7 +69,7 @@ async function drainPrograms(clients: DrillClients): Promise<void> {
 }
 
 /** Imports the registry code lazily, since few drills need it. */
-async function readSchemas({ world, client, clients }: SettleOptions): Promise<void> {
+async function readSchemas({ world, client, clients }: FinishRunOptions): Promise<void> {
   const { registrars } = clients;
   if (registrars.size === 0) return;
   const { findLostSchemas } = await import('../clients/registered-schemas.ts');

@@ -15,10 +15,10 @@ import {
   type FaultSnapshot,
 } from './conditions.ts';
 import type { DrillClients } from './drill-clients.ts';
-import type { Action, TimedWait } from './drill-plan.ts';
+import type { DrillAction, TimedWait } from './drill-plan.ts';
 import { clusterTopicName } from './drill-topics.ts';
 import type { RunEnvironment } from './run-changes.ts';
-import { resolveRole, roleText, type Role, type RoleContext } from './roles.ts';
+import { resolveRole, roleText, type BrokerRole, type RoleContext } from './roles.ts';
 import type { RunClock } from './run-clock.ts';
 
 export type StepRunnerOptions = {
@@ -42,13 +42,13 @@ export class StepRunner {
   }
 
   /** `as` is the name by which later steps can refer to this step's broker. */
-  async act(action: Action, as: string | null): Promise<ActionResult> {
+  async act(action: DrillAction, as: string | null): Promise<ActionResult> {
     const done = await this.#carryOut(action, as);
     if (as !== null && done.brokerId !== null) this.#remembered.set(as, done.brokerId);
     return done;
   }
 
-  async #carryOut(action: Action, as: string | null): Promise<ActionResult> {
+  async #carryOut(action: DrillAction, as: string | null): Promise<ActionResult> {
     const { world, client, clients, clock } = this.#options;
     switch (action.kind) {
       case 'wait':
@@ -60,7 +60,7 @@ export class StepRunner {
         return this.#rollingRestart(action.between);
       default: {
         const kind = stepKindOf(action);
-        const resolve = (role: Role): number => {
+        const resolve = (role: BrokerRole): number => {
           const brokerId = this.resolve(role);
           // Register the name immediately, because the same step may also refer to "the other follower".
           if (as !== null && !this.#remembered.has(as)) this.#remembered.set(as, brokerId);
@@ -98,7 +98,7 @@ export class StepRunner {
   }
 
   /** Throws ClusterError if no broker currently has the role. */
-  resolve(role: Role): number {
+  resolve(role: BrokerRole): number {
     const broker = resolveRole(role, this.#roles());
     if (typeof broker === 'number') return broker;
     throw new ClusterError('NO_SUCH_ROLE', `${roleText(role)}: ${broker}`);
@@ -138,7 +138,7 @@ export class StepRunner {
   }
 }
 
-export function stepKindOf(action: Action): DrillStepKind {
+export function stepKindOf(action: DrillAction): DrillStepKind {
   switch (action.kind) {
     case 'wait':
     case 'pause':

@@ -2,14 +2,14 @@
 
 import { faultKindDefinition, faultDurationText } from '../../core/fault-kinds.ts';
 import { formatCount, plural } from '../timeline/format.ts';
-import type { Action, Peer, TimedWait, WaitCondition } from './drill-plan.ts';
+import type { DrillAction, LinkPeer, TimedWait, WaitCondition } from './drill-plan.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import { roleText } from './roles.ts';
 
 /** The timeout of a wait without `within`. */
 export const defaultWaitTimeoutMs = 30_000;
 
-export function stepText(action: Action): string {
+export function stepText(action: DrillAction): string {
   switch (action.kind) {
     case 'wait':
       return `Wait until ${waitText(action)}`;
@@ -30,7 +30,7 @@ export function stepText(action: Action): string {
   }
 }
 
-function faultText({ fault, of, from, direction, amounts }: Extract<Action, { kind: 'fault' }>): string {
+function faultText({ fault, of, from, direction, amounts }: Extract<DrillAction, { kind: 'fault' }>): string {
   const { on, step } = faultKindDefinition(fault);
   const broker = roleText(of);
   const others = on === 'message' ? senderText(from, amounts) : from.map(peerText).join(' and ') || 'the other brokers';
@@ -43,16 +43,16 @@ function faultText({ fault, of, from, direction, amounts }: Extract<Action, { ki
   return step(amounts, { broker, others, traffic, isBothWays: direction === 'both' });
 }
 
-function senderText(from: readonly Peer[], { clientId }: Readonly<Record<string, unknown>>): string {
+function senderText(from: readonly LinkPeer[], { clientId }: Readonly<Record<string, unknown>>): string {
   if (typeof clientId === 'string') return clientId;
   return from.map((peer) => (peer === 'clients' ? 'a client' : peerText(peer))).join(' or ') || 'any sender';
 }
 
-function peerText(peer: Peer): string {
+function peerText(peer: LinkPeer): string {
   return peer === 'clients' ? 'its clients' : peer === 'brokers' ? 'the other brokers' : roleText(peer);
 }
 
-function loadText(action: Exclude<Action, { kind: 'wait' | 'pause' | 'broker' | 'heal' | 'fault' }>): string {
+function loadText(action: Exclude<DrillAction, { kind: 'wait' | 'pause' | 'broker' | 'heal' | 'fault' }>): string {
   switch (action.kind) {
     case 'startProducer':
       return `Start producer ${action.producer}`;

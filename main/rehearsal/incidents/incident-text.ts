@@ -1,6 +1,12 @@
 // Renders an incident's cause and the on-call response as text for terminals and reports.
 
-import { areClientsHealthy, causes, choiceText, repairs, type IncidentReport } from '../../contract/incident-views.ts';
+import {
+  areClientsHealthy,
+  incidentCauses,
+  choiceText,
+  repairs,
+  type IncidentReport,
+} from '../../contract/incident-views.ts';
 import { formatDuration } from '../timeline/format.ts';
 import { incidentLessonText } from '../timeline/incident-lesson.ts';
 
@@ -12,7 +18,7 @@ export function incidentText(report: IncidentReport): string {
   const mended = isInTime ? 'before clients were affected' : after(wellAtMs);
   const lesson = incidentLessonText(report);
   const lines = [
-    `Cause: ${choiceText(causes[cause], at)}`,
+    `Cause: ${choiceText(incidentCauses[cause], at)}`,
     `  ${why}`,
     `  Fix: ${cure}`,
     ...(lesson === null ? [] : [`  ${lesson}`]),
@@ -20,7 +26,9 @@ export function incidentText(report: IncidentReport): string {
     `first symptom     ${after(feltAtMs)}`,
   ];
   if (onCall !== null) {
-    const said = onCall.diagnoses.map((each) => `${after(each.atMs)} ${choiceText(causes[each.cause], [each.place])}`);
+    const said = onCall.diagnoses.map(
+      (each) => `${after(each.atMs)} ${choiceText(incidentCauses[each.cause], [each.place])}`,
+    );
     const done = onCall.repairs.map((each) => {
       const refusal = each.refusal === null ? '' : ` (failed: ${each.refusal})`;
       return `${after(each.atMs)} ${choiceText(repairs[each.repair], [each.place])}${refusal}`;

@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import {
-  causes,
+  incidentCauses,
   choiceText,
   repairs as repairChoices,
   type CauseKind,
@@ -71,11 +71,11 @@ export class OnCallSession {
 
   /** Records a diagnosis. The last one counts. */
   diagnose(cause: CauseKind, place: string): void {
-    this.#requirePlace(causes[cause].at, place);
+    this.#requirePlace(incidentCauses[cause].at, place);
     this.notice();
     if (this.#diagnoses.length >= entriesMax) return;
     this.#diagnoses.push({ atMs: this.#options.nowMs(), cause, place });
-    this.#options.addNote(`diagnosis: ${choiceText(causes[cause], [place])}`);
+    this.#options.addNote(`diagnosis: ${choiceText(incidentCauses[cause], [place])}`);
   }
 
   /** Resolves when the repair is done, whether or not it helped. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment, RecordOutcome } from '../../contract/probe-views.ts';
-import type { Commit } from '../program/request-log.ts';
+import type { ObservedCommit } from '../program/request-log.ts';
 import { diagnoseCause, detectCommitOrder, type ProbeEvidence } from './explain.ts';
 import type { InputRecord } from '../program/record-feed.ts';
 import type { ProgramResult } from '../program/results.ts';
@@ -8,7 +8,7 @@ import type { ProgramResult } from '../program/results.ts';
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
 const fed = (offset: number): InputRecord => ({ id: `r${offset}`, number: offset, partition: 0, sentMs: 0, offset });
 const copy = (atMs: number, producerId = 7): ProgramResult => ({ partition: 0, offset: 0, atMs, producerId });
-const commit = (atMs: number, offset: number, isTransactional = false): Commit => ({
+const commit = (atMs: number, offset: number, isTransactional = false): ObservedCommit => ({
   atMs,
   topic: 'orders',
   partition: 0,

@@ -2,7 +2,7 @@
 // them. A loss that the evidence does not explain is reported as unknown.
 
 import type { ProbeFinding, ProbeMoment, ProbeMomentResult, RecordOutcome } from '../../contract/probe-views.ts';
-import type { Commit } from '../program/request-log.ts';
+import type { ObservedCommit } from '../program/request-log.ts';
 import { explainCause, type CauseName } from './advice.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import type { InputRecord } from '../program/record-feed.ts';
@@ -14,7 +14,7 @@ export type CommitOrder = 'commits first' | 'writes first' | 'in transactions' |
 export type ProbeEvidence = {
   readonly habit: CommitOrder;
   readonly from: string;
-  readonly commits: readonly Commit[];
+  readonly commits: readonly ObservedCommit[];
   readonly copies: ReadonlyMap<string, readonly ProgramResult[]>;
   /**
    * The wall-clock time at which the program was killed. If it was not killed, the time at which its request was
@@ -29,7 +29,7 @@ const clockGrainMs = 1;
 export function detectCommitOrder(
   records: Iterable<InputRecord>,
   copies: ReadonlyMap<string, readonly ProgramResult[]>,
-  commits: readonly Commit[],
+  commits: readonly ObservedCommit[],
   from: string,
 ): CommitOrder {
   if (commits.some(({ isTransactional }) => isTransactional)) return 'in transactions';
@@ -47,13 +47,13 @@ export function detectCommitOrder(
 
 /** Returns the first commit beyond the given offset, or null. */
 export function firstCommitPastOffset(
-  commits: readonly Commit[],
+  commits: readonly ObservedCommit[],
   topic: string,
   partition: number,
   offset: number | null,
-): Commit | null {
+): ObservedCommit | null {
   if (offset === null) return null;
-  const covers = (each: Commit): boolean =>
+  const covers = (each: ObservedCommit): boolean =>
     each.topic === topic && each.partition === partition && each.offset > offset;
   return commits.find(covers) ?? null;
 }

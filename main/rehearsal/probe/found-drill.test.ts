@@ -4,7 +4,7 @@ import { planDrill } from '../drills/plan-drill.ts';
 import { firstFindingDrill } from './found-drill.ts';
 import { defaultRecordTemplate, type ProgramPlan } from '../program/program-plan.ts';
 import { probeHtml } from './report-html.ts';
-import { reportText } from './report-text.ts';
+import { probeReportText } from './report-text.ts';
 
 const plan: ProgramPlan = {
   name: 'program',
@@ -88,7 +88,7 @@ test('saves the first finding as a valid drill file that repeats the failed tria
 });
 
 test('text and HTML reports include the finding, the fix, the losses and the skipped trials', () => {
-  const text = reportText(report);
+  const text = probeReportText(report);
   const html = probeHtml(report);
   for (const each of [text, html]) {
     expect(each).toContain('It commits before it writes');

@@ -14,11 +14,16 @@ export const guaranteeBounds: Readonly<Record<DeliveryGuarantee, Readonly<Record
 /** Returns the drill for the first trial of the first finding, or null if there are no findings. */
 export function firstFindingDrill(report: ProbeReport, plan: ProgramPlan, partitions: number): string | null {
   const first = report.findings[0]?.moments[0];
-  return first === undefined ? null : momentDrill(report, plan, partitions, first);
+  return first === undefined ? null : drillForProbeMoment(report, plan, partitions, first);
 }
 
 /** Returns the drill for the trial at `index` in the report's `moments`, or null if there is none. */
-export function momentDrill(report: ProbeReport, plan: ProgramPlan, partitions: number, index: number): string | null {
+export function drillForProbeMoment(
+  report: ProbeReport,
+  plan: ProgramPlan,
+  partitions: number,
+  index: number,
+): string | null {
   const found = report.moments[index];
   if (found === undefined) return null;
   const finding = report.findings.find(({ moments }) => moments.includes(index));

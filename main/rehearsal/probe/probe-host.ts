@@ -9,7 +9,7 @@ import type { ProbeReport, ProbeView } from '../../contract/probe-views.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { OpenFreshCluster } from '../drills/fresh-cluster.ts';
-import { firstFindingDrill, momentDrill } from './found-drill.ts';
+import { firstFindingDrill, drillForProbeMoment } from './found-drill.ts';
 import { ProbeStore } from './probe-store.ts';
 import { probeTrialRunId } from '../drills/run-file.ts';
 import { MomentRecorder } from './moment-recorder.ts';
@@ -185,7 +185,7 @@ export class ProbeHost {
 
 function drillOf(report: ProbeReport, plan: ProgramPlan, partitions: number, index: number | null): string {
   const text =
-    index === null ? firstFindingDrill(report, plan, partitions) : momentDrill(report, plan, partitions, index);
+    index === null ? firstFindingDrill(report, plan, partitions) : drillForProbeMoment(report, plan, partitions, index);
   if (text === null) throw new ClusterError('NOTHING_FOUND', 'this probe found nothing that breaks the program');
   return text;
 }

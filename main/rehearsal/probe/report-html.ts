@@ -5,7 +5,13 @@ import type { ApiUsageSummary, ProbeFinding, ProbeMomentResult, ProbeReport } fr
 import { escapeMarkup as text } from '../escape-markup.ts';
 import { reportPage, formatReportTime } from '../report-page.ts';
 import { formatDuration, plural } from '../timeline/format.ts';
-import { momentImpactText, momentText, requestText, disturbanceLabel, verdictLine } from '../timeline/probe-words.ts';
+import {
+  momentImpactText,
+  momentText,
+  requestText,
+  disturbanceLabel,
+  probeVerdictText,
+} from '../timeline/probe-words.ts';
 
 const style = `
 code,pre{font:12px/1.5 ui-monospace,monospace;overflow-wrap:anywhere}
@@ -23,7 +29,7 @@ export function probeHtml(report: ProbeReport): string {
   const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>reads ${text(from)}${to === null ? '' : `, writes ${text(to)}`} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
 ${failure === null ? '' : `<div class="finding"><pre>${text(failure)}</pre></div>`}
 ${findings.map((finding) => findingHtml(finding, report)).join('\n')}
-${report.moments.length === 0 ? '' : `<div class="finding ${passed ? 'sound' : ''}">${text(verdictLine(report))}</div>`}
+${report.moments.length === 0 ? '' : `<div class="finding ${passed ? 'sound' : ''}">${text(probeVerdictText(report))}</div>`}
 ${conversation.length === 0 ? '' : talkHtml(report)}
 ${report.moments.length === 0 ? '' : listHtml(report)}`;
   return reportPage({ title, kind: 'probe report', style, body });

@@ -2,12 +2,12 @@
 
 import type { ApiUsageSummary, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from '../timeline/format.ts';
-import { momentImpactText, momentText, verdictLine } from '../timeline/probe-words.ts';
+import { momentImpactText, momentText, probeVerdictText } from '../timeline/probe-words.ts';
 
 const marks = { sound: '✓', broken: '✗', 'not reached': '·' } as const;
 const examplesShown = 3;
 
-export function reportText(report: ProbeReport): string {
+export function probeReportText(report: ProbeReport): string {
   const { conversation, failure, findings, moments } = report;
   const parts: string[] = [];
   if (conversation.length > 0) parts.push(conversationText(conversation));
@@ -17,11 +17,11 @@ export function reportText(report: ProbeReport): string {
     const ids = example.map(({ id, copies }) => `${id} (${copies === 0 ? 'lost' : `${copies} times`})`);
     parts.push([title, `  ${why}`, `  ${advice}`, ...(ids.length === 0 ? [] : [`  ${ids.join(', ')}`])].join('\n'));
   }
-  if (moments.length > 0) parts.push(verdictLine(report));
+  if (moments.length > 0) parts.push(probeVerdictText(report));
   return parts.join('\n\n');
 }
 
-export function resultLine(result: ProbeMomentResult): string {
+export function momentResultLine(result: ProbeMomentResult): string {
   const at = formatDuration(result.elapsedMs).padStart(6);
   return `${marks[result.outcome]} ${at}  ${momentText(result.moment).padEnd(56)} ${momentImpactText(result)}`.trimEnd();
 }

@@ -4,7 +4,7 @@ import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
 import type { RequestSource } from '../drill-world.ts';
 
-export type Commit = {
+export type ObservedCommit = {
   /** The wall-clock time at which the broker received the request. */
   readonly atMs: number;
   readonly topic: string;
@@ -18,7 +18,7 @@ const commits = ['OffsetCommit', 'TxnOffsetCommit'];
 export class RequestLog {
   /** The latest state of each request, by id. */
   readonly requests = new Map<number, RequestView>();
-  readonly commits: Commit[] = [];
+  readonly commits: ObservedCommit[] = [];
   /** The highest committed offset of each partition. */
   readonly #furthest = new Map<string, number>();
   readonly #software = new Set<string>();
@@ -96,7 +96,7 @@ export class RequestLog {
     for (const topic of listIn(fields, 'topics')) {
       const names = topic.fields.find(({ name }) => name === 'name' || name === 'topicId');
       for (const { fields: partition } of listIn(topic.fields, 'partitions')) {
-        const commit: Commit = {
+        const commit: ObservedCommit = {
           atMs,
           topic: names?.name === 'topicId' ? names.meaning : (names?.value ?? ''),
           partition: Number(valueOf(partition, 'partitionIndex')),

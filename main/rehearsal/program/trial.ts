@@ -6,7 +6,7 @@ import { countOutcomes, type OutcomeCounts } from './judge.ts';
 import { injectDisturbance } from './disturbance.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
-export type Trial = {
+export type ProgramTrialResult = {
   /** The wall-clock time at which the request was caught, or null if it never arrived. */
   readonly struckMs: number | null;
   /**
@@ -27,7 +27,11 @@ export type Trial = {
 const retryMs = 8000;
 const deadMs = 1200;
 
-export async function runTrial(program: ProgramUnderTest, moment: ProbeMoment, isAtStart: boolean): Promise<Trial> {
+export async function runTrial(
+  program: ProgramUnderTest,
+  moment: ProbeMoment,
+  isAtStart: boolean,
+): Promise<ProgramTrialResult> {
   const { instances, feed, results } = program;
   const ended = instances.ended;
   const before = new Map([...feed.records.keys()].map((id) => [id, results.copies.get(id)?.length ?? 0]));

@@ -203,9 +203,9 @@ function otherSentence(entry: JournalEntry): string {
     case 'partition.leaderElected':
       return leaderSentence(entry);
     case 'partition.isrShrunk':
-      return `${brokers(entry.changed)} left the ISR of ${entry.topic}-${entry.partition}; in sync: ${isrText(entry.inSyncReplicas)}.`;
+      return `${brokerListText(entry.changed)} left the ISR of ${entry.topic}-${entry.partition}; in sync: ${isrText(entry.inSyncReplicas)}.`;
     case 'partition.isrExpanded':
-      return `${brokers(entry.changed)} caught up and rejoined the ISR of ${entry.topic}-${entry.partition}: ${isrText(entry.inSyncReplicas)}.`;
+      return `${brokerListText(entry.changed)} caught up and rejoined the ISR of ${entry.topic}-${entry.partition}: ${isrText(entry.inSyncReplicas)}.`;
     case 'replica.leading':
       return `Leads ${entry.topic}-${entry.partition} from offset ${entry.logEndOffset} in epoch ${entry.leaderEpoch}.`;
     case 'replica.following':
@@ -326,7 +326,7 @@ function leaderSentence(entry: Extract<JournalEntry, { kind: 'partition.leaderEl
   return `Broker ${entry.leader} leads ${name}${before}, leader epoch ${entry.leaderEpoch}, ISR ${isrText(entry.inSyncReplicas)}.${how}`;
 }
 
-export function brokers(ids: readonly number[]): string {
+export function brokerListText(ids: readonly number[]): string {
   return ids.length === 1 ? `Broker ${ids[0] ?? ''}` : `Brokers ${formatList(ids)}`;
 }
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
-import { verdictLine } from './probe-words.ts';
+import { probeVerdictText } from './probe-words.ts';
 
 test('verdictLine counts only the trials whose request the program actually sent', () => {
   const verdict = (...outcomes: ProbeMomentResult['outcome'][]): string =>
-    verdictLine({
+    probeVerdictText({
       moments: outcomes.map((outcome) => ({ outcome })),
       notTried: [],
       promise: 'exactly-once',

@@ -99,7 +99,7 @@ export function momentImpactText({
   return costs.filter((cost) => cost !== '').join(', ');
 }
 
-export function verdictLine({ moments, notTried, promise }: ProbeReport): string {
+export function probeVerdictText({ moments, notTried, promise }: ProbeReport): string {
   const tried = moments.filter(({ outcome }) => outcome !== 'not reached').length;
   const broken = moments.filter(({ outcome }) => outcome === 'broken').length;
   const left =

@@ -33,7 +33,10 @@ export class LatencyHistogram {
 }
 
 /** Returns the `wanted` quantiles (each 0..1) of the merged histograms in milliseconds, or zeros if all are empty. */
-export function quantilesOf(histograms: readonly (readonly number[])[], wanted: readonly number[]): number[] {
+export function computeLatencyQuantiles(
+  histograms: readonly (readonly number[])[],
+  wanted: readonly number[],
+): number[] {
   const counts = Array.from({ length: bucketCount }, (_, index) =>
     histograms.reduce((sum, histogram) => sum + (histogram[index] ?? 0), 0),
   );

@@ -13,7 +13,7 @@ import {
   type Struct,
   type StructField,
   type ValueCodec,
-  type Values,
+  type StructValues,
 } from './struct-functions.ts';
 import { includesVersion, parseVersions } from './versions.ts';
 import type { WireReader } from './wire-reader.ts';
@@ -22,8 +22,8 @@ import { bytesLength, WireWriter, type Bytes } from './wire-writer.ts';
 export type Codec = {
   /** The minimum encoded size of a value. */
   readonly bytesMin: number;
-  readonly read: (reader: WireReader) => Values;
-  readonly write: (writer: WireWriter, value: Values) => void;
+  readonly read: (reader: WireReader) => StructValues;
+  readonly write: (writer: WireWriter, value: StructValues) => void;
 };
 
 function existsIn(versions: string | null, version: number): boolean {
@@ -41,8 +41,8 @@ export function fieldDefault(field: Field): unknown {
 }
 
 /** Returns a struct with every field set to its default. */
-export function structDefaults(fields: Fields): Values {
-  const values: Values = {};
+export function structDefaults(fields: Fields): StructValues {
+  const values: StructValues = {};
   for (const [name, field] of Object.entries(fields)) values[name] = fieldDefault(field);
   return values;
 }
@@ -81,8 +81,8 @@ function isDefaultPresent({ kind, element, default: standard }: Field): IsDefaul
 function isDefaultStruct(fields: Fields): IsDefault {
   const checks = Object.entries(fields).map(([name, field]) => ({ name, isDefault: compileIsDefault(field) }));
   return (value) => {
-    for (const { name, isDefault } of checks) if (!isDefault((value as Values)[name])) return false;
-    const unknown = (value as Values)['unknownTaggedFields'] as readonly UnknownTaggedField[] | undefined;
+    for (const { name, isDefault } of checks) if (!isDefault((value as StructValues)[name])) return false;
+    const unknown = (value as StructValues)['unknownTaggedFields'] as readonly UnknownTaggedField[] | undefined;
     return unknown === undefined || unknown.length === 0;
   };
 }
@@ -124,7 +124,7 @@ const noTags: readonly UnknownTaggedField[] = [];
 type OptionalField = { readonly name: string; readonly isDefault: IsDefault };
 type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: FunctionCodec };
 
-function rejectUnsupportedFields(values: Values, missing: readonly OptionalField[], version: number): void {
+function rejectUnsupportedFields(values: StructValues, missing: readonly OptionalField[], version: number): void {
   for (let index = 0; index < missing.length; index++) {
     const field = missing[index] as OptionalField;
     if (!isPresent(field, values)) continue;
@@ -133,14 +133,14 @@ function rejectUnsupportedFields(values: Values, missing: readonly OptionalField
   }
 }
 
-function refuseUnknownTags(values: Values, version: number): void {
+function refuseUnknownTags(values: StructValues, version: number): void {
   const unknown = values['unknownTaggedFields'] as readonly UnknownTaggedField[] | undefined;
   if (unknown !== undefined && unknown.length > 0) {
     throw new UnsupportedVersionError(`version ${version} has no tagged fields`).within('unknownTaggedFields');
   }
 }
 
-function readTagged(reader: WireReader, values: Values, count: number, tagged: readonly TaggedCodec[]): void {
+function readTagged(reader: WireReader, values: StructValues, count: number, tagged: readonly TaggedCodec[]): void {
   if (count * 2 > reader.remaining) throw new ProtocolError(`${count} tagged fields do not fit in the bytes left`);
   const unknown: UnknownTaggedField[] = [];
   for (let index = 0; index < count; index++) {
@@ -163,7 +163,7 @@ function readTagged(reader: WireReader, values: Values, count: number, tagged: r
   if (unknown.length > 0) values['unknownTaggedFields'] = unknown;
 }
 
-function writeTagged(writer: WireWriter, values: Values, tagged: readonly TaggedCodec[]): void {
+function writeTagged(writer: WireWriter, values: StructValues, tagged: readonly TaggedCodec[]): void {
   const unknown = (values['unknownTaggedFields'] ?? noTags) as readonly UnknownTaggedField[];
   let count = 0;
   for (let index = 0; index < tagged.length; index++) if (isPresent(tagged[index] as TaggedCodec, values)) count++;
@@ -183,11 +183,11 @@ function writeTagged(writer: WireWriter, values: Values, tagged: readonly Tagged
   for (const step of steps) step.run();
 }
 
-function isPresent({ name, isDefault }: OptionalField, values: Values): boolean {
+function isPresent({ name, isDefault }: OptionalField, values: StructValues): boolean {
   return !isDefault(values[name]);
 }
 
-function writeKnownTag(writer: WireWriter, tagged: TaggedCodec, values: Values): void {
+function writeKnownTag(writer: WireWriter, tagged: TaggedCodec, values: StructValues): void {
   // The size precedes the value, so encode the value into a separate writer first.
   const scratch = new WireWriter(64);
   try {
@@ -226,9 +226,9 @@ function requiredStruct(codec: Codec): ValueCodec {
   };
 }
 
-function requireValues(value: unknown): Values {
+function requireValues(value: unknown): StructValues {
   if (typeof value !== 'object' || value === null) throw new ProtocolError('must not be null');
-  return value as Values;
+  return value as StructValues;
 }
 
 /**
@@ -245,7 +245,7 @@ function nullableStruct(codec: Codec, inTag: boolean): ValueCodec {
     write: (writer, value) => {
       if (inTag) writer.unsignedVarint(value === null ? 0 : 1);
       else writer.int8(value === null ? -1 : 1);
-      if (value !== null) codec.write(writer, value as Values);
+      if (value !== null) codec.write(writer, value as StructValues);
     },
   };
 }

@@ -6,7 +6,7 @@ import { withFieldPath } from './protocol-error.ts';
 import type { WireReader } from './wire-reader.ts';
 import type { WireWriter } from './wire-writer.ts';
 
-export type Values = Record<string, unknown>;
+export type StructValues = Record<string, unknown>;
 type Read<T = unknown> = (reader: WireReader) => T;
 type Write<T = unknown> = (writer: WireWriter, value: T) => void;
 
@@ -31,12 +31,12 @@ export type Struct = {
   /** The fields in schema order, which is also their order on the wire. */
   readonly fields: readonly StructField[];
   /** Reads the tagged fields, and is called only if there are any. Null in versions without tagged fields. */
-  readonly readTagged: ((reader: WireReader, values: Values, count: number) => void) | null;
+  readonly readTagged: ((reader: WireReader, values: StructValues, count: number) => void) | null;
   /** Rejects fields that the version lacks and writes the tagged fields. Called only if a non-inline field is set. */
-  readonly writeRest: Write<Values>;
+  readonly writeRest: Write<StructValues>;
 };
 
-export function structReader({ fields, readTagged }: Struct): Read<Values> {
+export function structReader({ fields, readTagged }: Struct): Read<StructValues> {
   const source = new Source();
   const properties = fields.map(({ name, default: absent, codec }) => {
     const key = JSON.stringify(name);
@@ -59,7 +59,7 @@ export function structReader({ fields, readTagged }: Struct): Read<Values> {
   }`);
 }
 
-export function structWriter({ fields, readTagged, writeRest }: Struct): Write<Values> {
+export function structWriter({ fields, readTagged, writeRest }: Struct): Write<StructValues> {
   const source = new Source();
   const steps = fields.map(({ name, default: absent, codec }) => {
     if (codec === null) return '';

@@ -5,7 +5,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
-  import { causes, choiceText, type OnCallView, repairs } from '../../../main/contract/incident-views.ts';
+  import { incidentCauses, choiceText, type OnCallView, repairs } from '../../../main/contract/incident-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatDuration } from '../../text/format.ts';
   import { formatStopwatch, repeatedText } from '../incidents/incident-words.ts';
@@ -45,7 +45,7 @@
   const log = $derived(
     [
       ...(onCall.noticedAtMs === null ? [] : [{ atMs: onCall.noticedAtMs, text: 'Report a problem' }]),
-      ...onCall.diagnoses.map(({ atMs, cause, place }) => ({ atMs, text: choiceText(causes[cause], [place]) })),
+      ...onCall.diagnoses.map(({ atMs, cause, place }) => ({ atMs, text: choiceText(incidentCauses[cause], [place]) })),
       ...onCall.repairs.map(({ atMs, repair, place, refusal }) => {
         const text = choiceText(repairs[repair], [place]);
         return { atMs, text: refusal === null ? text : `${text}. Failed: ${refusal}` };
@@ -81,7 +81,8 @@
   {:else if onCall.noticedAtMs === null}Watch the clients, here or on the other screens. Something will break, if it has
     not yet.
   {:else if diagnosis === undefined}You noticed something. Look around on all screens: what is the cause?
-  {:else}Your diagnosis: {choiceText(causes[diagnosis.cause], [diagnosis.place])}. The report shows whether it is right.{/if}
+  {:else}Your diagnosis: {choiceText(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows whether it
+    is right.{/if}
 </Narrator>
 <div class="body">
   <div class="desk">
@@ -94,7 +95,7 @@
       <ChoiceForm
         what="What is the cause?"
         where="Where?"
-        choices={causes}
+        choices={incidentCauses}
         places={onCall.places}
         button="Submit diagnosis"
         disabled={isBusy}

@@ -4,7 +4,11 @@
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import type { Burst } from '../../state/bursts.ts';
 import { formatCount, formatList, plural } from '../../text/format.ts';
-import { brokers, eventStyleOf, describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import {
+  brokerListText,
+  eventStyleOf,
+  describeJournalEvent,
+} from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
 export function burstSentence(burst: Burst): string {
   const [first, ...rest] = burst.events;
@@ -20,9 +24,9 @@ function sumOf(events: Burst['events']): string {
         ? `${partitions} have no leader: no replica in their ISR is alive.`
         : newLeaders(events, partitions);
     case 'partition.isrShrunk':
-      return `${brokers(changed(events))} left the ISR of ${partitions}.`;
+      return `${brokerListText(changed(events))} left the ISR of ${partitions}.`;
     case 'partition.isrExpanded':
-      return `${brokers(changed(events))} caught up and rejoined the ISR of ${partitions}.`;
+      return `${brokerListText(changed(events))} caught up and rejoined the ISR of ${partitions}.`;
     case 'replica.truncated':
       return `${partitions} were truncated to where their logs agree with the leader’s.`;
     case 'replica.leading':
@@ -42,11 +46,11 @@ function otherSum(events: Burst['events']): string {
   const [{ entry: first }] = events;
   switch (first.kind) {
     case 'process.started':
-      return `${brokers(brokerIds(events))} were started.`;
+      return `${brokerListText(brokerIds(events))} were started.`;
     case 'broker.registered':
-      return `${brokers(brokerIds(events))} registered; they stay fenced until they have caught up.`;
+      return `${brokerListText(brokerIds(events))} registered; they stay fenced until they have caught up.`;
     case 'broker.unfenced':
-      return `${brokers(brokerIds(events))} are unfenced and may lead.`;
+      return `${brokerListText(brokerIds(events))} are unfenced and may lead.`;
     case 'group.rebalancing':
       return `${groups(events, 'rebalances', 'rebalance')}: ${first.reason}.`;
     case 'group.stable':

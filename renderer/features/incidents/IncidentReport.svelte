@@ -4,7 +4,7 @@
 <script lang="ts">
   import {
     areClientsHealthy,
-    causes,
+    incidentCauses,
     choiceText,
     type IncidentReport,
     outcomeText,
@@ -43,13 +43,13 @@
 </script>
 
 <section aria-label="The incident">
-  <Outcome {isWell} word={outcomeText(report)} text={choiceText(causes[report.cause], report.at)} />
+  <Outcome {isWell} word={outcomeText(report)} text={choiceText(incidentCauses[report.cause], report.at)} />
   <div class="told">
     <div>
       <Tiles label="Time since the failure" {tiles} />
       {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
       {#if said !== undefined && onCall?.diagnosedAtMs === null}
-        <p>Your diagnosis: {choiceText(causes[said.cause], [said.place])}.</p>
+        <p>Your diagnosis: {choiceText(incidentCauses[said.cause], [said.place])}.</p>
       {/if}
       <p class="why">{report.why}</p>
       <p class="why"><b>Fix</b> {report.cure}</p>

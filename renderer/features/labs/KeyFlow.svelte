@@ -3,14 +3,14 @@
   text, and the bands only illustrate them.
 -->
 <script lang="ts">
-  import type { Skew } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import type { SkewMetrics } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { formatByteRate, formatCount, formatPercent, formatRate, plural } from '../../text/format.ts';
   import { bandWidth, type FlowLoad, type FlowMember, type FlowRow, layoutFlow } from './flow-picture.ts';
 
   type Props = {
     label: string;
     load: FlowLoad;
-    skew: Skew;
+    skew: SkewMetrics;
     recordBytes: number;
     /** The largest partition share across all diagrams shown side by side, so that they use the same scale. */
     most: number;

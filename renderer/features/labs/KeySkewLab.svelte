@@ -6,7 +6,7 @@
   import {
     computeKeyLoad,
     partitionsForKey,
-    findSufficientConsumers,
+    findRequiredConsumerCount,
   } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { getPage } from '../../state/context.ts';
@@ -38,7 +38,7 @@
   const cheaper = $derived.by(() => {
     const cure =
       cured.keying.kind === 'composite'
-        ? findSufficientConsumers(setup, keys, cured, parameterRanges.members[1])
+        ? findRequiredConsumerCount(setup, keys, cured, parameterRanges.members[1])
         : null;
     if (cure === null) return null;
     const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${cure.members}` });

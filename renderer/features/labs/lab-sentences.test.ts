@@ -1,6 +1,6 @@
 import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-views.ts';
 import { expect, test } from 'vitest';
-import { computeKeyLoad, findSufficientConsumers } from '../../../main/rehearsal/labs/models/key-load.ts';
+import { computeKeyLoad, findRequiredConsumerCount } from '../../../main/rehearsal/labs/models/key-load.ts';
 import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { loadSentence, moreConsumersSentence, describeDrawbacks, runSentence } from './lab-sentences.ts';
 
@@ -42,12 +42,12 @@ test('suggests more consumers instead of split keys if one consumer can handle t
   const hot = ['shoes', 'games', 'phones'].map((key) => ({ key, share: 0.2 }));
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
   const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
-  const cure = findSufficientConsumers(blackFriday, expandKeyStream(blackFriday.stream), layout, 12);
+  const cure = findRequiredConsumerCount(blackFriday, expandKeyStream(blackFriday.stream), layout, 12);
   expect(cure && moreConsumersSentence(cure)).toBe(
     'Or keep the keys whole, with their order: with 12 consumers the busiest needs 47 % of its time.',
   );
   // A single key that needs two seconds of work per second overloads any consumer.
-  expect(findSufficientConsumers(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
+  expect(findRequiredConsumerCount(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
 });
 
 test('runSentence reports whether the lag drained, unless there was hardly any lag', () => {

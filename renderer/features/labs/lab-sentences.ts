@@ -4,7 +4,7 @@ import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../../../main/con
 import {
   type KeyLoad,
   movedKeys,
-  type SufficientConsumers,
+  type RequiredConsumerCount,
   sentKeys,
 } from '../../../main/rehearsal/labs/models/key-load.ts';
 import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
@@ -54,7 +54,7 @@ export function describeDrawbacks(setup: KeyLabSetup, keys: readonly HashedKey[]
 }
 
 /** Suggests adding consumers, which preserves per-key ordering, as an alternative to splitting keys. */
-export function moreConsumersSentence({ members, busiest }: SufficientConsumers): string {
+export function moreConsumersSentence({ members, busiest }: RequiredConsumerCount): string {
   return `Or keep the keys whole, with their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
 }
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ProbeReport } from '../../../main/contract/probe-views.ts';
-  import { verdictLine } from '../../../main/rehearsal/timeline/probe-words.ts';
+  import { probeVerdictText } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
@@ -90,7 +90,7 @@
     {/each}
     {#if report.moments.length > 0}
       <p class="verdict">
-        <StateGlyph shape={report.passed ? 'disc' : 'cross'} tone={report.passed ? 'ok' : 'lost'} />{verdictLine(
+        <StateGlyph shape={report.passed ? 'disc' : 'cross'} tone={report.passed ? 'ok' : 'lost'} />{probeVerdictText(
           report,
         )}
       </p>

@@ -1,12 +1,12 @@
 // Detects stricter constraints in keywords that have no subschemas. Pure.
 
 import type { Incompatibility } from '../parsed-schema.ts';
-import type { Limits, NumberNode } from './schema-node.ts';
+import type { KeywordLimits, NumberNode } from './schema-node.ts';
 
 export type SchemaPath = readonly (string | number)[];
 export type Incompatibilities = readonly Incompatibility[];
 
-export function tightenedLimits(old: Limits, next: Limits, path: SchemaPath): Incompatibilities {
+export function tightenedLimits(old: KeywordLimits, next: KeywordLimits, path: SchemaPath): Incompatibilities {
   return [...next].flatMap(([keyword, is]) => {
     const was = old.get(keyword);
     // For example, maxLength becomes MAX_LENGTH.

@@ -9,7 +9,7 @@ import {
   limitKeywords,
   type ArrayNode,
   type Combinator,
-  type Limits,
+  type KeywordLimits,
   type ObjectNode,
   type AdditionalConstraint,
   type SchemaNode,
@@ -287,7 +287,7 @@ function asSubschema(node: SchemaNode, index: number): Subschema {
   return { node: () => node, text: `part ${index}`, hasDefault: false, isConnectBytes: false };
 }
 
-function limitsOf(json: JsonObject, keywords: readonly string[]): Limits {
+function limitsOf(json: JsonObject, keywords: readonly string[]): KeywordLimits {
   const limits = new Map<string, number>();
   for (const keyword of keywords) {
     const value = json.get(keyword);

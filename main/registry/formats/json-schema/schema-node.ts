@@ -25,13 +25,13 @@ export type Subschema = {
 };
 
 /** Numeric limits by keyword. */
-export type Limits = ReadonlyMap<string, number>;
+export type KeywordLimits = ReadonlyMap<string, number>;
 
-export type StringNode = { readonly kind: 'string'; readonly limits: Limits; readonly pattern: string | null };
+export type StringNode = { readonly kind: 'string'; readonly limits: KeywordLimits; readonly pattern: string | null };
 export type NumberNode = {
   readonly kind: 'number';
   readonly isInteger: boolean;
-  readonly limits: Limits;
+  readonly limits: KeywordLimits;
   readonly multipleOf: string | null;
 };
 /** The constraint on additional properties or items: anything, nothing, or a schema. */
@@ -45,7 +45,7 @@ export type ObjectNode = {
   readonly rest: AdditionalConstraint;
   /** For each property, the other properties that it requires, or a schema that the whole object must then match. */
   readonly dependencies: ReadonlyMap<string, readonly string[] | Subschema>;
-  readonly limits: Limits;
+  readonly limits: KeywordLimits;
 };
 export type ArrayNode = {
   readonly kind: 'array';
@@ -53,7 +53,7 @@ export type ArrayNode = {
   readonly tuple: readonly Subschema[];
   readonly rest: AdditionalConstraint;
   readonly isUnique: boolean;
-  readonly limits: Limits;
+  readonly limits: KeywordLimits;
 };
 export type Combinator = 'allOf' | 'anyOf' | 'oneOf';
 export type CombinedNode = {

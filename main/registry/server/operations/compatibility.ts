@@ -2,7 +2,7 @@
 
 import { findIncompatibilities } from '../../formats/incompatibilities.ts';
 import type { Incompatibility, ParsedSchema } from '../../formats/parsed-schema.ts';
-import type { Metadata, StoredConfig } from '../state/records.ts';
+import type { SchemaMetadata, StoredConfig } from '../state/records.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import type { SchemaReader } from './schema-reader.ts';
 import { defaultCompatibilityLevel } from './settings.ts';
@@ -16,14 +16,15 @@ export type CompatibilityConflict = {
 
 /** Returns null if the schema is compatible with every version that the level covers. */
 export function findCompatibilityConflict(
-  next: { readonly parsed: ParsedSchema; readonly metadata: Metadata | null },
+  next: { readonly parsed: ParsedSchema; readonly metadata: SchemaMetadata | null },
   previous: readonly SchemaVersion[],
   config: StoredConfig,
   reader: SchemaReader,
 ): CompatibilityConflict | null {
   const { compatibilityLevel: level = defaultCompatibilityLevel, compatibilityGroup: group } = config;
   if (level === 'NONE') return null;
-  const groupOf = (metadata: Metadata | null) => (group === undefined ? undefined : metadata?.properties?.get(group));
+  const groupOf = (metadata: SchemaMetadata | null) =>
+    group === undefined ? undefined : metadata?.properties?.get(group);
   const concerned = previous.filter(({ metadata }) => groupOf(metadata) === groupOf(next.metadata));
   const compared = level.endsWith('_TRANSITIVE') ? concerned.toReversed() : concerned.slice(-1);
   for (const version of compared) {

@@ -6,7 +6,7 @@ import { RegistryError } from '../../registry-error.ts';
 import { computeSchemaGuid } from '../state/guid.ts';
 import {
   normalizeMetadata,
-  type Metadata,
+  type SchemaMetadata,
   type RegistryRecord,
   type StoredConfig,
   type StoredSchema,
@@ -23,7 +23,7 @@ export type SubmittedSchema = {
   readonly schema: string;
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
-  readonly metadata: Metadata | null;
+  readonly metadata: SchemaMetadata | null;
   /** Allowed only in IMPORT mode. */
   readonly id: number | null;
   /** 0 if the client did not specify a version. */
@@ -40,7 +40,7 @@ type Prepared = {
 /** The metadata property that records a schema's version, once a client has specified a version explicitly. */
 const versionProperty = 'confluent:version';
 
-export class Registration {
+export class SchemaRegistrationService {
   readonly #state: RegistryState;
   readonly #reader: SchemaReader;
 
@@ -222,11 +222,14 @@ function completed(
   };
 }
 
-function mergedMetadata({ defaultMetadata, overrideMetadata }: StoredConfig, own: Metadata | null): Metadata | null {
+function mergedMetadata(
+  { defaultMetadata, overrideMetadata }: StoredConfig,
+  own: SchemaMetadata | null,
+): SchemaMetadata | null {
   return joined(joined(defaultMetadata ?? null, own), overrideMetadata ?? null);
 }
 
-function joined(first: Metadata | null, second: Metadata | null): Metadata | null {
+function joined(first: SchemaMetadata | null, second: SchemaMetadata | null): SchemaMetadata | null {
   return normalizeMetadata({
     tags: new Map([...(first?.tags ?? []), ...(second?.tags ?? [])]),
     properties: new Map([...(first?.properties ?? []), ...(second?.properties ?? [])]),
@@ -234,7 +237,7 @@ function joined(first: Metadata | null, second: Metadata | null): Metadata | nul
   });
 }
 
-function withoutVersion(metadata: Metadata | null): string {
+function withoutVersion(metadata: SchemaMetadata | null): string {
   const properties = new Map(metadata?.properties);
   properties.delete(versionProperty);
   return printJson(normalizeMetadata({ tags: new Map(), sensitive: [], ...metadata, properties }));

@@ -5,18 +5,18 @@ import { schemaTypes, type ParsedSchema } from '../../formats/parsed-schema.ts';
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryState, SchemaVersion, VersionFilter } from '../state/registry-state.ts';
 import { subjectContext, defaultContext, joinSubject, splitSubject } from '../../subjects.ts';
-import { Registration } from './registration.ts';
+import { SchemaRegistrationService } from './registration.ts';
 import { SchemaReader, type SchemaText } from './schema-reader.ts';
 
 export class Registry {
   readonly state: RegistryState;
-  readonly registration: Registration;
+  readonly registration: SchemaRegistrationService;
   readonly #reader: SchemaReader;
 
   constructor(state: RegistryState) {
     this.state = state;
     this.#reader = new SchemaReader(state);
-    this.registration = new Registration(state, this.#reader);
+    this.registration = new SchemaRegistrationService(state, this.#reader);
   }
 
   get schemaTypes(): readonly string[] {

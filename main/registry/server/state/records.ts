@@ -17,7 +17,7 @@ import type { SchemaReference, SchemaType } from '../../formats/parsed-schema.ts
  * User-defined schema metadata. Maps are sorted by key and lists have no duplicates, matching Java's sorted
  * collections.
  */
-export type Metadata = {
+export type SchemaMetadata = {
   readonly tags?: ReadonlyMap<string, readonly string[]>;
   readonly properties?: ReadonlyMap<string, string>;
   readonly sensitive?: readonly string[];
@@ -31,7 +31,7 @@ export type StoredSchema = {
   readonly md5?: string;
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
-  readonly metadata: Metadata | null;
+  readonly metadata: SchemaMetadata | null;
   /** Stored without interpretation, since serializers execute the rules. */
   readonly ruleSet: Json;
   readonly schema: string;
@@ -48,8 +48,8 @@ export type StoredConfig = {
   readonly compatibilityLevel?: string;
   readonly compatibilityPolicy?: string;
   readonly compatibilityGroup?: string;
-  readonly defaultMetadata?: Metadata;
-  readonly overrideMetadata?: Metadata;
+  readonly defaultMetadata?: SchemaMetadata;
+  readonly overrideMetadata?: SchemaMetadata;
 };
 
 /** A null `subject` means the global setting. A null `value` is a tombstone. */
@@ -204,7 +204,7 @@ export function readReferences(value: Json | undefined): readonly SchemaReferenc
   }));
 }
 
-export function readMetadata(value: Json | undefined): Metadata | null {
+export function readMetadata(value: Json | undefined): SchemaMetadata | null {
   if (!isObject(value)) return null;
   const [tags, properties, sensitive] = [value.get('tags'), value.get('properties'), value.get('sensitive')];
   return normalizeMetadata({
@@ -215,8 +215,8 @@ export function readMetadata(value: Json | undefined): Metadata | null {
 }
 
 /** Drops empty tags, properties and sensitive lists, and returns null if all three are empty. */
-export function normalizeMetadata({ tags, properties, sensitive }: Required<Metadata>): Metadata | null {
-  const metadata: Metadata = {
+export function normalizeMetadata({ tags, properties, sensitive }: Required<SchemaMetadata>): SchemaMetadata | null {
+  const metadata: SchemaMetadata = {
     ...(tags.size === 0 ? {} : { tags: sorted([...tags]) }),
     ...(properties.size === 0 ? {} : { properties: sorted([...properties]) }),
     ...(sensitive.length === 0 ? {} : { sensitive }),

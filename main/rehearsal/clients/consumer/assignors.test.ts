@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { assignCooperatively, assignRange, type Member } from './assignors.ts';
+import { assignCooperatively, assignRange, type AssignorMember } from './assignors.ts';
 
-const member = (memberId: string, ...owned: number[]): Member => ({ memberId, owned });
+const member = (memberId: string, ...owned: number[]): AssignorMember => ({ memberId, owned });
 
 test('range assigns consecutive partitions and gives the remainder to the first members', () => {
   const assignment = assignRange([member('b'), member('a')], 5);

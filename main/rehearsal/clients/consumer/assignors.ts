@@ -2,12 +2,12 @@
 // revoke all partitions before each assignment. With cooperative-sticky, members keep their partitions where possible,
 // and a partition that must move is revoked first and assigned in a second rebalance.
 
-export type Member = { readonly memberId: string; readonly owned: readonly number[] };
+export type AssignorMember = { readonly memberId: string; readonly owned: readonly number[] };
 
 /** Partitions by member. */
 export type Assignment = ReadonlyMap<string, readonly number[]>;
 
-export function assignRange(members: readonly Member[], partitionCount: number): Assignment {
+export function assignRange(members: readonly AssignorMember[], partitionCount: number): Assignment {
   const ids = members.map((member) => member.memberId).sort();
   const least = Math.floor(partitionCount / ids.length);
   const extra = partitionCount % ids.length;
@@ -23,7 +23,7 @@ export function assignRange(members: readonly Member[], partitionCount: number):
   return result;
 }
 
-export function assignCooperatively(members: readonly Member[], partitionCount: number): Assignment {
+export function assignCooperatively(members: readonly AssignorMember[], partitionCount: number): Assignment {
   const target = balanced(members, partitionCount);
   const owner = new Map<number, string>();
   for (const { memberId, owned } of members) for (const partition of owned) owner.set(partition, memberId);
@@ -34,7 +34,7 @@ export function assignCooperatively(members: readonly Member[], partitionCount: 
 }
 
 /** Computes the most even assignment that moves the fewest partitions. */
-function balanced(members: readonly Member[], partitionCount: number): Map<string, number[]> {
+function balanced(members: readonly AssignorMember[], partitionCount: number): Map<string, number[]> {
   const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
   const least = Math.floor(partitionCount / sorted.length);
   let extra = partitionCount % sorted.length;

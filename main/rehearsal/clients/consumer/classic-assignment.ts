@@ -5,7 +5,7 @@ import {
   consumerProtocolSubscription,
 } from '../../../wire/protocol/messages/embedded-messages.ts';
 import type { JoinGroupResponse } from '../../../wire/protocol/messages/join-group.ts';
-import { assignCooperatively, assignRange, type Member } from './assignors.ts';
+import { assignCooperatively, assignRange, type AssignorMember } from './assignors.ts';
 
 const versionHeader = Buffer.from([0, 1]);
 
@@ -24,7 +24,7 @@ export function computeAssignments(
   partitionCount: number,
   isCooperative: boolean,
 ): { memberId: string; assignment: Buffer }[] {
-  const members = joined.members.map(({ memberId, metadata }): Member => {
+  const members = joined.members.map(({ memberId, metadata }): AssignorMember => {
     const version = metadata.readInt16BE(0);
     const subscription = consumerProtocolSubscription.decodeFrom(metadata.subarray(2), Math.min(version, 3));
     const owned = subscription.ownedPartitions.find((each) => each.topic === topic)?.partitions ?? [];

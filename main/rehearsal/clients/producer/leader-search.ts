@@ -1,7 +1,7 @@
 // Tracks how a producer recovers after an error, for the timeline: the leader it last knew, the leader in each metadata
 // response, and the first acknowledgement afterwards. Holds at most one entry per partition.
 
-export type LeaderSearchEvent =
+export type LeaderDiscoveryEvent =
   /** A metadata response arrived. `leader` is −1 if the partition has no leader. */
   | {
       readonly type: 'refreshed';
@@ -14,7 +14,7 @@ export type LeaderSearchEvent =
 
 type Search = { readonly topic: string; readonly partition: number; leader: number };
 
-export class LeaderSearch {
+export class LeaderDiscoveryTracker {
   readonly #searches = new Map<string, Search>();
 
   /** Records a failed attempt. `leader` is the broker that the client believed to be the leader. */
@@ -24,7 +24,7 @@ export class LeaderSearch {
   }
 
   /** Returns an event for each recovering partition after a metadata refresh. */
-  refreshed(leaderOf: (topic: string, partition: number) => number): LeaderSearchEvent[] {
+  refreshed(leaderOf: (topic: string, partition: number) => number): LeaderDiscoveryEvent[] {
     return [...this.#searches.values()].map((search) => {
       const { topic, partition } = search;
       const leader = leaderOf(topic, partition);
@@ -34,7 +34,7 @@ export class LeaderSearch {
     });
   }
 
-  acknowledged(topic: string, partition: number): LeaderSearchEvent[] {
+  acknowledged(topic: string, partition: number): LeaderDiscoveryEvent[] {
     return this.#searches.delete(`${topic}-${partition}`) ? [{ type: 'recovered', topic, partition }] : [];
   }
 }

@@ -9,7 +9,7 @@ import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from '../../..
 import { produceApi, type ProduceResponse } from '../../../wire/protocol/messages/produce.ts';
 import { ambiguousProduceErrors, sequenceErrors } from '../../../wire/protocol/produce-errors.ts';
 import type { ProducerSettings } from '../producer-presets.ts';
-import { LeaderSearch, type LeaderSearchEvent } from './leader-search.ts';
+import { LeaderDiscoveryTracker, type LeaderDiscoveryEvent } from './leader-search.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import { noSequence, type ProducerBatch } from './producer-batch.ts';
 import { ProducerMetadata } from './producer-metadata.ts';
@@ -30,7 +30,7 @@ export type ProducerEvent =
   /** The connection to the leader failed. This does not count as an attempt for the waiting batches. */
   | { readonly type: 'unreachable'; readonly topic: string; readonly partition: number; readonly leader: number }
   | { readonly type: 'new-epoch'; readonly topic: string; readonly partition: number; readonly producerEpoch: number }
-  | LeaderSearchEvent;
+  | LeaderDiscoveryEvent;
 
 export type SenderOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random'>;
@@ -60,7 +60,7 @@ export class Sender {
   readonly #accumulator: RecordAccumulator;
   readonly #metadata: ProducerMetadata;
   readonly #nodes: ReadyNodes;
-  readonly #search = new LeaderSearch();
+  readonly #search = new LeaderDiscoveryTracker();
   readonly #inFlightByNode = new Map<number, number>();
   #isClosed = false;
   #timer: Timer | null = null;
@@ -361,7 +361,7 @@ export class Sender {
     this.#options.onEvent({ type, topic, partition, error: errorName(errorCode), records: recordCount, attempts });
   }
 
-  #emitAll(events: readonly LeaderSearchEvent[]): void {
+  #emitAll(events: readonly LeaderDiscoveryEvent[]): void {
     for (const event of events) this.#options.onEvent(event);
   }
 }

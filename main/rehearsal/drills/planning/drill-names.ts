@@ -6,7 +6,7 @@ import type { DrillFile, DrillValuePath } from '../drill-file.ts';
 import type { PartitionName } from '../drill-plan.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';
 import { isMeasure, measureNames } from '../measures.ts';
-import { parseRole, type Role } from '../roles.ts';
+import { parseBrokerRole, type BrokerRole } from '../roles.ts';
 
 /** Reports a problem without stopping the planning, so that all problems are found in one pass. */
 export type ReportProblem = (path: DrillValuePath, message: string) => void;
@@ -51,8 +51,8 @@ export class DrillNames {
   }
 
   /** Returns null, after reporting a problem, if the text is not a role or a known name. */
-  role(text: string, path: DrillValuePath): Role | null {
-    const role = parseRole(text);
+  role(text: string, path: DrillValuePath): BrokerRole | null {
+    const role = parseBrokerRole(text);
     if (typeof role === 'string') {
       this.#problem(path, role);
       return null;

@@ -13,7 +13,7 @@ import { programPlan, type ProgramPlan } from '../../program/program-plan.ts';
 import type { TopicPlan } from '../drill-plan.ts';
 import type { CopierPlan, GroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { durationMs } from '../drill-values.ts';
-import { stringifyValues, type PlanningContext } from './planning.ts';
+import { stringifyConfigValues, type PlanningContext } from './planning.ts';
 
 /**
  * Client timeouts for the laptop profile: a request to a frozen leader times out after 1.5 s instead of 30 s, and an
@@ -35,7 +35,7 @@ export function planTopics({ file, names, problem }: PlanningContext): TopicPlan
     }
     const leadBy = topic.leadBy === undefined ? null : names.role(topic.leadBy, [...path, 'leadBy']);
     const without = topic.without === undefined ? null : names.role(topic.without, [...path, 'without']);
-    return { name, partitions, replicationFactor, leadBy, without, configs: stringifyValues(configs) };
+    return { name, partitions, replicationFactor, leadBy, without, configs: stringifyConfigValues(configs) };
   });
 }
 

@@ -9,6 +9,8 @@ export type PlanningContext = {
   readonly problem: ReportProblem;
 };
 
-export function stringifyValues(values: Readonly<Record<string, string | number | boolean>>): Record<string, string> {
+export function stringifyConfigValues(
+  values: Readonly<Record<string, string | number | boolean>>,
+): Record<string, string> {
   return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, String(value)]));
 }

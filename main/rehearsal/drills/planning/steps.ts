@@ -3,11 +3,11 @@
 import { faultProblem } from '../../../cluster/faults/fault-plan.ts';
 import { makeFault, faultKindDefinition } from '../../../core/fault-kinds.ts';
 import { actionNames, isActionName, type DrillValuePath, type DrillFileStep } from '../drill-file.ts';
-import type { Action, Peer, Step } from '../drill-plan.ts';
+import type { DrillAction, LinkPeer, PlannedStep } from '../drill-plan.ts';
 import { durationMs } from '../drill-values.ts';
 import { faultSteps, legacyFaultSteps, type FaultStep } from '../fault-steps.ts';
 import { stepText } from '../step-text.ts';
-import { stringifyValues, type PlanningContext } from './planning.ts';
+import { stringifyConfigValues, type PlanningContext } from './planning.ts';
 import { planWait } from './waits.ts';
 
 const brokerVerbs = ['kill', 'stop', 'start', 'restart', 'pause', 'resume', 'powerLoss'] as const;
@@ -15,11 +15,15 @@ const brokerVerbs = ['kill', 'stop', 'start', 'restart', 'pause', 'resume', 'pow
 /** Actions whose only argument is a group name. */
 const groupActions = ['addMember', 'stopMember', 'crashMember', 'hangMember', 'poison', 'sendDeadLetters'] as const;
 
-export function planSteps(steps: readonly DrillFileStep[], path: DrillValuePath, planning: PlanningContext): Step[] {
+export function planSteps(
+  steps: readonly DrillFileStep[],
+  path: DrillValuePath,
+  planning: PlanningContext,
+): PlannedStep[] {
   return steps.flatMap((step, index) => planStep(step, [...path, index], planning) ?? []);
 }
 
-function planStep(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Step | null {
+function planStep(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): PlannedStep | null {
   const { names, problem } = planning;
   const given = Object.keys(step).filter(isActionName);
   const [first] = given;
@@ -38,7 +42,7 @@ function planStep(step: DrillFileStep, path: DrillValuePath, planning: PlanningC
   return { action, as: step.as ?? null, text: step.note ?? stepText(action) };
 }
 
-function planAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Action | null {
+function planAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
   for (const verb of brokerVerbs) {
     const who = step[verb];
     if (who === undefined) continue;
@@ -48,7 +52,7 @@ function planAction(step: DrillFileStep, path: DrillValuePath, planning: Plannin
   return faultAction(step, path, planning) ?? wideAction(step, path, planning) ?? loadAction(step, path, planning);
 }
 
-function faultAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Action | null {
+function faultAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
   const given = Object.entries(step).find(([key]) => key in faultSteps || key in legacyFaultSteps);
@@ -75,11 +79,11 @@ function faultAction(step: DrillFileStep, path: DrillValuePath, planning: Planni
   return action;
 }
 
-function planPeer(name: string, path: DrillValuePath, planning: PlanningContext): Peer | null {
+function planPeer(name: string, path: DrillValuePath, planning: PlanningContext): LinkPeer | null {
   return name === 'clients' || name === 'brokers' ? name : planning.names.role(name, path);
 }
 
-function wideAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Action | null {
+function wideAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
   const time = isTime(step.wait) ? step.wait : step.hold;
   if (isTime(time)) return { kind: 'pause', forMs: durationMs(time) };
   if (step.wait !== undefined && !isTime(step.wait)) {
@@ -101,7 +105,7 @@ function wideAction(step: DrillFileStep, path: DrillValuePath, planning: Plannin
   return null;
 }
 
-function loadAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): Action | null {
+function loadAction(step: DrillFileStep, path: DrillValuePath, planning: PlanningContext): DrillAction | null {
   const { file, names, problem } = planning;
   for (const kind of ['startProducer', 'stopProducer'] as const) {
     const producer = step[kind];
@@ -148,7 +152,7 @@ function loadAction(step: DrillFileStep, path: DrillValuePath, planning: Plannin
   }
   if (step.config !== undefined) {
     names.topic(step.config.topic, [...path, 'topic']);
-    return { kind: 'config', topic: step.config.topic, set: stringifyValues(step.config.set) };
+    return { kind: 'config', topic: step.config.topic, set: stringifyConfigValues(step.config.set) };
   }
   for (const [name, isUnclean] of [
     ['electPreferred', false],

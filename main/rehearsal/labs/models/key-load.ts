@@ -29,10 +29,10 @@ export type KeyLoad = {
   readonly flows: readonly KeyFlow[];
   readonly partitions: readonly PartitionLoad[];
   readonly members: readonly MemberLoad[];
-  readonly skew: Skew;
+  readonly skew: SkewMetrics;
 };
 
-export type Skew = {
+export type SkewMetrics = {
   readonly hottestPartition: number;
   /** The load of the hottest partition divided by the average load. */
   readonly hottestOverEven: number;
@@ -124,7 +124,7 @@ function membersOf(
 }
 
 /** Computes the skew of per-partition loads, whether predicted or measured. */
-export function computeSkew(loads: readonly number[]): Skew {
+export function computeSkew(loads: readonly number[]): SkewMetrics {
   const sorted = [...loads].sort((a, b) => a - b);
   const total = sorted.reduce((sum, load) => sum + load, 0);
   const most = sorted.at(-1) ?? 0;
@@ -142,15 +142,15 @@ export function computeSkew(loads: readonly number[]): Skew {
 /** Above this utilisation, a consumer's lag fluctuates. */
 const calmBelow = 0.8;
 
-export type SufficientConsumers = { readonly members: number; readonly busiest: number };
+export type RequiredConsumerCount = { readonly members: number; readonly busiest: number };
 
 /** Returns the fewest consumers that keep up without composite keys, or null if no number up to `membersMax` does. */
-export function findSufficientConsumers(
+export function findRequiredConsumerCount(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],
   { partitions }: KeyLabLayout,
   membersMax: number,
-): SufficientConsumers | null {
+): RequiredConsumerCount | null {
   const { partitions: loads } = computeKeyLoad(setup, keys, { partitions, members: 1, keying: { kind: 'plain' } });
   for (let members = 1; members <= Math.min(partitions, membersMax); members++) {
     const owners = rangeOwners({ partitions, members });
