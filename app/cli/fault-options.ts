@@ -10,7 +10,7 @@ import {
   defaultPeer,
 } from '../../main/core/fault-kinds.ts';
 import type { Fault, FaultDirection, FaultKind, FaultPeer } from '../../main/core/faults.ts';
-import { closestName } from '../../main/core/nearest.ts';
+import { closestName } from '../../main/core/closest-name.ts';
 import { text } from './options.ts';
 import { flag, value, type Options, type Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';

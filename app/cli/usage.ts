@@ -1,6 +1,6 @@
 // The errors that commands report to the user.
 
-import { closestName } from '../../main/core/nearest.ts';
+import { closestName } from '../../main/core/closest-name.ts';
 
 /** Reports an invalid command line. The process exits with code 2. */
 export class UsageError extends Error {

@@ -4,7 +4,7 @@ import { configError } from '../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
 import { parseListenerSetting } from '../broker/metadata/configs/listener-settings.ts';
 import { managedSettings } from '../cluster/supervisor/managed-settings.ts';
-import { closestName } from '../core/nearest.ts';
+import { closestName } from '../core/closest-name.ts';
 
 export type ConfigProblem = {
   readonly name: string;

@@ -7,7 +7,7 @@ import type { ActiveFault, ClusterDelta, ClusterView } from '../contract/views.t
 import type { WorkspaceMetrics } from '../contract/workspace-views.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
-import type { DrillEnvironment } from '../rehearsal/drill-world.ts';
+import type { DrillEnvironment } from '../rehearsal/drill-environment.ts';
 import { IncidentFilter } from '../rehearsal/incidents/incident-filter.ts';
 import type { Clock, Timer } from '../runtime/runtime.ts';
 

@@ -3,7 +3,7 @@
 import type { ProbeReport } from '../contract/probe-views.ts';
 import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts';
 import { createProbeTopics, probeClusterRequirements } from '../rehearsal/probe/probe-topics.ts';
-import type { DrillEnvironment } from '../rehearsal/drill-world.ts';
+import type { DrillEnvironment } from '../rehearsal/drill-environment.ts';
 import { RunChanges } from '../rehearsal/drills/run-changes.ts';
 import { Engine } from './engine.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { packPartitionMetrics } from '../../main/contract/partition-figures.ts';
+import { packPartitionMetrics } from '../../main/contract/partition-metrics.ts';
 import { eventsMax } from '../../main/contract/views.ts';
 import { modelOf, applyDelta } from './cluster-model.ts';
 import { anEvent, aPartition, aTopic, aView } from './fixtures.test-data.ts';

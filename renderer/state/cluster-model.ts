@@ -12,7 +12,7 @@ import {
   type PartitionView,
   type TopicView,
 } from '../../main/contract/views.ts';
-import { applyPartitionMetrics } from '../../main/contract/partition-figures.ts';
+import { applyPartitionMetrics } from '../../main/contract/partition-metrics.ts';
 import { isDrillOrLabResource } from '../../main/core/own-clients.ts';
 import { compareNames } from '../text/name-order.ts';
 import { timeOf } from './bursts.ts';

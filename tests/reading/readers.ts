@@ -11,7 +11,7 @@ import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Messages } from '../../main/cluster/messages/messages.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
 import type { EndpointHandlers } from '../../main/contract/host.ts';
-import { LogBackedRegistry } from '../../main/registry/server/logged-registry.ts';
+import { LogBackedRegistry } from '../../main/registry/server/log-backed-registry.ts';
 import { schemaHandlers } from '../../main/registry/server/schema-screens.ts';
 import { framed } from '../../main/serde/schemas/framing.ts';
 import { messageWriter, writeJson } from '../../main/serde/schemas/message-writer.ts';

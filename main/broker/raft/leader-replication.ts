@@ -9,7 +9,7 @@
 // A fetch with nothing to return is parked until records are appended, the high watermark advances or its wait expires.
 
 import { present } from '../../core/assert.ts';
-import { nextAlignedTickMs } from '../../core/beat.ts';
+import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type { VoterChanges } from './voter-changes.ts';
 import type { QuorumCore } from './quorum-core.ts';

@@ -5,7 +5,7 @@
 // response covers all partitions of a Produce request and never sees a half-applied change. Every event that can make
 // records readable must therefore end with `wakeAll`, or fetches would wait for their timeout.
 
-import { nextAlignedTickMs } from '../../core/beat.ts';
+import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import { toTopicId, zeroTopicId, type TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/fetch.ts';

@@ -2,7 +2,7 @@
 // Otherwise it reports every two seconds, to keep the CPU and memory metrics current. Each source returns only what has
 // changed since the previous report.
 
-import { nextAlignedTickMs } from '../../core/beat.ts';
+import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { JournalEvent } from '../../core/journal.ts';
 import { countsAsInternal } from '../../core/internal-topics.ts';
 import { isActive } from '../metadata/cluster-image.ts';

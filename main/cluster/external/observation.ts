@@ -3,7 +3,7 @@
 import type { QuorumView } from '../../contract/views.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ObservedGroup } from '../view/cluster-report.ts';
-import type { MissingPollData } from './gaps.ts';
+import type { MissingPollData } from './missing-poll-data.ts';
 
 export type ObservedBroker = {
   readonly id: number;

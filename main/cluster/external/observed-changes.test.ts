@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { eventsBetweenPolls } from './observed-changes.ts';
 import { buildBrokerReports } from './observed-reports.ts';
-import { MissingPollData } from './gaps.ts';
+import { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
 type Seen = {

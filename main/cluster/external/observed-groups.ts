@@ -10,12 +10,12 @@ import {
   type GroupOffsets,
 } from '../groups/committed-offsets.ts';
 import { classicMemberDetail } from '../groups/group-description.ts';
-import { describeNonClassicGroups, nonClassicGroupTypes } from '../groups/newer-groups.ts';
+import { describeNonClassicGroups, nonClassicGroupTypes } from '../groups/non-classic-groups.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeGroupsApi } from '../../wire/protocol/messages/describe-groups.ts';
 import { listGroupsApi, type ListGroupsResponse } from '../../wire/protocol/messages/list-groups.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
-import type { MissingPollData } from './gaps.ts';
+import type { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
 /** Groups beyond this limit are not polled, and the view reports that. */

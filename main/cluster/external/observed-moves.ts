@@ -6,7 +6,7 @@ import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { listReassignments } from '../topics/reassignments.ts';
-import type { MissingPollData } from './gaps.ts';
+import type { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];

@@ -9,7 +9,7 @@ import {
   type NetworkFault,
   peerIncludes,
 } from '../../core/link-conditions.ts';
-import { closestName } from '../../core/nearest.ts';
+import { closestName } from '../../core/closest-name.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { noFaults, type BrokerFaults, type DiskFaults, type LinkFaults } from '../../runtime/faulty/broker-faults.ts';

@@ -10,7 +10,7 @@ import {
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireGroupOk, type GroupCoordinatorClient } from './group-coordinator.ts';
-import { describeNonClassicGroup } from './newer-groups.ts';
+import { describeNonClassicGroup } from './non-classic-groups.ts';
 
 /** Describes a group of any type. Throws ClusterError on failure, including when the group does not exist. */
 export async function describeGroup(

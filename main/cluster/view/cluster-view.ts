@@ -16,7 +16,7 @@ import type {
   WorkloadView,
 } from '../../contract/views.ts';
 import type { WorkspaceMetrics } from '../../contract/workspace-views.ts';
-import { packPartitionMetrics } from '../../contract/partition-figures.ts';
+import { packPartitionMetrics } from '../../contract/partition-metrics.ts';
 import { partitionName } from '../../core/ids.ts';
 import { groupView } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';

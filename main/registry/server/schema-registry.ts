@@ -5,7 +5,7 @@ import type { ServerOptions } from 'node:https';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { LogBackedRegistry } from './logged-registry.ts';
+import { LogBackedRegistry } from './log-backed-registry.ts';
 import { schemaHandlers } from './schema-screens.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { ClusterLogins, type ClusterLoginsOptions } from './http/cluster-logins.ts';

@@ -10,7 +10,7 @@ import type { InputOf } from '../../contract/contract.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { diffOutlines, listSchemaFields } from '../formats/outline.ts';
-import type { LogBackedRegistry } from './logged-registry.ts';
+import type { LogBackedRegistry } from './log-backed-registry.ts';
 import { toRegistryError } from '../registry-error.ts';
 import { reasonText } from '../formats/incompatibilities.ts';
 import { deleteSubject } from './operations/deletion.ts';

@@ -6,7 +6,7 @@ import { readRecord } from '../../registry/server/state/records.ts';
 import { RegistryState } from '../../registry/server/state/registry-state.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { readTopic } from './read-topic.ts';
-import type { SchemaRegistrationLoad } from './registrar.ts';
+import type { SchemaRegistrationLoad } from './schema-registration-load.ts';
 
 /** Sets `lost` on each schema registration client. Throws ClusterError if the topic cannot be read. */
 export async function findLostSchemas(

@@ -7,10 +7,10 @@ import type { HistoryEvent } from '../delivery-checks/history.ts';
 import { CopierLoad } from '../clients/copier-load.ts';
 import { GroupLoad } from '../clients/group-load.ts';
 import { PacedProducer } from '../clients/paced-producer.ts';
-import { SchemaRegistrationLoad } from '../clients/registrar.ts';
+import { SchemaRegistrationLoad } from '../clients/schema-registration-load.ts';
 import { ProgramUnderTest } from '../program/program-under-test.ts';
 import type { DrillPlan } from './drill-plan.ts';
-import type { DrillEnvironment } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
 
 /** Identical timeline marks within this interval are merged into one mark with a count. */
 const sameMarkMs = 1000;

@@ -2,7 +2,7 @@
 // and a fix. plan-drill.ts checks references to topics and roles.
 
 import * as v from 'valibot';
-import { closestName } from '../../core/nearest.ts';
+import { closestName } from '../../core/closest-name.ts';
 import { drillCharactersMax } from '../../contract/drill-source.ts';
 import { count, durationSchema, name, role, valueOrSettings } from './drill-values.ts';
 import { faultSteps, legacyFaultSteps } from './fault-steps.ts';

@@ -11,7 +11,7 @@ import { ChangedQuotas } from './changed-quotas.ts';
 import { DrillLibrary, summaryOfPlan } from './drill-library.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { DrillRun, type DrillRunOptions } from './drill-run.ts';
-import type { DrillEnvironment } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
 import type { EarlierRuns } from './earlier-run.ts';
 import type { FreshCluster, OpenFreshCluster } from './fresh-cluster.ts';
 import { RunStore } from './run-store.ts';

@@ -4,7 +4,7 @@
 import type { DrillSummary } from '../../contract/drill-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { textOfFile } from '../../serde/file-text.ts';
-import { closestName } from '../../core/nearest.ts';
+import { closestName } from '../../core/closest-name.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { planDrill } from './plan-drill.ts';

@@ -17,7 +17,7 @@ import { ClusterRecording } from './cluster-recording.ts';
 import { DrillClients } from './drill-clients.ts';
 import { areTopicsReady, displayedTopics } from './drill-topics.ts';
 import type { DrillPlan, IncidentPlan, PlannedStep } from './drill-plan.ts';
-import type { DrillEnvironment } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
 import { removeEarlierRunResources, type EarlierRuns } from './earlier-run.ts';
 import { IncidentWatch } from './incident-watch.ts';
 import { OnCallSession } from '../incidents/on-call.ts';

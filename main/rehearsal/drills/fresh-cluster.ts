@@ -1,7 +1,7 @@
 // The interface of a temporary cluster that the host creates for one drill or probe.
 
 import type { DrillPlan } from './drill-plan.ts';
-import type { DrillEnvironment } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
 
 export type ClusterRequirements = Pick<DrillPlan, 'brokers' | 'profile' | 'configs' | 'schemaRegistry'>;
 

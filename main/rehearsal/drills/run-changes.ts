@@ -7,7 +7,7 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 import type { BrokerView, Fault } from '../../contract/views.ts';
 import { ChangedQuotas } from './changed-quotas.ts';
 import { setQuota } from './drill-admin.ts';
-import type { DrillEnvironment } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
 
 type Broker = Pick<BrokerView, 'id' | 'process'>;
 type Cluster = { readonly control: ClusterControl; view(): { readonly brokers: readonly Broker[] } };

@@ -12,7 +12,7 @@ import type {
 import type { DeliveryGuarantee, ProbeMomentResult } from '../../contract/probe-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { ClusterRecording } from '../drills/cluster-recording.ts';
-import type { DrillEnvironment } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
 import { findElections } from '../drills/verdict/elections.ts';
 import { momentImpactText, momentText } from '../timeline/probe-words.ts';
 import { guaranteeBounds, capitalize } from './found-drill.ts';

@@ -8,7 +8,7 @@ import { pollUntil } from '../../cluster/client/poll-until.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopic } from '../drills/drill-admin.ts';
-import type { DrillEnvironment } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
 import type { ClusterRequirements } from '../drills/fresh-cluster.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import { probeClientId } from '../program/record-feed.ts';

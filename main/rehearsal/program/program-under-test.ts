@@ -3,7 +3,7 @@
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import type { DrillEnvironment } from '../drill-world.ts';
+import type { DrillEnvironment } from '../drill-environment.ts';
 import { RequestLog } from './request-log.ts';
 import { exitText, ProgramInstances } from './instances.ts';
 import { removeGroupMembers, groupsOfProgram } from './members.ts';

@@ -2,7 +2,7 @@
 
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
-import type { RequestSource } from '../drill-world.ts';
+import type { RequestSource } from '../drill-environment.ts';
 
 export type ObservedCommit = {
   /** The wall-clock time at which the broker received the request. */

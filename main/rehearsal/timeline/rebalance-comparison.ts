@@ -1,6 +1,6 @@
 // Compares, on one time axis, the rebalances that one event caused in several groups. A group may need several rounds.
 
-import { layOutRebalanceDiagram, type RebalanceDiagram } from './rebalance-picture.ts';
+import { layOutRebalanceDiagram, type RebalanceDiagram } from './rebalance-diagram.ts';
 import {
   type MemberCrashTimes,
   buildGroupHistory,

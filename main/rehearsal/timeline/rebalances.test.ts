@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
-import { layOutRebalanceDiagram } from './rebalance-picture.ts';
+import { layOutRebalanceDiagram } from './rebalance-diagram.ts';
 import { buildGroupHistory, longestUnownedMs, movedPartitionCount } from './rebalances.ts';
 
 const groupId = 'billing';

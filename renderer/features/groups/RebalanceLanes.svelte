@@ -7,7 +7,7 @@
     overlapsDiagram,
     isWithinTimeRange,
     type RebalanceDiagram,
-  } from '../../../main/rehearsal/timeline/rebalance-picture.ts';
+  } from '../../../main/rehearsal/timeline/rebalance-diagram.ts';
   import type { OwnershipSpan, MemberLane, Rebalance } from '../../../main/rehearsal/timeline/rebalances.ts';
 
   type Props = { picture: RebalanceDiagram; rebalance: Rebalance };

@@ -9,7 +9,7 @@
   import PanelHead from '../../ui/PanelHead.svelte';
   import RebalanceLanes from './RebalanceLanes.svelte';
   import { rebalanceKinds } from '../../../main/rehearsal/timeline/rebalance-kinds.ts';
-  import { layOutRebalanceDiagram } from '../../../main/rehearsal/timeline/rebalance-picture.ts';
+  import { layOutRebalanceDiagram } from '../../../main/rehearsal/timeline/rebalance-diagram.ts';
   import {
     longestUnownedMs,
     type MemberLane,

@@ -1,7 +1,7 @@
 // Validates the names used in a drill file: topics, clients, broker roles and names defined with `as`. An unknown name
 // is reported together with the valid ones.
 
-import { closestName } from '../../../core/nearest.ts';
+import { closestName } from '../../../core/closest-name.ts';
 import type { DrillFile, DrillValuePath } from '../drill-file.ts';
 import type { PartitionName } from '../drill-plan.ts';
 import { schemasTopic } from '../../../core/internal-topics.ts';

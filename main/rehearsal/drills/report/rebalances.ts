@@ -10,7 +10,7 @@ import {
   isWithinTimeRange,
   type DiagramAxis,
   layOutRebalanceDiagram,
-} from '../../timeline/rebalance-picture.ts';
+} from '../../timeline/rebalance-diagram.ts';
 import { simplifyRebalanceReason } from '../../timeline/run-narrator.ts';
 import {
   buildGroupHistory,

@@ -4,7 +4,7 @@ import type { ClientOutage, GroupVerdict, LostRecord, ProducerVerdict } from '..
 import type { PacedProducer } from '../../clients/paced-producer.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';
 import type { RunEvidence } from './evidence.ts';
-import { longestOutageMs } from './gaps.ts';
+import { longestOutageMs } from './outages.ts';
 import type { OffsetsByRecord } from './ledger.ts';
 
 /** A group counts as drained when its lag has fallen to this fraction of its peak. */

@@ -5,7 +5,7 @@ import { areClientsHealthy, type IncidentReport } from '../../../contract/incide
 import { measureLabel, measureText } from '../../timeline/measure-words.ts';
 import type { ExpectationBound } from '../drill-file.ts';
 import type { RunEvidence } from './evidence.ts';
-import type { DrillMetrics } from './figures.ts';
+import type { DrillMetrics } from './metrics.ts';
 
 export function checkBound(measure: string, bound: ExpectationBound, measures: DrillMetrics): ExpectationResult {
   const actual = measures[measure] ?? null;

@@ -4,7 +4,7 @@ import type { ExpectationResult, ProducerVerdict } from '../../../contract/drill
 import { outcomeText, type IncidentReport } from '../../../contract/incident-views.ts';
 import { formatCount } from '../../timeline/format.ts';
 import { describeConsumerFailures, measureLabel, measureText } from '../../timeline/measure-words.ts';
-import type { DrillMetrics } from './figures.ts';
+import type { DrillMetrics } from './metrics.ts';
 
 export function summarizeVerdict(
   failure: string | null,

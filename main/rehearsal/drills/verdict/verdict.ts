@@ -14,11 +14,11 @@ import {
   computeIncidentMetrics,
   clearLogBasedMetrics,
   type DrillMetrics,
-} from './figures.ts';
-import { firstFaultAtMs, findClientOutages } from './gaps.ts';
+} from './metrics.ts';
+import { firstFaultAtMs, findClientOutages } from './outages.ts';
 import { findShortenedTimeouts } from './kafka-timeouts.ts';
 import { indexOffsetsByRecord, buildLedgers } from './ledger.ts';
-import { findGuaranteeViolations } from './promises.ts';
+import { findGuaranteeViolations } from './guarantees.ts';
 import { summarizeVerdict } from './summary.ts';
 
 const lostRecordsMax = 100;

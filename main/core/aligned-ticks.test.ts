@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nextAlignedTickMs } from './beat.ts';
+import { nextAlignedTickMs } from './aligned-ticks.ts';
 
 test('nextAlignedTickMs returns the next multiple of the period, strictly after the current time', () => {
   for (const nowMs of [0, 0.25, 499.999, 500, 500.001, 123_456_789.5]) {

@@ -23,7 +23,7 @@ import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { ReplicaLogHandlers } from '../cluster/topics/replica-logs.ts';
 import { TopicAdmin } from '../cluster/topics/topic-admin.ts';
 import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
-import { nextAlignedTickMs } from '../core/beat.ts';
+import { nextAlignedTickMs } from '../core/aligned-ticks.ts';
 import type { Runtime, Timer } from '../runtime/runtime.ts';
 import { PresetMeasurements } from '../rehearsal/presets/preset-measurements.ts';
 

@@ -3,7 +3,7 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
-import { LogBackedRegistry } from './logged-registry.ts';
+import { LogBackedRegistry } from './log-backed-registry.ts';
 import { RegistryError } from '../registry-error.ts';
 
 const options = { normalize: false, force: false };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clearLogBasedMetrics } from './figures.ts';
+import { clearLogBasedMetrics } from './metrics.ts';
 
 test('clearLogBasedMetrics reports metrics that need the final logs as unknown, in total and per client', () => {
   const figures = { lost: 0, 'lost.checkout': 0, 'duplicated.checkout': 0, violations: 0, 'consumed.billing': 7 };

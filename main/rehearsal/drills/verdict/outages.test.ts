@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { DrillStepRecord } from '../../../contract/drill-views.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
 import { planDrill } from '../plan-drill.ts';
-import { firstFaultAtMs, findWriteOutages } from './gaps.ts';
+import { firstFaultAtMs, findWriteOutages } from './outages.ts';
 
 const sending = (sentMs: number, endMs: number, outcome: SentRecord['outcome'] = 'acknowledged'): SentRecord => {
   return {
