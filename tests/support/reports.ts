@@ -11,7 +11,7 @@ const projectRoot = fileURLToPath(new URL('../..', import.meta.url));
 const marks = { begin: '<!-- figures -->', end: '<!-- end of figures -->' };
 
 export function reportPath(name: string): string {
-  return join(projectRoot(), 'docs/reports', `${name}.md`);
+  return join(projectRoot, 'docs/reports', `${name}.md`);
 }
 
 /** Returns the line that states the command, date and machine that produced a report's results. */
