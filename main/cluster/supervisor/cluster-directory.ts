@@ -32,7 +32,7 @@ const runningSchema = v.object({
   controlPort: port,
   token: v.string(),
   uiUrl: v.nullable(v.string()),
-  /** Directory of the local sockets that stand in for TCP ports which only this user account may use. */
+  /** Directory of the local sockets that are used instead of TCP ports to restrict access to this user account. */
   socketDirectory: v.optional(v.string()),
   brokers: v.array(v.object({ id, pid })),
 });

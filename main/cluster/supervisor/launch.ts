@@ -54,8 +54,8 @@ export type LaunchOptions = {
   /** Deletes the cluster when it stops. A persistent cluster that was already in the directory is kept. */
   readonly ephemeral?: boolean;
   /**
-   * Directory of the local sockets that stand in for TCP ports which only this user account may use. It is created only
-   * if needed.
+   * Directory of the local sockets that are used instead of TCP ports to restrict access to this user account. It is
+   * created only if needed.
    */
   readonly socketDirectory: string;
   readonly brokerScript: string;

@@ -41,7 +41,7 @@ export type SupervisorOptions = {
   /** Expiry of the generated certificates. Null without TLS or with user-supplied certificates. */
   readonly certificateEndsMs: number | null;
   readonly ephemeral: boolean;
-  /** Directory of the local sockets that stand in for TCP ports which only this user account may use. */
+  /** Directory of the local sockets that are used instead of TCP ports to restrict access to this user account. */
   readonly socketDirectory: string;
   /** Path of the bundled broker process. */
   readonly brokerScript: string;

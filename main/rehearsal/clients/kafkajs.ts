@@ -5,7 +5,9 @@ import { errorMessage } from '../../core/error-message.ts';
 import { connectSocketPath } from '../../runtime/node/private-sockets.ts';
 import type { AddressResolver } from './broker-sockets.ts';
 
-/** `socketDirectory` holds the local sockets that stand in for TCP ports which only this user account may use. */
+/**
+ * `socketDirectory` holds the local sockets that are used instead of TCP ports to restrict access to this user account.
+ */
 export function socketAddressResolver(socketDirectory: string): AddressResolver {
   return ({ host, port }) => {
     const path = connectSocketPath(socketDirectory, port);

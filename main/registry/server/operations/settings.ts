@@ -26,7 +26,7 @@ export type WriteDecision<Answer> = { readonly records: readonly RegistryRecord[
 
 /**
  * Returns the scopes in which a setting is looked up, in order: the subject, its context, then all contexts. Null
- * stands for the default context.
+ * represents the default context.
  */
 function scopesOf(subject: string | null): readonly (string | null)[] {
   const context = subject === null ? defaultContext : subjectContext(subject);
