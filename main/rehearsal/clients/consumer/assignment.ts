@@ -30,6 +30,8 @@ export class Assignment {
   /** The positions at the application's last poll. */
   #polled: ReadonlyMap<number, number> = new Map();
   #nextCommitMs = 0;
+  /** An assignment whose committed offsets could not be fetched yet. */
+  #pending: readonly number[] | null = null;
 
   constructor(options: AssignmentOptions) {
     this.#options = options;
@@ -61,9 +63,19 @@ export class Assignment {
 
   /** Replaces the assignment. Added partitions start at the group's committed offset. */
   async take(partitions: readonly number[]): Promise<void> {
+    this.#pending = partitions;
     const added = partitions.filter((partition) => !this.#partitions.includes(partition));
     if (added.length > 0) await this.#startAtCommitted(added);
     this.#set(partitions);
+  }
+
+  /** Repeats a `take` that failed. The coordinator sends each assignment only once, so the member would stay idle. */
+  async retryPending(): Promise<void> {
+    if (this.#pending !== null) await this.take(this.#pending);
+  }
+
+  discardPending(): void {
+    this.#pending = null;
   }
 
   /** Drops all partitions without committing. */
@@ -72,6 +84,7 @@ export class Assignment {
   }
 
   #set(partitions: readonly number[]): void {
+    this.#pending = null;
     for (const partition of this.#positions.keys()) {
       if (!partitions.includes(partition)) this.#positions.delete(partition);
     }

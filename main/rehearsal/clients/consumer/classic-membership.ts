@@ -9,7 +9,7 @@ import { syncGroupApi } from '../../../wire/protocol/messages/sync-group.ts';
 import { assignedPartitions, computeAssignments, encodeSubscription } from './classic-assignment.ts';
 import { RejoinRequired } from './group-session.ts';
 import { partitionsText } from './member-marks.ts';
-import type { Membership, MembershipOptions } from './membership.ts';
+import { refreshTopicMetadata, type Membership, type MembershipOptions } from './membership.ts';
 
 const protocolType = 'consumer';
 const heartbeatShare = 6;
@@ -27,6 +27,7 @@ export class ClassicMembership implements Membership {
   async step(): Promise<void> {
     if (this.#options.session.mustRejoin) await this.#join();
     await this.#beat();
+    if (!this.#options.session.mustRejoin) await this.#options.assignment.retryPending();
   }
 
   refreshTopic(): void {
@@ -48,7 +49,7 @@ export class ClassicMembership implements Membership {
     const { client, topic, groupId, plan, session, assignment, addMark } = this.#options;
     // In the eager protocol, every member revokes all its partitions before it rejoins.
     if (!this.#isCooperative && assignment.partitions.length > 0) await assignment.keep([]);
-    if (client.topic(topic) === null || this.#isTopicStale) await client.refresh([topic]);
+    if (client.topic(topic) === null || this.#isTopicStale) await refreshTopicMetadata(this.#options);
     this.#isTopicStale = false;
     const coordinator = await client.coordinatorOf(groupId);
     const timeoutMs = plan.sessionTimeoutMs + 10_000;

@@ -3,7 +3,7 @@
 
 import { consumerGroupHeartbeatApi } from '../../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { partitionsText } from './member-marks.ts';
-import type { Membership, MembershipOptions } from './membership.ts';
+import { refreshTopicMetadata, type Membership, type MembershipOptions } from './membership.ts';
 
 const rebalanceTimeoutMs = 5000;
 const joinEpoch = 0;
@@ -26,12 +26,12 @@ export class ConsumerMembership implements Membership {
   }
 
   async step(): Promise<void> {
-    const { client, topic, runtime, random, session, assignment, addMark } = this.#options;
-    if (!session.mustRejoin && runtime.clock.monotonicMs() < this.#nextHeartbeatMs) return;
+    const { runtime, random, session, assignment, addMark } = this.#options;
+    if (!session.mustRejoin && runtime.clock.monotonicMs() < this.#nextHeartbeatMs) return assignment.retryPending();
     const isJoining = session.generation < 0;
     if (isJoining) {
       session.memberId ||= Buffer.from(random.bytes(16)).toString('base64url');
-      await client.refresh([topic]);
+      await refreshTopicMetadata(this.#options);
     }
     // Report the owned partitions only when they have changed.
     const owned = isJoining || session.mustRejoin ? assignment.partitions : null;
@@ -42,12 +42,13 @@ export class ConsumerMembership implements Membership {
     session.generation = answer.memberEpoch;
     this.#nextHeartbeatMs = runtime.clock.monotonicMs() + answer.intervalMs;
     const { assigned } = answer;
-    if (assigned === null || assigned.join() === assignment.partitions.join()) return;
+    if (assigned === null) return assignment.retryPending();
+    if (assigned.join() === assignment.partitions.join()) return assignment.discardPending();
     if (assignment.partitions.some((partition) => !assigned.includes(partition))) await assignment.keep(assigned);
-    await assignment.take(assigned);
-    addMark('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);
     // Acknowledge the new assignment immediately, because the coordinator waits for the revocation.
     session.mustRejoin = true;
+    await assignment.take(assigned);
+    addMark('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);
   }
 
   /** Only requests a heartbeat, because the coordinator detects new partitions itself. */

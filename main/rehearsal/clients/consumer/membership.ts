@@ -20,3 +20,9 @@ export type MembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'random' | 
   readonly assignment: Assignment;
   readonly addMark: AddTimelineMark;
 };
+
+/** Throws if the broker does not know the topic yet. A member that joined without it would be assigned nothing. */
+export async function refreshTopicMetadata({ client, topic }: MembershipOptions): Promise<void> {
+  await client.refresh([topic]);
+  if (client.topic(topic) === null) throw new Error(`the broker does not know the topic ${topic}`);
+}

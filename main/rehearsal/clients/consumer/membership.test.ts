@@ -1,0 +1,76 @@
+import { describe, expect, test } from 'vitest';
+import { ErrorCode } from '../../../wire/protocol/errors.ts';
+import { Assignment, type AssignmentOptions } from './assignment.ts';
+import { ClassicMembership } from './classic-membership.ts';
+import { ConsumerMembership } from './consumer-membership.ts';
+import { GroupSession } from './group-session.ts';
+import type { MembershipOptions } from './membership.ts';
+
+type Request = { protocols: { metadata: Buffer }[]; assignments: { assignment: Buffer }[]; memberEpoch: number };
+
+/** The only member of a group, on a scripted coordinator that sends the assignment once. */
+function memberOf(Protocol: typeof ClassicMembership | typeof ConsumerMembership) {
+  const broker = { knowsTopic: true, offsetFetchError: ErrorCode.NONE as number };
+  const partitions = [{ partitionIndex: 0, committedOffset: 7, errorCode: ErrorCode.NONE }];
+  const responses: Record<string, (request: Request) => object> = {
+    JoinGroup: ({ protocols }) => ({
+      memberId: 'a',
+      leader: 'a',
+      generationId: 1,
+      members: [{ memberId: 'a', ...protocols[0] }],
+    }),
+    SyncGroup: ({ assignments }) => ({ ...assignments[0] }),
+    ConsumerGroupHeartbeat: ({ memberEpoch }) => ({
+      memberEpoch: 1,
+      heartbeatIntervalMs: 500,
+      assignment: memberEpoch === 0 ? { topicPartitions: [{ topicId: 'id', partitions: [0] }] } : null,
+    }),
+    OffsetFetch: () => ({ groups: [{ errorCode: broker.offsetFetchError, topics: [{ partitions }] }] }),
+  };
+  const ignore = () => undefined;
+  const session = new GroupSession(ignore, ignore);
+  const options = {
+    runtime: { clock: { monotonicMs: () => 0 } },
+    random: { bytes: (count: number) => new Uint8Array(count) },
+    client: {
+      topic: () => (broker.knowsTopic ? { topicId: 'id', partitions: [{}] } : null),
+      refresh: async () => undefined,
+      coordinatorOf: async () => 1,
+      send: async (_: number, api: { name: string }, request: Request) => ({
+        errorCode: 0,
+        ...responses[api.name]?.(request),
+      }),
+    },
+    topic: 'payments',
+    groupId: 'billing',
+    plan: { assignor: 'range', sessionTimeoutMs: 3000 },
+    history: [],
+    session,
+    owns: ignore,
+    addMark: ignore,
+  };
+  const assignment = new Assignment(options as unknown as AssignmentOptions);
+  const membership = new Protocol({ ...options, assignment } as unknown as MembershipOptions);
+  return { broker, assignment, step: () => membership.step().catch(ignore) };
+}
+
+describe.each([ClassicMembership, ConsumerMembership])('$name', (Protocol) => {
+  test('starts reading its partitions after the first OffsetFetch fails', async () => {
+    const { broker, assignment, step } = memberOf(Protocol);
+    broker.offsetFetchError = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
+    await step();
+    expect(assignment.partitions).toEqual([]);
+    broker.offsetFetchError = ErrorCode.NONE;
+    await step();
+    expect([...assignment.positions]).toEqual([[0, 7]]);
+  });
+
+  test('gets its partitions when the first broker does not know the topic yet', async () => {
+    const { broker, assignment, step } = memberOf(Protocol);
+    broker.knowsTopic = false;
+    await step();
+    broker.knowsTopic = true;
+    await step();
+    expect([...assignment.positions]).toEqual([[0, 7]]);
+  });
+});
