@@ -29,7 +29,10 @@ export function helpFor(name: string | undefined): string {
 
 /** Formats a usage error as two lines: what is wrong, and where to get help. */
 export function usageErrorText({ message }: UsageError, name: string | undefined): string {
-  const help = isCommandName(name) ? `"highwater help ${name}" for its usage` : '"highwater help" for the commands';
+  const help =
+    isCommandName(name) && name !== 'help'
+      ? `"highwater help ${name}" for its usage`
+      : '"highwater help" for the commands';
   return `highwater: ${message.replaceAll(/\s*\n\s*/g, ' ')}\n  Run ${help}.`;
 }
 

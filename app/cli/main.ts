@@ -35,6 +35,10 @@ async function main(argv: string[]): Promise<void> {
   process.exitCode = await runCommand(argv);
 }
 
+function unknownCommand(name: string): UsageError {
+  return new UsageError(`there is no command "${name}"${didYouMean(name.replace(/^-+/, ''), Object.keys(commands))}`);
+}
+
 async function runCommand(argv: string[]): Promise<number> {
   const [first, ...args] = argv;
   const name = first === '--version' ? 'version' : first;
@@ -44,9 +48,8 @@ async function runCommand(argv: string[]): Promise<number> {
     console.log(helpFor(name === 'help' ? args[0] : name));
     return name === undefined ? 2 : 0;
   }
-  if (!isCommandName(name)) {
-    throw new UsageError(`there is no command "${name}"${didYouMean(name.replace(/^-+/, ''), Object.keys(commands))}`);
-  }
+  if (!isCommandName(name)) throw unknownCommand(name);
+  if (name === 'help' && args[0] !== undefined && !isCommandName(args[0])) throw unknownCommand(args[0]);
   if (name === 'help') console.log(helpFor(args[0]));
   else if (name === 'completion') console.log(completion(args[0]));
   else if (name === 'version') console.log(__HIGHWATER_VERSION__);

@@ -110,7 +110,7 @@
         <span>Internal topics <kbd>i</kbd></span>
         <div class="with-words">
           <Switch label="Show" checked={preferences.showInternal} onchange={(on) => (preferences.showInternal = on)} />
-          <span class="caption mono">__consumer_offsets, __transaction_state</span>
+          <span class="caption mono">__consumer_offsets, __transaction_state, _schemas</span>
         </div>
         <span>Keyboard <kbd>?</kbd></span>
         <Button size="small" onclick={() => (screen.keysOpen = true)}>What every key does</Button>

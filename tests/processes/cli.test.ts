@@ -282,6 +282,7 @@ test('app --json reports a failure as one line of JSON', async () => {
 
 test.each([
   ['staus', 'there is no command "staus"; did you mean "status"?', '"highwater help" for the commands'],
+  ['help staus', 'there is no command "staus"; did you mean "status"?', '"highwater help" for the commands'],
   ['status --jsn', 'there is no option --jsn; did you mean --json?', '"highwater help status" for its usage'],
   ['broker kil 1', 'broker has no "kil"; did you mean "kill"?', '"highwater help broker" for its usage'],
 ])('the usage error of "%s" is two lines', async (args, problem, help) => {

@@ -184,7 +184,8 @@
     <span
       >{shown.length < total ? `${formatCount(shown.length)} of ` : ''}{plural(Math.max(total, shown.length), 'topic')}, {formatCompactNumber(
         partitionCount,
-      )} partitions</span
+      )}
+      {partitionCount === 1 ? 'partition' : 'partitions'}</span
     >
     {#if hiddenInternal > 0 && condition === 'all'}<span class="caption">{hiddenInternal} internal hidden</span>{/if}
   {/snippet}
