@@ -2,7 +2,7 @@
 // validation rules are Kafka's (see metadata/configs).
 
 import { errorMessage } from '../core/error-message.ts';
-import { knownAssignors } from './coordinators/group/target-assignment.ts';
+import { resolveAssignorNames } from './coordinators/group/target-assignment.ts';
 import { toBrokerId } from '../core/ids.ts';
 import { brokerRuleError } from './metadata/configs/broker-rules.ts';
 import { BrokerSettings, InvalidSettingsError } from './metadata/configs/broker-settings.ts';
@@ -180,7 +180,7 @@ function checkGroups(settings: BrokerSettings): void {
   if (!settings.list('group.coordinator.rebalance.protocols').includes('classic')) {
     throw new InvalidSettingsError("Disabling the 'classic' protocol is not supported.");
   }
-  knownAssignors(settings.list('group.consumer.assignors'));
+  resolveAssignorNames(settings.list('group.consumer.assignors'));
   const shareAssignors = settings.list('group.share.assignors');
   const unknown = shareAssignors.find((name) => name !== 'simple' && name !== simpleAssignorClass);
   if (unknown === undefined) return;

@@ -22,17 +22,17 @@ import type { ConnectionProblem } from '../wire/net/server-connection.ts';
 import { randomUuid } from '../wire/protocol/uuid.ts';
 import { prepareCompression } from '../wire/records/compression/compression.ts';
 import type { DiskError, Runtime } from '../runtime/runtime.ts';
-import { openAccess } from './listeners/access-startup.ts';
+import { setUpAccessControl } from './listeners/access-startup.ts';
 import { raftConfig, readSettings } from './broker-config.ts';
 import { BrokerLoggers } from './reporting/broker-loggers.ts';
-import { adviceFor } from './failure-advice.ts';
+import { adviceForFailure } from './failure-advice.ts';
 import { BrokerJournal } from './reporting/broker-journal.ts';
 import type { BrokerPhase, BrokerProcessConfig, ControlChannel } from './contract.ts';
-import { controllerRegistration } from './registration/controller-registration.ts';
+import { createControllerRegistrationPublisher } from './registration/controller-registration.ts';
 import { apiVersionsRoute } from './handlers/api-versions.ts';
 import { raftRoutes } from './handlers/raft.ts';
 import { BrokerLifecycle, type LifecyclePhase } from './registration/lifecycle.ts';
-import { listenersOf, type Listeners, type NodeListener } from './listeners/listener-config.ts';
+import { resolveListeners, type Listeners, type NodeListener } from './listeners/listener-config.ts';
 import { openLogDirectories } from './log-directory-startup.ts';
 import { type Maintenance, startMaintenance } from './maintenance.ts';
 import { serveMetrics, type MetricsSources } from './metrics/metrics-page.ts';
@@ -63,14 +63,14 @@ export type RunningBroker = {
   noteMissingLibrary(missing: MissingLibrary): void;
 };
 
-export type Log = (text: string) => void;
+export type LogWriter = (text: string) => void;
 
 /** Starts the node and resolves once the broker is unfenced. Throws StartupError if it cannot start. */
 export async function startBroker(
   config: BrokerProcessConfig,
   runtime: Runtime,
   channel: ControlChannel,
-  log: Log,
+  log: LogWriter,
 ): Promise<RunningBroker> {
   const node = new BrokerNode(config, runtime, channel, log);
   await node.start();
@@ -86,7 +86,7 @@ class BrokerNode implements RunningBroker {
   readonly #runtime: Runtime;
   readonly #channel: ControlChannel;
   readonly #loggers: BrokerLoggers;
-  readonly #log: Log;
+  readonly #log: LogWriter;
   readonly #settings: BrokerSettings;
   readonly #listeners: Listeners;
   readonly #security: NodeSecurity;
@@ -103,19 +103,19 @@ class BrokerNode implements RunningBroker {
   readonly #telemetry: Telemetry;
   readonly #servers: NodeServers;
   readonly #requestWatch: RequestWatch;
-  readonly #registration: ReturnType<typeof controllerRegistration>;
+  readonly #registration: ReturnType<typeof createControllerRegistrationPublisher>;
   #metricsServer: HttpServer | null = null;
   #maintenance: Maintenance | null = null;
   #isStopping = false;
 
-  constructor(config: BrokerProcessConfig, runtime: Runtime, channel: ControlChannel, log: Log) {
+  constructor(config: BrokerProcessConfig, runtime: Runtime, channel: ControlChannel, log: LogWriter) {
     this.#config = config;
     this.#runtime = runtime;
     this.#channel = channel;
     this.#loggers = new BrokerLoggers(log);
     this.#log = this.#loggers.of('node').info;
     this.#settings = readSettings(config.properties);
-    this.#listeners = listenersOf(this.#settings);
+    this.#listeners = resolveListeners(this.#settings);
     this.#nodeId = toBrokerId(this.#settings.nodeId);
     const { clock } = runtime;
     // Log recovery writes journal events before the telemetry exists, so the telemetry is bound later.
@@ -159,7 +159,7 @@ class BrokerNode implements RunningBroker {
       log: this.#loggers.of('metadata').info,
     });
     const { toControllers: asNode, toBrokers } = this.#security;
-    this.#access = openAccess({
+    this.#access = setUpAccessControl({
       settings: this.#settings,
       image,
       whenReady: this.#quorum.whenCaughtUp,
@@ -183,7 +183,7 @@ class BrokerNode implements RunningBroker {
       onProblem: (listener, problem) => this.#onProblem(listener, problem),
     });
     this.#requestWatch = new RequestWatch(clock, this.#servers.all, (report) => channel.send(report));
-    this.#registration = controllerRegistration({
+    this.#registration = createControllerRegistrationPublisher({
       clock,
       channel: this.#quorum.controllerChannel,
       nodeId: this.#nodeId,
@@ -442,7 +442,7 @@ class BrokerNode implements RunningBroker {
     this.#channel.send({
       type: 'failed',
       message,
-      advice: adviceFor(error) ?? `see the log of broker ${this.#nodeId}`,
+      advice: adviceForFailure(error) ?? `see the log of broker ${this.#nodeId}`,
     });
     this.#runtime.fatal(error ?? new Error(message));
   }

@@ -10,7 +10,7 @@ const ofDisk: Readonly<Partial<Record<DiskErrorCode, string>>> = {
 };
 
 /** Returns null unless the error, or one of its causes, is a disk error with a known fix. */
-export function adviceFor(error: unknown): string | null {
+export function adviceForFailure(error: unknown): string | null {
   if (error instanceof DiskError) return ofDisk[error.code] ?? null;
-  return error instanceof Error && error.cause !== undefined ? adviceFor(error.cause) : null;
+  return error instanceof Error && error.cause !== undefined ? adviceForFailure(error.cause) : null;
 }

@@ -4,7 +4,7 @@
 import type { Journal } from '../core/journal.ts';
 import type { CleanerSettings } from './log/log-cleaner.ts';
 import { LogDirectories } from './log/log-directories.ts';
-import { bootstrapName, formatLogDirectory, LogDirectory, readMetaProperties } from './log/log-directory.ts';
+import { bootstrapCheckpointName, formatLogDirectory, LogDirectory, readMetaProperties } from './log/log-directory.ts';
 import type { LogEnvironment } from './log/log-environment.ts';
 import { LogDirectoryError } from './log/log-error.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
@@ -122,7 +122,7 @@ function rootCause(error: unknown): unknown {
  * `kafka-storage format --add-scram`. Throws LogDirectoryError if the checkpoint is corrupt.
  */
 export function storedBootstrapRecords(disk: Disk, directory: string): readonly MetadataRecord[] {
-  const path = `${directory}/${bootstrapName}`;
+  const path = `${directory}/${bootstrapCheckpointName}`;
   return disk.exists(path) ? readCheckpoint(disk, path, { decode: decodeMetadataRecord }) : bootstrapRecords();
 }
 

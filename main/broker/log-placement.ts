@@ -7,9 +7,9 @@ import type { LogDirectories } from './log/log-directories.ts';
 import type { PartitionLog } from './log/partition-log.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
 import type { MetadataImage } from './metadata/metadata-image.ts';
-import { directoryOf } from './metadata/topics-image.ts';
+import { replicaDirectoryId } from './metadata/topics-image.ts';
 
-export type LogPlacementOptions = {
+export type LogReconciliationOptions = {
   readonly logs: LogDirectories;
   readonly nodeId: BrokerId;
   readonly image: MetadataImage;
@@ -21,16 +21,16 @@ export type LogPlacementOptions = {
  * Completes interrupted log moves and deletes stray logs. Call it with the first metadata image that the broker applies
  * after startup.
  */
-export function placeLogs(options: LogPlacementOptions): void {
+export function reconcileLogsWithMetadata(options: LogReconciliationOptions): void {
   finishMoves(options);
   deleteStrays(options);
 }
 
 /** Completes the moves between log directories that a crash interrupted. */
-function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: LogPlacementOptions): void {
+function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: LogReconciliationOptions): void {
   const directoryIdOf = ({ topicId, partition }: PartitionLog): string | null => {
     const registration = topicId === null ? undefined : image.topics.byId.get(topicId)?.partitions.get(partition);
-    return registration === undefined ? null : directoryOf(registration, nodeId);
+    return registration === undefined ? null : replicaDirectoryId(registration, nodeId);
   };
   for (const each of logs.promoteAbandoned(directoryIdOf, onDirectoryFailed)) {
     log(`${each.name} has moved to ${each.directory}`);
@@ -38,7 +38,7 @@ function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: LogPlaceme
 }
 
 /** Deletes the logs of partitions that no longer exist or are no longer assigned to this broker. */
-function deleteStrays({ logs, nodeId, image, log, onDirectoryFailed }: LogPlacementOptions): void {
+function deleteStrays({ logs, nodeId, image, log, onDirectoryFailed }: LogReconciliationOptions): void {
   for (const each of [...logs.logs(), ...logs.futures()]) {
     const topic = each.topicId === null ? image.topics.byName.get(each.topic) : image.topics.byId.get(each.topicId);
     const isOurs =

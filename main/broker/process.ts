@@ -10,9 +10,9 @@ import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { onLibraryMissing } from '../wire/records/native-library.ts';
 import { isFreezeCommand, freezeUntilResumed } from '../runtime/node/cooperative-freeze.ts';
 import { startBroker, type RunningBroker } from './broker.ts';
-import { senderOf, isFromBroker } from './listeners/connection-origin.ts';
+import { senderFromClientId, isFromBroker } from './listeners/connection-origin.ts';
 import type { BrokerCommand, BrokerProcessConfig, BrokerReport, ControlChannel } from './contract.ts';
-import { adviceFor } from './failure-advice.ts';
+import { adviceForFailure } from './failure-advice.ts';
 import { heldMessageReport } from './requests/held-message.ts';
 import { StartupError } from './startup-error.ts';
 
@@ -59,7 +59,7 @@ function reportFailure(error: unknown): void {
       ? error
       : {
           message: errorMessage(error),
-          advice: adviceFor(error) ?? 'this is a bug in Highwater: the broker’s log file has the stack trace',
+          advice: adviceForFailure(error) ?? 'this is a bug in Highwater: the broker’s log file has the stack trace',
         };
   log(`failed: ${message}\n${error instanceof Error ? (error.stack ?? '') : ''}`);
   if (!hasReportedFailure) channel.send({ type: 'failed', message, advice });
@@ -80,7 +80,7 @@ const {
   isFromBroker,
   block,
   messages: {
-    senderOf: senderOf,
+    senderOf: senderFromClientId,
     onCaught: (message) => channel.send(heldMessageReport(message)),
     onGivenUp: (faultId) => channel.send({ type: 'message-given-up', faultId }),
   },

@@ -20,7 +20,7 @@ import type { MetadataLoader } from './metadata/metadata-loader.ts';
 import { RaftNode } from './raft/raft-node.ts';
 import { createControllerChannel } from './registration/controller-channel.ts';
 import { MetadataCatchUp } from './registration/metadata-catch-up.ts';
-import { metadataSnapshots } from './registration/metadata-snapshots.ts';
+import { createMetadataSnapshotListener } from './registration/metadata-snapshots.ts';
 import { createRaftTransport } from './registration/raft-transport.ts';
 
 export type QuorumMemberOptions = {
@@ -131,7 +131,7 @@ export class QuorumMember {
     const { loader, log } = this.#options;
     this.raft.register(loader);
     this.raft.register(this.controller);
-    this.raft.register(metadataSnapshots(this.raft, loader, log));
+    this.raft.register(createMetadataSnapshotListener(this.raft, loader, log));
     this.raft.register(this.#catchUp);
   }
 

@@ -22,7 +22,7 @@ import type { MetadataRecord } from '../wire/protocol/messages/metadata-records.
 import { pushTelemetryApi } from '../wire/protocol/messages/push-telemetry.ts';
 import type { RaftNode } from './raft/raft-node.ts';
 import { AssignmentQueue } from './replication/assignment-queue.ts';
-import { ImageMetadata, toAssignmentChanges } from './replication/image-metadata.ts';
+import { ImageBackedClusterMetadata, toAssignmentChanges } from './replication/image-metadata.ts';
 import { NodeLeaderConnections } from './replication/node-leader-connections.ts';
 import { ReplicaManager } from './replication/replica-manager.ts';
 import type { DiskError, ProcessUsage, Runtime } from '../runtime/runtime.ts';
@@ -35,14 +35,14 @@ import { BrokerConnections } from './broker-connections.ts';
 import type { BrokerCounters, GroupReport, ReplicaReport } from './contract.ts';
 import type { ControllerChannel } from './registration/controller-channel.ts';
 import type { Listeners } from './listeners/listener-config.ts';
-import { cordonDirectories, placeLogs } from './log-placement.ts';
-import { withLoggerLevels } from './handlers/config-changes.ts';
+import { cordonDirectories, reconcileLogsWithMetadata } from './log-placement.ts';
+import { wrapRoutesForLoggerLevels } from './handlers/config-changes.ts';
 import { clientRoutes, controllerListenerRoutes, type HandlerDependencies } from './handlers/index.ts';
-import { readGroups } from './metrics/group-readings.ts';
+import { collectGroupMetrics } from './metrics/group-readings.ts';
 import type { MBeanReadings } from './metrics/mbean-readings.ts';
-import { readReplicas } from './metrics/replica-readings.ts';
+import { collectReplicaMetrics } from './metrics/replica-readings.ts';
 import { DirectoryAssignments } from './registration/directory-assignments.ts';
-import { partitionEnds } from './reporting/partition-ends.ts';
+import { createHighWatermarkLookup } from './reporting/partition-ends.ts';
 import type { NodeSecurity } from './listeners/node-security.ts';
 import { ProducerIds } from './registration/producer-ids.ts';
 import { ClientQuotas } from './quotas/client-quotas.ts';
@@ -103,7 +103,9 @@ export class Services {
     const { runtime, settings, nodeId, loader, listeners, controllerChannel, brokerEpoch } = options;
     const { clock, random } = runtime;
     const image = (): MetadataImage => loader.image;
-    const metadata = new ImageMetadata(image, listeners.interBroker.name, (topic) => options.topicConfigs.of(topic));
+    const metadata = new ImageBackedClusterMetadata(image, listeners.interBroker.name, (topic) =>
+      options.topicConfigs.of(topic),
+    );
     this.#connections = new BrokerConnections({
       runtime,
       nodeId,
@@ -154,7 +156,7 @@ export class Services {
     };
   }
 
-  #createReplicas(metadata: ImageMetadata): ReplicaManager {
+  #createReplicas(metadata: ImageBackedClusterMetadata): ReplicaManager {
     const { runtime, settings, nodeId, loader, controllerChannel, journal, brokerEpoch, ...options } = this.#options;
     const { fetches, offsets } = this.#connections;
     const ofThrottles = { clock: runtime.clock, settings, image: () => loader.image };
@@ -208,12 +210,12 @@ export class Services {
       random: runtime.random,
       shares: {
         state: this.#shares.state,
-        endOffsets: partitionEnds({ nodeId, image, replicas, connections: this.#connections.offsets }),
+        endOffsets: createHighWatermarkLookup({ nodeId, image, replicas, connections: this.#connections.offsets }),
       },
     });
   }
 
-  #createTransactions(metadata: ImageMetadata, producerIds: ProducerIds): TransactionServices {
+  #createTransactions(metadata: ImageBackedClusterMetadata, producerIds: ProducerIds): TransactionServices {
     return new TransactionServices({
       ...this.#coordinatorOptions('transactions', '__transaction_state'),
       settings: this.#options.settings,
@@ -266,7 +268,7 @@ export class Services {
 
   /** Wraps the controller's routes so that logger level changes are applied on this node. */
   withLoggerLevels(routes: readonly Route[]): Route[] {
-    return routes.map((each) => withLoggerLevels(each, this.#handlers));
+    return routes.map((each) => wrapRoutesForLoggerLevels(each, this.#handlers));
   }
 
   controllerListenerRoutes(): Route[] {
@@ -277,7 +279,7 @@ export class Services {
   startPublishing(): void {
     const { loader, logs, nodeId, loggers, settings } = this.#options;
     const { image } = loader;
-    placeLogs({
+    reconcileLogsWithMetadata({
       logs,
       nodeId,
       image,
@@ -313,8 +315,8 @@ export class Services {
 
   /** Reads the metrics for `/metrics`, yielding between steps. */
   *readMetrics(readings: MBeanReadings): Generator<void> {
-    yield* readReplicas(readings, this.#replicas, this.#options.loader.image);
-    readGroups(readings, this.#groups.counts());
+    yield* collectReplicaMetrics(readings, this.#replicas, this.#options.loader.image);
+    collectGroupMetrics(readings, this.#groups.counts());
     this.#clientMetrics.read(readings);
   }
 

@@ -22,7 +22,7 @@ import { NetworkError, type Clock } from '../runtime/runtime.ts';
  * - `verify-abortable`: verify only. The client understands TRANSACTION_ABORTABLE.
  * - `add`: add the partitions on the client's behalf (transaction version 2).
  */
-export type TransactionOperation = 'verify' | 'verify-abortable' | 'add';
+export type TransactionVerificationMode = 'verify' | 'verify-abortable' | 'add';
 
 export type TransactionalProducer = {
   readonly transactionalId: string;
@@ -33,7 +33,7 @@ export type TransactionalProducer = {
 /** A partition that a transactional batch is to be appended to. */
 export type TransactionalTarget = { readonly partition: Partition; readonly baseSequence: number };
 
-export type Verification =
+export type PartitionVerificationResult =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly guard: VerificationGuard | null }
   | { readonly errorCode: number; readonly guard: null };
 
@@ -55,7 +55,7 @@ export type TransactionVerificationOptions = {
 
 type PendingVerification = {
   readonly producer: TransactionalProducer;
-  readonly operation: TransactionOperation;
+  readonly operation: TransactionVerificationMode;
   readonly partitions: TransactionPartitions;
   readonly resolve: (codes: Codes) => void;
 };
@@ -82,10 +82,10 @@ export class TransactionVerification {
    */
   verify(
     producer: TransactionalProducer,
-    operation: TransactionOperation,
+    operation: TransactionVerificationMode,
     targets: readonly TransactionalTarget[],
     waits: boolean,
-  ): Verification[] | Promise<Verification[]> {
+  ): PartitionVerificationResult[] | Promise<PartitionVerificationResult[]> {
     const found = targets.map((target) => start(producer, operation, target));
     if (found.every(({ guard }) => guard === null)) return found;
     return this.#confirm(producer, operation, targets, found, waits);
@@ -93,11 +93,11 @@ export class TransactionVerification {
 
   async #confirm(
     producer: TransactionalProducer,
-    operation: TransactionOperation,
+    operation: TransactionVerificationMode,
     targets: readonly TransactionalTarget[],
-    begun: Verification[],
+    begun: PartitionVerificationResult[],
     waits: boolean,
-  ): Promise<Verification[]> {
+  ): Promise<PartitionVerificationResult[]> {
     const { clock, retryBackoffMs, retryMsMax } = this.#options;
     const deadlineMs = clock.monotonicMs() + retryMsMax;
     for (let found = begun; ;) {
@@ -110,11 +110,11 @@ export class TransactionVerification {
       const before = found;
       found = targets.map((target) => start(producer, operation, target));
       // The previous transaction's marker may have been appended in the meantime, which invalidates the earlier guards.
-      const isFresh = ({ guard }: Verification, index: number): boolean =>
+      const isFresh = ({ guard }: PartitionVerificationResult, index: number): boolean =>
         guard !== null && guard !== before[index]?.guard;
       const isOpen = found.every(({ guard }) => guard === null);
       if (!isOpen && (shouldRetry || (!isTooLate && found.some(isFresh)))) continue;
-      return found.map((verification, index): Verification => {
+      return found.map((verification, index): PartitionVerificationResult => {
         if (verification.guard === null) return verification;
         if (isFresh(verification, index)) return { errorCode: ErrorCode.CONCURRENT_TRANSACTIONS, guard: null };
         const name = targets[index]?.partition.name ?? '';
@@ -126,7 +126,7 @@ export class TransactionVerification {
 
   #enqueue(
     producer: TransactionalProducer,
-    operation: TransactionOperation,
+    operation: TransactionVerificationMode,
     partitions: TransactionPartitions,
   ): Promise<Codes> {
     const brokerId = this.#options.coordinatorOf(producer.transactionalId);
@@ -181,9 +181,9 @@ export class TransactionVerification {
 }
 
 /** Translates a verification error into the code and message that Kafka returns in a Produce response. */
-export function produceErrorOf(
+export function toProduceVerificationError(
   errorCode: number,
-  operation: TransactionOperation,
+  operation: TransactionVerificationMode,
 ): { readonly errorCode: number; readonly errorMessage: string | null } {
   switch (errorCode) {
     case ErrorCode.INVALID_TXN_STATE:
@@ -212,7 +212,7 @@ export function produceErrorOf(
 
 function partitionsToVerify(
   targets: readonly TransactionalTarget[],
-  found: readonly Verification[],
+  found: readonly PartitionVerificationResult[],
 ): TransactionPartitions {
   const asked = new Map<string, Set<number>>();
   for (const [index, { partition }] of targets.entries()) {
@@ -224,9 +224,9 @@ function partitionsToVerify(
 
 function start(
   { producerId, producerEpoch }: TransactionalProducer,
-  operation: TransactionOperation,
+  operation: TransactionVerificationMode,
   { partition, baseSequence }: TransactionalTarget,
-): Verification {
+): PartitionVerificationResult {
   const { log } = partition;
   const adds = operation === 'add';
   if (!partition.isLeader) return { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, guard: null };
@@ -261,7 +261,7 @@ function firstOfEachId(pending: readonly PendingVerification[]): {
 
 type TopicResults = AddPartitionsToTxnResponse['resultsByTransaction'][number]['topicResults'];
 
-function codesOf(topics: TopicResults, operation: TransactionOperation): ReadonlyMap<string, number> {
+function codesOf(topics: TopicResults, operation: TransactionVerificationMode): ReadonlyMap<string, number> {
   const codes = new Map<string, number>();
   for (const { name, resultsByPartition } of topics) {
     for (const { partitionIndex, partitionErrorCode } of resultsByPartition) {
@@ -271,7 +271,7 @@ function codesOf(topics: TopicResults, operation: TransactionOperation): Readonl
   return codes;
 }
 
-function knownCode(code: number, operation: TransactionOperation): number {
+function knownCode(code: number, operation: TransactionVerificationMode): number {
   // Producers expect INVALID_PRODUCER_EPOCH in a Produce response.
   if (code === ErrorCode.PRODUCER_FENCED) return ErrorCode.INVALID_PRODUCER_EPOCH;
   if (code === ErrorCode.TRANSACTION_ABORTABLE && operation === 'verify') return ErrorCode.INVALID_TXN_STATE;

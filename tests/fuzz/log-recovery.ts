@@ -5,7 +5,7 @@
 import { toLeaderEpoch, toOffset, toPartitionId, toTopicId } from '../../main/core/ids.ts';
 import { formatLogDirectory, LogDirectory } from '../../main/broker/log/log-directory.ts';
 import { cleanerDefaults } from '../../main/broker/log/log-cleaner.ts';
-import { logConfigFrom } from '../../main/broker/log/log-config.ts';
+import { logConfigFromSettings } from '../../main/broker/log/log-config.ts';
 import { LogDirectoryError, LogError } from '../../main/broker/log/log-error.ts';
 import type { PartitionLog } from '../../main/broker/log/partition-log.ts';
 import { buildBatch, type NewRecord } from '../../main/wire/records/batch-builder.ts';
@@ -44,7 +44,7 @@ function open(runtime: Runtime, segmentBytes: number): LogDirectory {
     nodeId: 1,
     clusterId: 'fuzzed-cluster',
     configFor: (topic) =>
-      logConfigFrom({
+      logConfigFromSettings({
         ...common,
         'internal.segment.bytes': String(segmentBytes),
         ...(topic === 'compacted' ? { 'cleanup.policy': 'compact' } : {}),

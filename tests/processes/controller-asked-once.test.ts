@@ -4,7 +4,7 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { requestRunningCluster, runningClusterView } from '../../app/cli/running.ts';
-import { Administrator, type RoundRobinSend } from '../../main/broker/simulated/administrator.test-kit.ts';
+import { TopicAdminWorkload, type RoundRobinSend } from '../../main/broker/simulated/administrator.test-kit.ts';
 import type { ActiveFault, MessageHold } from '../../main/core/faults.ts';
 import { latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
@@ -73,7 +73,7 @@ test('a forwarded admin request returns its true outcome or an unknown-outcome e
         if (client === undefined) throw new Error('no broker');
         return client.ask(api, latestStableVersion(api as Api), request);
       };
-      return new Administrator(ask, `admin-${index}`);
+      return new TopicAdminWorkload(ask, `admin-${index}`);
     }),
   );
   let isDone = false;
@@ -82,7 +82,7 @@ test('a forwarded admin request returns its true outcome or an unknown-outcome e
   isDone = true;
   const { late, lost } = await trouble;
   expect(admins.flatMap((admin) => admin.wrong)).toEqual([]);
-  const total = (of: (admin: Administrator) => number): number => admins.reduce((sum, each) => sum + of(each), 0);
+  const total = (of: (admin: TopicAdminWorkload) => number): number => admins.reduce((sum, each) => sum + of(each), 0);
   expect(total((admin) => admin.requestCount)).toBeGreaterThan(900);
   expect(late).toBeGreaterThan(5);
   expect(total((admin) => admin.unknownCount)).toBeLessThanOrEqual(lost);

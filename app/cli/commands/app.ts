@@ -5,7 +5,7 @@ import { openInBrowser } from '../../browser/open-page.ts';
 import { serveUi } from '../../browser/server.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { releaseMemoryWhenIdle, supervisorFloorBytes } from '../../../main/runtime/node/idle-memory.ts';
+import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { commands } from '../command-table.ts';
 import { integer, rendererDir } from '../options.ts';
 import { parse, type Parsed } from '../parse-options.ts';
@@ -46,7 +46,7 @@ async function runApp(parsed: Parsed): Promise<number> {
   const open = (place = ''): (() => void) =>
     parsed.values['no-open'] === true ? () => undefined : openInBrowser(`${ui.urlForOnce()}${place}`);
   let forgetEntry: () => void = () => undefined;
-  releaseMemoryWhenIdle(supervisorFloorBytes);
+  releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
   try {
     if (parsed.values['no-cluster'] === true) {
       // Leave the home cluster stopped, so that it can be started from the workspace list.

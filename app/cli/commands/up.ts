@@ -14,7 +14,7 @@ import type { Engine } from '../../../main/host/engine.ts';
 import { freePortRange } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import type { Workspaces } from '../../../main/host/workspaces/workspaces.ts';
-import { releaseMemoryWhenIdle, supervisorFloorBytes } from '../../../main/runtime/node/idle-memory.ts';
+import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { endSignal } from '../end-signal.ts';
 import { engineOptions } from '../engine-options.ts';
 import { watchStdinClose, watchParentExit } from '../parent-watch.ts';
@@ -60,7 +60,7 @@ async function runCluster(parsed: Parsed): Promise<number> {
   const { engine, workspaces } = await prepareClusters(parsed);
   let ui: UiServer | null = null;
   try {
-    releaseMemoryWhenIdle(supervisorFloorBytes);
+    releaseMemoryWhenIdle(supervisorIdleGcThresholdBytes);
     const { readyMs } = await Promise.race([workspaces.startHome(), end.whenRequested.then(() => ({ readyMs: -1 }))]);
     if (readyMs >= 0) {
       if (parsed.values['ui'] === true) {

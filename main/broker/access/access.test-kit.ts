@@ -5,7 +5,7 @@ import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../metadata/metadata-image.ts';
 import type { AclsImage } from '../metadata/settings-image.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
-import { Access, standardAuthorizer } from './access.ts';
+import { Access, standardAuthorizerClassName } from './access.ts';
 import { AclOperation, PatternType, PermissionType, ResourceType, type Acl } from './acl.ts';
 
 /**
@@ -48,7 +48,7 @@ function imageWith(topics: readonly string[], acls: readonly string[]): Metadata
   return { ...image, acls: aclsImage(acls) };
 }
 
-export type TestAccess = {
+export type TestAccessOptions = {
   readonly acls?: readonly string[];
   readonly topics?: readonly string[];
   readonly superUsers?: string;
@@ -59,11 +59,11 @@ export type TestAccess = {
  * Creates an `Access` whose default super user is `User:root`. Waits until it is ready, unless the test passes its own
  * `whenReady`.
  */
-export async function testAccess(given: TestAccess = {}): Promise<Access> {
+export async function testAccess(given: TestAccessOptions = {}): Promise<Access> {
   const image = imageWith(given.topics ?? [], given.acls ?? []);
   const settings = new BrokerSettings({
     'node.id': '1',
-    'authorizer.class.name': standardAuthorizer,
+    'authorizer.class.name': standardAuthorizerClassName,
     'super.users': given.superUsers ?? 'User:root',
   });
   const access = new Access({ settings, image: () => image, whenReady: given.whenReady ?? Promise.resolve() });

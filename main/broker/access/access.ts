@@ -5,10 +5,10 @@ import type { Logger } from '../../core/loggers.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Requester } from '../../wire/net/handler.ts';
-import { AclOperation, clusterName, operationBits, operationsByResourceType, ResourceType } from './acl.ts';
+import { AclOperation, clusterResourceName, operationBits, operationsByResourceType, ResourceType } from './acl.ts';
 import { Authorizer } from './authorizer.ts';
 
-export const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+export const standardAuthorizerClassName = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
 export type AccessOptions = {
   readonly settings: BrokerSettings;
@@ -29,7 +29,7 @@ export class Access {
     const { settings, image, whenReady } = options;
     this.#options = options;
     this.#authorizer = new Authorizer({
-      superUsers: superUsersOf(settings),
+      superUsers: parseSuperUsers(settings),
       allowsWithoutAcl: settings.boolean('allow.everyone.if.no.acl.found'),
       acls: () => image().acls,
     });
@@ -56,7 +56,7 @@ export class Access {
   }
 
   cluster(requester: Requester, operation: AclOperation): boolean {
-    return this.#decide(requester, operation, ResourceType.CLUSTER, clusterName);
+    return this.#decide(requester, operation, ResourceType.CLUSTER, clusterResourceName);
   }
 
   transactionalId(requester: Requester, operation: AclOperation, transactionalId: string): boolean {
@@ -142,12 +142,12 @@ function nameOf(names: Readonly<Record<string, number>>, number: number): string
 export function createAccess(options: AccessOptions): Access | null {
   const className = options.settings.text('authorizer.class.name') ?? '';
   if (className === '') return null;
-  if (className !== standardAuthorizer) throw new UnknownAuthorizerError(className);
+  if (className !== standardAuthorizerClassName) throw new UnknownAuthorizerError(className);
   return new Access(options);
 }
 
 /** Parses `super.users`. Principals are separated by semicolons because their names may contain commas. */
-export function superUsersOf(settings: BrokerSettings): ReadonlySet<string> {
+export function parseSuperUsers(settings: BrokerSettings): ReadonlySet<string> {
   const named = (settings.text('super.users') ?? '').split(';').map((each) => each.trim());
   return new Set(named.filter((each) => each !== ''));
 }
@@ -155,6 +155,6 @@ export function superUsersOf(settings: BrokerSettings): ReadonlySet<string> {
 export class UnknownAuthorizerError extends Error {
   override readonly name = 'UnknownAuthorizerError';
   constructor(className: string) {
-    super(`authorizer.class.name is ${className}; only ${standardAuthorizer} is supported`);
+    super(`authorizer.class.name is ${className}; only ${standardAuthorizerClassName} is supported`);
   }
 }

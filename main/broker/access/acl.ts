@@ -78,7 +78,7 @@ export const PermissionType = { UNKNOWN: 0, ANY: 1, DENY: 2, ALLOW: 3 } as const
 export const wildcard = '*';
 export const wildcardPrincipal = 'User:*';
 /** The fixed name of the CLUSTER resource. */
-export const clusterName = 'kafka-cluster';
+export const clusterResourceName = 'kafka-cluster';
 
 /**
  * An ACL binding: allows or denies a principal, connecting from a host, an operation on the resources that match a

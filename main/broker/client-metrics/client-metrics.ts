@@ -25,7 +25,12 @@ import type { BeanType, MBeanReadings } from '../metrics/mbean-readings.ts';
 import { decodeMetricsData } from './otlp-metrics.ts';
 import { MalformedProtobuf } from './protobuf-reader.ts';
 import { PushedMetrics } from './pushed-metrics.ts';
-import { mergeSubscriptions, subscriptionsOf, type ClientAttributes, type Subscription } from './subscriptions.ts';
+import {
+  mergeSubscriptions,
+  readMetricsSubscriptions,
+  type ClientAttributes,
+  type Subscription,
+} from './subscriptions.ts';
 
 export const telemetryReceiverName = 'highwater.ClientTelemetryReceiver';
 
@@ -87,7 +92,7 @@ export class ClientMetrics {
 
   /** Reloads the subscriptions after a CLIENT_METRICS config resource has changed. */
   subscriptionsChanged(): void {
-    this.#subscriptions = subscriptionsOf(this.#options.image());
+    this.#subscriptions = readMetricsSubscriptions(this.#options.image());
     this.#version++;
   }
 

@@ -2,7 +2,7 @@
 // clients push which metrics, and how often.
 
 import { compileTopicRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
-import { listValues } from '../metadata/configs/config-definition.ts';
+import { parseListSetting } from '../metadata/configs/config-definition.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType } from '../metadata/settings-image.ts';
 
@@ -19,7 +19,7 @@ export type Subscription = {
   readonly match: readonly (readonly [attribute: string, pattern: Pick<TopicRegex, 'matches'>])[];
 };
 
-export function subscriptionsOf(image: MetadataImage): Subscription[] {
+export function readMetricsSubscriptions(image: MetadataImage): Subscription[] {
   const found: Subscription[] = [];
   for (const { resource, values } of image.configs.values()) {
     if (resource.type === ConfigResourceType.CLIENT_METRICS && values.size > 0) found.push(subscriptionOf(values));
@@ -29,11 +29,11 @@ export function subscriptionsOf(image: MetadataImage): Subscription[] {
 
 function subscriptionOf(values: ReadonlyMap<string, string>): Subscription {
   return {
-    metrics: listValues(values.get('metrics') ?? ''),
+    metrics: parseListSetting(values.get('metrics') ?? ''),
     intervalMs: Number(values.get('interval.ms') ?? pushIntervalMsDefault),
     // Highwater's controller rejects invalid patterns, so one found here was written by another implementation. Treat
     // it as matching no client.
-    match: listValues(values.get('match') ?? '').map((pattern) => {
+    match: parseListSetting(values.get('match') ?? '').map((pattern) => {
       const [attribute = '', expression = ''] = pattern.split('=');
       return [attribute.trim(), compileOrNothing(expression.trim())];
     }),

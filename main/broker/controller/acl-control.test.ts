@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { AclOperation, PatternType, PermissionType, ResourceType } from '../access/acl.ts';
-import { standardAuthorizer } from '../access/access.ts';
+import { standardAuthorizerClassName } from '../access/access.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { bootstrapRecords } from '../metadata/features.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
@@ -25,7 +25,7 @@ class Controller {
   readonly #settings: Record<string, string>;
   readonly #random = seededRandom(1, 'acls');
 
-  constructor(authorizer = standardAuthorizer) {
+  constructor(authorizer = standardAuthorizerClassName) {
     this.#settings = { 'node.id': '1', 'authorizer.class.name': authorizer };
   }
 

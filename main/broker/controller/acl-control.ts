@@ -4,7 +4,7 @@
 import {
   aclKey,
   AclOperation,
-  clusterName,
+  clusterResourceName,
   codeName,
   isKnownCode,
   matchesFilter,
@@ -102,8 +102,8 @@ function newAclId(view: ControllerView): string {
 
 function checkNewAcl(creation: Creation): void {
   const { resourceType, resourceName, resourcePatternType, principal, operation, permissionType } = creation;
-  if (resourceType === ResourceType.CLUSTER && resourceName !== clusterName) {
-    throw invalid(`The only valid name for the CLUSTER resource is ${clusterName}`);
+  if (resourceType === ResourceType.CLUSTER && resourceName !== clusterResourceName) {
+    throw invalid(`The only valid name for the CLUSTER resource is ${clusterResourceName}`);
   }
   if (resourceName === '') throw invalid('Invalid empty resource name');
   if (!isKnownCode(ResourceType, resourceType) || resourceType === ResourceType.ANY) {

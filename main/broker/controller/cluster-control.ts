@@ -21,7 +21,7 @@ import { isReservedUuid } from '../../wire/protocol/uuid.ts';
 import { brokerToRecord, type BrokerRegistration, type SupportedFeature } from '../metadata/cluster-image.ts';
 import { metadataVersionName } from '../metadata/features.ts';
 import { metadataVersionFeature } from '../metadata/settings-image.ts';
-import { directoryOf, isDirectoryOnline, type PartitionRegistration } from '../metadata/topics-image.ts';
+import { replicaDirectoryId, isDirectoryOnline, type PartitionRegistration } from '../metadata/topics-image.ts';
 import { ApiError, type ControllerView, type Decision } from './decision.ts';
 import {
   allPartitions,
@@ -29,7 +29,7 @@ import {
   leadershipChanges,
   filterPartitions,
 } from './leadership-control.ts';
-import { partitionChange } from './partition-change.ts';
+import { buildPartitionChangeRecord } from './partition-change.ts';
 
 const fence = 1;
 const unfence = -1;
@@ -284,7 +284,7 @@ function directoryChanges(
       ...leadershipChanges(
         view,
         { removed: broker.id },
-        filterPartitions(view, (partition) => isOffline(directoryOf(partition, broker.id))),
+        filterPartitions(view, (partition) => isOffline(replicaDirectoryId(partition, broker.id))),
       ),
       registrationChange(broker, { logDirs: broker.directories.filter((directory) => !offline.includes(directory)) }),
     );
@@ -315,7 +315,10 @@ export function assignReplicasToDirs(
     if (partition === undefined) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     if (!partition.replicas.includes(request.brokerId)) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
     const directories = new Map([[request.brokerId, directory]]);
-    const record = partitionChange({ ...basePartitionChangeOptions(view, topic, index, partition), directories });
+    const record = buildPartitionChangeRecord({
+      ...basePartitionChangeOptions(view, topic, index, partition),
+      directories,
+    });
     if (record !== null) records.push(record);
     if (!isDirectoryOnline(directory, online)) toOffline.add(partition);
     return ErrorCode.NONE;

@@ -10,7 +10,7 @@ import type {
 } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { brokerRuleError } from '../metadata/configs/broker-rules.ts';
-import { configError, listValues, type ConfigDefinition } from '../metadata/configs/config-definition.ts';
+import { configError, parseListSetting, type ConfigDefinition } from '../metadata/configs/config-definition.ts';
 import {
   findBrokerConfig,
   brokerConfigs,
@@ -58,7 +58,7 @@ function configRecord(resource: ConfigResource, name: string, value: string | nu
 type Changes = ReadonlyMap<string, string | null>;
 
 /** Returns the config records for a resource that the same request creates, so the resource need not exist yet. */
-export function newResourceConfigs(
+export function configRecordsForNewResource(
   view: ControllerView,
   resource: ConfigResource,
   configs: ReadonlyMap<string, string>,
@@ -231,13 +231,13 @@ function validateClientMetrics(values: ReadonlyMap<string, string>): void {
       );
     }
     if (name === 'interval.ms') continue;
-    const entries = listValues(value);
+    const entries = parseListSetting(value);
     if (new Set(entries).size < entries.length) {
       throw invalidConfig(`Configuration '${name}' values must not be duplicated.`);
     }
     if (entries.includes('')) throw invalidConfig(`Configuration '${name}' values must not be empty.`);
     if (name !== 'match') continue;
-    const illegal = listValues(value).find((pattern) => !isClientPattern(pattern));
+    const illegal = parseListSetting(value).find((pattern) => !isClientPattern(pattern));
     if (illegal !== undefined) throw invalidConfig(`Illegal client matching pattern: ${illegal}`);
   }
 }
@@ -436,8 +436,8 @@ function applyOperation(
       if (definition?.type !== 'LIST') {
         throw invalidConfig(`Can't ${verb} to key ${name} because its type is not LIST.`);
       }
-      const elements = listValues(presentValue(view, resource, definition)).filter((element) => element !== '');
-      const given = listValues(value);
+      const elements = parseListSetting(presentValue(view, resource, definition)).filter((element) => element !== '');
+      const given = parseListSetting(value);
       if (operation === Operation.SUBTRACT) return elements.filter((element) => !given.includes(element)).join(',');
       return [...new Set([...elements, ...given])].join(',');
     }
@@ -474,7 +474,7 @@ export function alterConfigs(view: ControllerView, request: AlterConfigsRequest)
  * ELR requires a cluster-level min.insync.replicas in the metadata log. If there is none, returns a record that sets it
  * to this node's static value.
  */
-export function elrSafetyRecords(view: ControllerView): MetadataRecord[] {
+export function clusterMinIsrRecords(view: ControllerView): MetadataRecord[] {
   const resource = { type: ConfigResourceType.BROKER, name: '' };
   if (configValues(view.image.configs, resource.type, resource.name).has(minInSync)) return [];
   const value = view.settings.text(minInSync);

@@ -81,7 +81,7 @@ export function captureItemError(action: () => void): ItemError {
 export const recordsPerRequestMax = 10_000;
 
 /** The maximum number of records that one run of a periodic task writes, as in Kafka. The next run writes the rest. */
-export const recordsPerRunMax = 1000;
+export const recordsPerPeriodicTaskMax = 1000;
 
 export function checkRecordLimit(count: number): void {
   if (count > recordsPerRequestMax) {

@@ -25,7 +25,7 @@ import type {
   RenewDelegationTokenResponse,
 } from '../../wire/protocol/messages/renew-delegation-token.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
-import { recordsPerRunMax, type ControllerView, type Decision } from './decision.ts';
+import { recordsPerPeriodicTaskMax, type ControllerView, type Decision } from './decision.ts';
 
 /** metadata.version 3.6-IV2, the first that supports delegation token records. */
 const metadataVersionMin = 14;
@@ -135,10 +135,10 @@ export function expireDelegationToken(
   return changed(token, wallMs + expiryTimePeriodMs);
 }
 
-/** Returns removal records for expired tokens, at most `recordsPerRunMax` per call. */
+/** Returns removal records for expired tokens, at most `recordsPerPeriodicTaskMax` per call. */
 export function removeExpiredTokens({ image, wallMs }: ControllerView): MetadataRecord[] {
   const expired = [...image.delegationTokens.values()].filter((token) => isExpired(token, wallMs));
-  return expired.slice(0, recordsPerRunMax).map(removal);
+  return expired.slice(0, recordsPerPeriodicTaskMax).map(removal);
 }
 
 /** Returns the token with this HMAC, or an error code if it cannot be changed. */

@@ -17,7 +17,7 @@ const partitionsPerRun = 1000;
 type PartitionRef = { readonly topicId: string; readonly index: number };
 type BrokerPartitions = { readonly led: PartitionRef[]; readonly followed: PartitionRef[] };
 
-export type DepartingBrokersOptions = {
+export type BrokerFencingQueueOptions = {
   readonly clock: Clock;
   /** Returns null once this node is no longer the active controller. */
   readonly image: () => MetadataImage | null;
@@ -39,8 +39,8 @@ export type DepartingBrokersOptions = {
   readonly onFinished: (brokerId: number) => void;
 };
 
-export class DepartingBrokers {
-  readonly #options: DepartingBrokersOptions;
+export class BrokerFencingQueue {
+  readonly #options: BrokerFencingQueueOptions;
   /**
    * The brokers waiting to be removed from their partitions. Only the first is in progress, so that its decisions see
    * the changes made for the previous broker.
@@ -48,7 +48,7 @@ export class DepartingBrokers {
   readonly #brokers: number[] = [];
   #remaining: BrokerPartitions | null = null;
 
-  constructor(options: DepartingBrokersOptions) {
+  constructor(options: BrokerFencingQueueOptions) {
     this.#options = options;
   }
 

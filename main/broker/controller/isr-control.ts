@@ -6,14 +6,14 @@ import type { AlterPartitionRequest, AlterPartitionResponse } from '../../wire/p
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import {
   leaderUnchanged,
-  mergePartition,
+  applyPartitionChangeRecord,
   type PartitionRegistration,
   type TopicImage,
 } from '../metadata/topics-image.ts';
 import { checkBrokerEpoch } from './cluster-control.ts';
 import type { ControllerView, Decision } from './decision.ts';
 import { basePartitionChangeOptions, topicElectionConfig, type TopicElectionConfig } from './leadership-control.ts';
-import { partitionChange } from './partition-change.ts';
+import { buildPartitionChangeRecord } from './partition-change.ts';
 
 type RequestedPartition = AlterPartitionRequest['topics'][number]['partitions'][number];
 type PartitionResult = AlterPartitionResponse['topics'][number]['partitions'][number];
@@ -61,7 +61,7 @@ function alterOne(
   if (error !== ErrorCode.NONE) return failed(partitionIndex, error);
   // Object.assign avoids a spread: V8 takes 3 µs for each property added to a spread copy, and a request can have a
   // thousand partitions.
-  const record = partitionChange(
+  const record = buildPartitionChangeRecord(
     Object.assign(basePartitionChangeOptions(view, topic, partitionIndex, partition, rules.minInSyncReplicas), {
       election: rules.election,
       inSyncReplicas: requested.newIsrWithEpochs.map((member) => member.brokerId),
@@ -71,7 +71,7 @@ function alterOne(
   let after = partition;
   if (record !== null && record.name === 'PartitionChangeRecord') {
     records.push(record);
-    after = mergePartition(partition, record.value);
+    after = applyPartitionChangeRecord(partition, record.value);
     const { leader } = record.value;
     // The change completed a reassignment that moved leadership to another broker, so the sender must refresh its
     // metadata.

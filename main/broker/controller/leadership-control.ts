@@ -11,13 +11,20 @@ import {
   isActiveBroker,
   isElrEnabled,
   isUncleanElectionEnabled,
-  leaderAcceptor,
+  createLeaderEligibilityCheck,
 } from './metadata-queries.ts';
-import { ApiError, noError, recordsPerRunMax, type ControllerView, type Decision, type ItemError } from './decision.ts';
-import { partitionChange, type Election, type PartitionChangeOptions } from './partition-change.ts';
+import {
+  ApiError,
+  noError,
+  recordsPerPeriodicTaskMax,
+  type ControllerView,
+  type Decision,
+  type ItemError,
+} from './decision.ts';
+import { buildPartitionChangeRecord, type ElectionStrategy, type PartitionChangeOptions } from './partition-change.ts';
 
 /** A change in broker availability. Each field is a broker id. */
-export type BrokerEvent = {
+export type BrokerAvailabilityChange = {
   /** This broker is removed from every ISR and loses its leaderships. */
   readonly removed?: number;
   /** This broker may now lead, although the image still shows it as fenced. */
@@ -30,7 +37,7 @@ export type BrokerEvent = {
  * The topic configs that affect elections. Each config lookup walks all config layers, so a decision about many
  * partitions resolves them once per topic.
  */
-export type TopicElectionConfig = { readonly minInSyncReplicas: number; readonly election: Election };
+export type TopicElectionConfig = { readonly minInSyncReplicas: number; readonly election: ElectionStrategy };
 
 export function topicElectionConfig(view: ControllerView, topic: TopicImage): TopicElectionConfig {
   return {
@@ -51,7 +58,7 @@ export function basePartitionChangeOptions(
     topicId: topic.id,
     partitionId,
     partition,
-    isAcceptableLeader: leaderAcceptor(view, partition),
+    isAcceptableLeader: createLeaderEligibilityCheck(view, partition),
     minInSyncReplicas,
     isElrEnabled: isElrEnabled(view),
     defaultDirectory: (brokerId) => defaultDirectory(view, brokerId),
@@ -67,7 +74,7 @@ export function* allPartitions(view: ControllerView): Generator<TopicPartitionEn
   }
 }
 
-function isAffected(partition: PartitionRegistration, event: BrokerEvent): boolean {
+function isAffected(partition: PartitionRegistration, event: BrokerAvailabilityChange): boolean {
   const { removed, added, uncleanShutdown } = event;
   if (removed !== undefined && partition.inSyncReplicas.includes(removed)) return true;
   if (added !== undefined && partition.leader === noLeader) return true;
@@ -87,7 +94,7 @@ export function* filterPartitions(
 /** Returns the leader and ISR changes for those partitions in `among` that the event affects. */
 export function leadershipChanges(
   view: ControllerView,
-  event: BrokerEvent,
+  event: BrokerAvailabilityChange,
   among: Iterable<TopicPartitionEntry> = allPartitions(view),
 ): MetadataRecord[] {
   const { removed, added, uncleanShutdown } = event;
@@ -104,11 +111,11 @@ export function leadershipChanges(
     known.set(topic, rules);
     // List the options explicitly instead of spreading them. A spread is slower, and a large cluster runs this ten
     // thousand times in a row.
-    const record = partitionChange({
+    const record = buildPartitionChangeRecord({
       topicId: topic.id,
       partitionId,
       partition,
-      isAcceptableLeader: leaderAcceptor(view, partition, isAlive),
+      isAcceptableLeader: createLeaderEligibilityCheck(view, partition, isAlive),
       minInSyncReplicas: rules.minInSyncReplicas,
       isElrEnabled: hasElr,
       defaultDirectory: directoryFor,
@@ -175,7 +182,7 @@ function electLeader(view: ControllerView, name: string, index: number, isUnclea
     return refusal(ErrorCode.ELECTION_NOT_NEEDED, 'Leader election not needed for topic partition.');
   }
   const election = isUnclean ? 'unclean' : 'preferred';
-  const record = partitionChange({ ...basePartitionChangeOptions(view, topic, index, partition), election });
+  const record = buildPartitionChangeRecord({ ...basePartitionChangeOptions(view, topic, index, partition), election });
   if (record !== null) return { record, error: noError };
   return isUnclean
     ? refusal(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, 'Eligible topic partition leaders are not available.')
@@ -186,9 +193,9 @@ function electLeader(view: ControllerView, name: string, index: number, isUnclea
 export function balanceLeaders(view: ControllerView): MetadataRecord[] {
   const records: MetadataRecord[] = [];
   for (const [topic, index, partition] of allPartitions(view)) {
-    if (records.length >= recordsPerRunMax) break;
+    if (records.length >= recordsPerPeriodicTaskMax) break;
     if (hasPreferredLeader(partition)) continue;
-    const record = partitionChange({
+    const record = buildPartitionChangeRecord({
       ...basePartitionChangeOptions(view, topic, index, partition),
       election: 'preferred',
     });
@@ -201,7 +208,7 @@ export function balanceLeaders(view: ControllerView): MetadataRecord[] {
 export function electUncleanLeaders(view: ControllerView): MetadataRecord[] {
   const records: MetadataRecord[] = [];
   for (const [topic, index, partition] of allPartitions(view)) {
-    if (records.length >= recordsPerRunMax) break;
+    if (records.length >= recordsPerPeriodicTaskMax) break;
     if (partition.leader !== noLeader || !isUncleanElectionEnabled(view, topic.name)) continue;
     const outcome = electLeader(view, topic.name, index, true);
     if (outcome.record !== null) records.push(outcome.record);

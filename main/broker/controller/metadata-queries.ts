@@ -21,7 +21,7 @@ export function isActiveBroker(view: ControllerView, brokerId: number): boolean 
  * Returns a predicate for whether a broker may lead the partition: the broker must be alive, and the log directory of
  * its replica must be online. Pass `isAlive` when the current decision is about to change which brokers are alive.
  */
-export function leaderAcceptor(
+export function createLeaderEligibilityCheck(
   view: ControllerView,
   partition: PartitionRegistration,
   isAlive: (brokerId: number) => boolean = (brokerId) => isActiveBroker(view, brokerId),

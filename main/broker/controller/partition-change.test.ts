@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
-import { mergePartition, type PartitionRegistration } from '../metadata/topics-image.ts';
-import { partitionChange, type PartitionChangeOptions } from './partition-change.ts';
+import { applyPartitionChangeRecord, type PartitionRegistration } from '../metadata/topics-image.ts';
+import { buildPartitionChangeRecord, type PartitionChangeOptions } from './partition-change.ts';
 
 function partition(fields: Partial<PartitionRegistration> = {}): PartitionRegistration {
   const replicas = fields.replicas ?? [1, 2, 3];
@@ -25,7 +25,7 @@ function partition(fields: Partial<PartitionRegistration> = {}): PartitionRegist
 
 /** Returns the partition after the change, or null if nothing changes. */
 function after(before: PartitionRegistration, alive: readonly number[], options: Partial<PartitionChangeOptions> = {}) {
-  const record = partitionChange({
+  const record = buildPartitionChangeRecord({
     topicId: 'abcdefghijklmnopqrstug',
     partitionId: 0,
     partition: before,
@@ -35,7 +35,7 @@ function after(before: PartitionRegistration, alive: readonly number[], options:
     defaultDirectory: (id) => `directory-of-broker-0${id}-`,
     ...options,
   });
-  return record?.name === 'PartitionChangeRecord' ? mergePartition(before, record.value) : null;
+  return record?.name === 'PartitionChangeRecord' ? applyPartitionChangeRecord(before, record.value) : null;
 }
 
 describe('leader election', () => {

@@ -17,7 +17,7 @@ import {
  * - `preferred`: elect the first replica if it qualifies, otherwise behave like `online`.
  * - `unclean`: like `online`, but fall back to an out-of-sync replica, which may lose acknowledged records.
  */
-export type Election = 'preferred' | 'online' | 'unclean';
+export type ElectionStrategy = 'preferred' | 'online' | 'unclean';
 
 export type PartitionChangeOptions = {
   readonly topicId: string;
@@ -28,7 +28,7 @@ export type PartitionChangeOptions = {
   readonly isElrEnabled: boolean;
   /** Returns the log directory for a newly added replica. */
   readonly defaultDirectory: (brokerId: number) => string;
-  readonly election?: Election;
+  readonly election?: ElectionStrategy;
   readonly inSyncReplicas?: readonly number[];
   readonly replicas?: readonly number[];
   readonly removingReplicas?: readonly number[];
@@ -61,7 +61,7 @@ function containsAll(list: readonly number[], elements: readonly number[]): bool
 }
 
 /** Returns the record that moves the partition to the target state, or null if nothing changes. */
-export function partitionChange(options: PartitionChangeOptions): MetadataRecord | null {
+export function buildPartitionChangeRecord(options: PartitionChangeOptions): MetadataRecord | null {
   const { partition } = options;
   const target: Target = {
     inSyncReplicas: options.inSyncReplicas ?? partition.inSyncReplicas,

@@ -27,10 +27,16 @@ import type { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
 import { brokerHeartbeat, registerBroker, type BrokerState } from './cluster-control.ts';
-import { elrSafetyRecords } from './configuration-control.ts';
+import { clusterMinIsrRecords } from './configuration-control.ts';
 import { journalChange, type CommittedChange } from './controller-journal.ts';
-import { ApiError, notControllerError, recordsPerRunMax, type ControllerView, type Decision } from './decision.ts';
-import { DepartingBrokers } from './departing-brokers.ts';
+import {
+  ApiError,
+  notControllerError,
+  recordsPerPeriodicTaskMax,
+  type ControllerView,
+  type Decision,
+} from './decision.ts';
+import { BrokerFencingQueue } from './departing-brokers.ts';
 import { removeExpiredTokens } from './delegation-token-control.ts';
 import { balanceLeaders, electUncleanLeaders } from './leadership-control.ts';
 import { MutationQuotas } from './mutation-quotas.ts';
@@ -76,7 +82,7 @@ type Active = {
   readonly epoch: LeaderEpoch;
   readonly heartbeats: BrokerHeartbeats;
   readonly tasks: PeriodicTasks;
-  readonly departing: DepartingBrokers;
+  readonly departing: BrokerFencingQueue;
   /** Includes records that are appended but not yet committed. */
   image: MetadataImage;
 };
@@ -299,7 +305,7 @@ export class QuorumController {
       electUncleanLeaders: () => this.#runBatchedTask('unclean leader election check', electUncleanLeaders),
       removeExpiredTokens: () => this.#runBatchedTask('token expiry', removeExpiredTokens),
     });
-    const departing = new DepartingBrokers({
+    const departing = new BrokerFencingQueue({
       clock,
       image: () => (this.#active?.epoch === epoch ? this.#active.image : null),
       hasSession: (brokerId) => heartbeats.hasSession(brokerId, clock.monotonicMs()),
@@ -343,7 +349,7 @@ export class QuorumController {
   }
 
   /**
-   * Performs one run of a batched background task. Returns true if the run reached `recordsPerRunMax`, so more work may
+   * Performs one run of a batched background task. Returns true if the run reached `recordsPerPeriodicTaskMax`, so more work may
    * remain.
    */
   #runBatchedTask(cause: string, decide: (view: ControllerView) => readonly MetadataRecord[]): boolean {
@@ -357,7 +363,7 @@ export class QuorumController {
     void this.#inBackground(cause, decideAndCount, () => {
       isWritten = true;
     });
-    return isWritten && count >= recordsPerRunMax;
+    return isWritten && count >= recordsPerPeriodicTaskMax;
   }
 
   /** Starts fencing every broker whose session has expired. */
@@ -403,7 +409,7 @@ function activationRecords(
           each.name === 'FeatureLevelRecord' && each.value.name === feature ? each.value.featureLevel : level,
         0,
       );
-    const all = [...first, ...(levelOf(elrFeature) > 0 ? elrSafetyRecords(view) : [])];
+    const all = [...first, ...(levelOf(elrFeature) > 0 ? clusterMinIsrRecords(view) : [])];
     if (levelOf(metadataVersionFeature) < metadataTransactionsLevel) return all;
     return [
       { name: 'BeginTransactionRecord', version: 0, value: { name: 'Bootstrap records' } },

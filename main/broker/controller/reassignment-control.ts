@@ -15,7 +15,7 @@ import { isReassigning, type PartitionRegistration, type TopicImage } from '../m
 import { isUncleanElectionEnabled } from './metadata-queries.ts';
 import { ApiError, captureItemError, checkRecordLimit, type ControllerView, type Decision } from './decision.ts';
 import { basePartitionChangeOptions } from './leadership-control.ts';
-import { partitionChange } from './partition-change.ts';
+import { buildPartitionChangeRecord } from './partition-change.ts';
 import { checkAssignment } from './topic-control.ts';
 
 /**
@@ -83,7 +83,7 @@ function reassign(
   const ascending = (a: number, b: number): number => a - b;
   const removingReplicas = partition.replicas.filter((id) => !replicas.includes(id)).sort(ascending);
   const addingReplicas = replicas.filter((id) => !partition.replicas.includes(id)).sort(ascending);
-  return partitionChange({
+  return buildPartitionChangeRecord({
     ...basePartitionChangeOptions(view, topic, index, partition),
     replicas: [...replicas, ...removingReplicas],
     ...(removingReplicas.length > 0 ? { removingReplicas } : {}),
@@ -113,7 +113,7 @@ function cancel(
       `Unable to revert partition assignment for ${topic.name}:${index} because it would require an unclean leader election.`,
     );
   }
-  return partitionChange({
+  return buildPartitionChangeRecord({
     ...basePartitionChangeOptions(view, topic, index, partition),
     election: allowsUnclean ? 'unclean' : 'online',
     inSyncReplicas: inSync.length > 0 ? inSync : replicas.slice(0, 1),

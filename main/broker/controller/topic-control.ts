@@ -15,7 +15,7 @@ import { ConfigResourceType } from '../metadata/settings-image.ts';
 import { describeTopicConfigs } from '../metadata/configs/described-configs.ts';
 import { partitionToRecord, type PartitionRegistration } from '../metadata/topics-image.ts';
 import { defaultDirectory, isActiveBroker } from './metadata-queries.ts';
-import { newResourceConfigs } from './configuration-control.ts';
+import { configRecordsForNewResource } from './configuration-control.ts';
 import {
   ApiError,
   captureItemError,
@@ -26,7 +26,7 @@ import {
 } from './decision.ts';
 import { checkReplicaMemoryLimit, countNewReplicas } from './replica-limit.ts';
 import { placeReplicas, type UsableBroker } from './replica-placement.ts';
-import { collisionName, hasCollisionChars, topicNameError } from './topic-names.ts';
+import { normalizeForCollisionCheck, hasCollisionChars, topicNameError } from './topic-names.ts';
 
 type CreatableTopic = CreateTopicsRequest['topics'][number];
 type TopicResult = CreateTopicsResponse['topics'][number];
@@ -106,9 +106,9 @@ function checkNewName(view: ControllerView, name: string, made: readonly string[
     throw new ApiError(ErrorCode.TOPIC_ALREADY_EXISTS, `Topic '${name}' already exists.`);
   }
   if (!hasCollisionChars(name)) return;
-  const wanted = collisionName(name);
+  const wanted = normalizeForCollisionCheck(name);
   for (const other of [...view.image.topics.byName.keys(), ...made]) {
-    if (hasCollisionChars(other) && collisionName(other) === wanted) {
+    if (hasCollisionChars(other) && normalizeForCollisionCheck(other) === wanted) {
       throw new ApiError(ErrorCode.INVALID_TOPIC_EXCEPTION, `Topic '${name}' collides with existing topic: ${other}`);
     }
   }
@@ -130,7 +130,11 @@ function createTopic(
     const names = withoutValue.join(',');
     throw new ApiError(ErrorCode.INVALID_CONFIG, `Null value not supported for topic configs: ${names}`);
   }
-  const configRecords = newResourceConfigs(view, { type: ConfigResourceType.TOPIC, name: topic.name }, configs);
+  const configRecords = configRecordsForNewResource(
+    view,
+    { type: ConfigResourceType.TOPIC, name: topic.name },
+    configs,
+  );
   const partitions = topic.assignments.length > 0 ? assignedPartitions(view, topic) : placedPartitions(view, topic);
   view.useMutations?.(partitions.length);
   const topicId = toTopicId(randomUuid(view.random));

@@ -22,6 +22,6 @@ export function hasCollisionChars(name: string): boolean {
  * Returns the form in which topic names are compared for collisions. Metric names replace periods with underscores, so
  * topics that differ only in those characters would share metrics.
  */
-export function collisionName(name: string): string {
+export function normalizeForCollisionCheck(name: string): string {
   return name.replaceAll('.', '_');
 }

@@ -24,8 +24,8 @@ import { batchesIn, RecordBatch } from '../../wire/records/record-batch.ts';
 import { recordsOf } from '../../wire/records/record.ts';
 import {
   ReplicationError,
-  type CoordinatorAppend,
-  type CoordinatorRead,
+  type CoordinatorAppendResult,
+  type CoordinatorReadResult,
   type PartitionHost,
 } from '../replication/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -141,7 +141,7 @@ export class MemoryHost implements PartitionHost {
     return partition;
   }
 
-  append(_topic: string, index: number, records: Buffer, leaderEpoch: LeaderEpoch): CoordinatorAppend {
+  append(_topic: string, index: number, records: Buffer, leaderEpoch: LeaderEpoch): CoordinatorAppendResult {
     const partition = this.#led(index);
     if (partition.leaderEpoch !== leaderEpoch) {
       throw new ReplicationError(ErrorCode.NOT_LEADER_OR_FOLLOWER, 'another epoch');
@@ -150,7 +150,7 @@ export class MemoryHost implements PartitionHost {
     return { firstOffset: toOffset(firstOffset), lastOffset: toOffset(lastOffset), committed };
   }
 
-  read(_topic: string, index: number, fromOffset: Offset, bytesMax: number): CoordinatorRead {
+  read(_topic: string, index: number, fromOffset: Offset, bytesMax: number): CoordinatorReadResult {
     const partition = this.#led(index);
     return {
       records: partition.read(fromOffset, bytesMax),

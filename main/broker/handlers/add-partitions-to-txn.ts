@@ -4,7 +4,7 @@
 
 import type { TransactionPartitions } from '../coordinators/transaction/transaction-metadata.ts';
 import type { TransactionCoordinator } from '../coordinators/transaction/transaction-coordinator.ts';
-import { partitionsOf } from '../coordinators/transaction/transaction-records.ts';
+import { toTransactionPartitions } from '../coordinators/transaction/transaction-records.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -55,7 +55,7 @@ async function serve(
   transaction: Transaction,
   apiVersion: number,
 ): Promise<TopicResult[]> {
-  const partitions = partitionsOf(transaction.topics);
+  const partitions = toTransactionPartitions(transaction.topics);
   const missing = missingCodes(partitions, image());
   if (missing !== null) return results(partitions, missing);
   if (transaction.verifyOnly) {

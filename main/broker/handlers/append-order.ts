@@ -17,7 +17,7 @@ export class AppendOrder<Response> {
   /** Calls `begin` immediately, or once the connection's earlier requests have been appended. */
   take(connectionId: string, begin: () => StartedAppend<Response>): Response | Promise<Response> {
     const before = this.#unfinished.get(connectionId);
-    const { response, appended } = before === undefined ? begin() : whenStarted(before.then(begin));
+    const { response, appended } = before === undefined ? begin() : flattenStartedAppend(before.then(begin));
     if (appended !== undefined) this.#queue(connectionId, appended);
     return response;
   }
@@ -32,6 +32,6 @@ export class AppendOrder<Response> {
   }
 }
 
-export function whenStarted<Response>(turn: Promise<StartedAppend<Response>>): StartedAppend<Response> {
+export function flattenStartedAppend<Response>(turn: Promise<StartedAppend<Response>>): StartedAppend<Response> {
   return { response: turn.then(({ response }) => response), appended: turn.then(({ appended }) => appended) };
 }

@@ -3,8 +3,8 @@
 import { operationBits, operationsByResourceType, ResourceType } from '../access/acl.ts';
 
 /** The value of an "authorized operations" field that the client did not request. */
-export const operationsOmitted = -2147483648;
+export const authorizedOperationsOmitted = -2147483648;
 
-export const topicOperations = operationBits(operationsByResourceType[ResourceType.TOPIC]);
-export const clusterOperations = operationBits(operationsByResourceType[ResourceType.CLUSTER]);
-export const groupOperations = operationBits(operationsByResourceType[ResourceType.GROUP]);
+export const allTopicOperationBits = operationBits(operationsByResourceType[ResourceType.TOPIC]);
+export const allClusterOperationBits = operationBits(operationsByResourceType[ResourceType.CLUSTER]);
+export const allGroupOperationBits = operationBits(operationsByResourceType[ResourceType.GROUP]);

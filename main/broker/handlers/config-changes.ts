@@ -22,7 +22,7 @@ import type { ControllerChannel } from '../registration/controller-channel.ts';
 import type { Listeners } from '../listeners/listener-config.ts';
 import type { TlsStores } from '../listeners/tls-stores.ts';
 import { forward } from './forwarding.ts';
-import { changeLevels } from './logger-levels.ts';
+import { changeLoggerLevels } from './logger-levels.ts';
 
 export type ConfigChangesOptions = {
   readonly controllerChannel: ControllerChannel;
@@ -88,7 +88,7 @@ function inRequestOrder<Row extends Named>({ resources }: Request, rows: readonl
  * Wraps the controller's IncrementalAlterConfigs route so that logger levels are changed locally (KIP-919). All other
  * resources go to the wrapped route.
  */
-export function withLoggerLevels(
+export function wrapRoutesForLoggerLevels(
   served: Route,
   options: Pick<ConfigChangesOptions, 'access' | 'loggers' | 'nodeId'>,
 ): Route {
@@ -131,7 +131,7 @@ function loggerOutcome(
   if (access !== null && !access.cluster(context, AclOperation.ALTER_CONFIGS)) {
     return { errorCode: ErrorCode.CLUSTER_AUTHORIZATION_FAILED, errorMessage: null };
   }
-  return changeLevels(loggers, nodeId, resourceName, configs, validateOnly);
+  return changeLoggerLevels(loggers, nodeId, resourceName, configs, validateOnly);
 }
 
 /** Runs the checks that only this broker can make. Returns null if the resource should be forwarded. */

@@ -9,14 +9,14 @@ import type {
   ConsumerGroupDescribeResponse,
 } from '../../wire/protocol/messages/consumer-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { groupOperations, operationsOmitted } from './authorized-operations.ts';
-import { servesConsumerGroups, type OfferedProtocols } from './group-protocols.ts';
+import { allGroupOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
+import { servesConsumerGroups, type GroupProtocolSettings } from './group-protocols.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
 export function createConsumerGroupDescribeHandler({
   groups,
   ...offered
-}: OfferedProtocols & { readonly groups: GroupCoordinator }): Handler<
+}: GroupProtocolSettings & { readonly groups: GroupCoordinator }): Handler<
   ConsumerGroupDescribeRequest,
   Writable<ConsumerGroupDescribeResponse>
 > {
@@ -32,7 +32,10 @@ export function createConsumerGroupDescribeHandler({
       groups: described.map((group) => {
         const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
         const includesOperations = isFine && request.includeAuthorizedOperations;
-        return { ...group, authorizedOperations: includesOperations ? groupOperations : operationsOmitted };
+        return {
+          ...group,
+          authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,
+        };
       }),
     };
   };

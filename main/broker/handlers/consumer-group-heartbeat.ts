@@ -11,13 +11,13 @@ import type {
 } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { clientIdentity } from './client-identity.ts';
-import { servesConsumerGroups, type OfferedProtocols } from './group-protocols.ts';
+import { servesConsumerGroups, type GroupProtocolSettings } from './group-protocols.ts';
 
 export function createConsumerGroupHeartbeatHandler({
   access,
   groups,
   ...offered
-}: OfferedProtocols & {
+}: GroupProtocolSettings & {
   /** Null if no authorizer is configured. */
   readonly access: Access | null;
   readonly groups: GroupCoordinator;

@@ -7,7 +7,7 @@ import type { DescribeClusterRequest, DescribeClusterResponse } from '../../wire
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { Endpoint } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { clusterOperations, operationsOmitted } from './authorized-operations.ts';
+import { allClusterOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
 
 const EndpointType = { UNKNOWN: 0, BROKER: 1, CONTROLLER: 2 } as const;
 
@@ -45,7 +45,9 @@ export function createDescribeClusterHandler(deps: {
       controllerId: nodes.some((node) => node.brokerId === active) ? (active ?? -1) : (nodes[0]?.brokerId ?? -1),
       // The `isFenced` field only exists from version 2 on.
       brokers: context.apiVersion >= 2 ? nodes : nodes.map((node) => ({ ...node, isFenced: false })),
-      clusterAuthorizedOperations: request.includeClusterAuthorizedOperations ? clusterOperations : operationsOmitted,
+      clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
+        ? allClusterOperationBits
+        : authorizedOperationsOmitted,
     };
   };
 }

@@ -18,7 +18,7 @@ import {
   describeTopicConfigs,
   type DescribedConfig,
 } from '../metadata/configs/described-configs.ts';
-import { settingText } from '../metadata/configs/setting-texts.ts';
+import { settingDescription } from '../metadata/configs/setting-texts.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../metadata/settings-image.ts';
 import { topicNameError } from '../controller/topic-names.ts';
@@ -89,7 +89,7 @@ function describe(
       isSensitive,
       synonyms: includesSynonyms ? synonyms : [],
       configType: type,
-      documentation: texts === null ? null : settingText(texts, resourceType, name),
+      documentation: texts === null ? null : settingDescription(texts, resourceType, name),
     }));
   return { errorCode: ErrorCode.NONE, errorMessage: '', resourceType, resourceName, configs };
 }

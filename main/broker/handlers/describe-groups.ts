@@ -9,7 +9,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { DescribeGroupsRequest, DescribeGroupsResponse } from '../../wire/protocol/messages/describe-groups.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { DescribedGroup } from '../coordinators/group/group-machine.ts';
-import { groupOperations, operationsOmitted } from './authorized-operations.ts';
+import { allGroupOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
 /** A request may list a million groups, so the handler yields to other requests after this many. */
@@ -34,7 +34,10 @@ export function createDescribeGroupsHandler({
       groups: described.map((group) => {
         const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
         const includesOperations = isFine && request.includeAuthorizedOperations;
-        return { ...group, authorizedOperations: includesOperations ? groupOperations : operationsOmitted };
+        return {
+          ...group,
+          authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,
+        };
       }),
     };
   };

@@ -11,7 +11,7 @@ import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { TopicImage } from '../metadata/topics-image.ts';
 import { topicNameError } from '../controller/topic-names.ts';
-import { topicOperations } from './authorized-operations.ts';
+import { allTopicOperationBits } from './authorized-operations.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import { partitionView } from './partition-views.ts';
 
@@ -55,7 +55,12 @@ function page(
     if (topic === undefined) {
       const isValid = topicNameError(name) === null;
       const errorCode = isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION;
-      topics.push({ errorCode, name, isInternal: isInternalTopic(name), topicAuthorizedOperations: topicOperations });
+      topics.push({
+        errorCode,
+        name,
+        isInternal: isInternalTopic(name),
+        topicAuthorizedOperations: allTopicOperationBits,
+      });
       continue;
     }
     const first = from?.topicName === name ? from.partitionIndex : 0;
@@ -92,6 +97,6 @@ function describeTopic(
     topicId: topic.id,
     isInternal: isInternalTopic(topic.name),
     partitions,
-    topicAuthorizedOperations: topicOperations,
+    topicAuthorizedOperations: allTopicOperationBits,
   };
 }

@@ -4,7 +4,7 @@
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { featureLevel } from '../metadata/settings-image.ts';
 
-export type OfferedProtocols = {
+export type GroupProtocolSettings = {
   /** The value of `group.coordinator.rebalance.protocols`. */
   readonly groupProtocols: readonly string[];
   readonly image: () => MetadataImage;
@@ -14,7 +14,7 @@ const consumerGroupsFrom = 1;
 const shareGroupsFrom = 1;
 const streamsGroupsFrom = 1;
 
-export function servesConsumerGroups({ groupProtocols, image }: OfferedProtocols): boolean {
+export function servesConsumerGroups({ groupProtocols, image }: GroupProtocolSettings): boolean {
   return groupProtocols.includes('consumer') && featureLevel(image().features, 'group.version') >= consumerGroupsFrom;
 }
 
@@ -22,6 +22,6 @@ export function servesShareGroups(image: MetadataImage): boolean {
   return featureLevel(image.features, 'share.version') >= shareGroupsFrom;
 }
 
-export function servesStreamsGroups({ groupProtocols, image }: OfferedProtocols): boolean {
+export function servesStreamsGroups({ groupProtocols, image }: GroupProtocolSettings): boolean {
   return groupProtocols.includes('streams') && featureLevel(image().features, 'streams.version') >= streamsGroupsFrom;
 }

@@ -25,7 +25,7 @@ import { createDeleteGroupsHandler } from './delete-groups.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { createDescribeGroupsHandler } from './describe-groups.ts';
 import { createFindCoordinatorHandler } from './find-coordinator.ts';
-import type { OfferedProtocols } from './group-protocols.ts';
+import type { GroupProtocolSettings } from './group-protocols.ts';
 import { createHeartbeatHandler } from './heartbeat.ts';
 import { createJoinGroupHandler } from './join-group.ts';
 import { createLeaveGroupHandler } from './leave-group.ts';
@@ -37,7 +37,7 @@ import { createStreamsGroupDescribeHandler } from './streams-group-describe.ts';
 import { createStreamsGroupHeartbeatHandler } from './streams-group-heartbeat.ts';
 import { createSyncGroupHandler } from './sync-group.ts';
 
-export type GroupRoutesDependencies = OfferedProtocols & {
+export type GroupRoutesDependencies = GroupProtocolSettings & {
   readonly access: Access | null;
   readonly groups: GroupCoordinator;
   readonly clock: Clock;

@@ -6,19 +6,23 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { ConfigSource } from '../metadata/configs/config-schema.ts';
 import type { DescribedConfig } from '../metadata/configs/described-configs.ts';
 
-export type LevelChange = { readonly name: string; readonly value: string | null; readonly configOperation?: number };
-export type LevelOutcome = { readonly errorCode: number; readonly errorMessage: string | null };
+export type LoggerLevelChange = {
+  readonly name: string;
+  readonly value: string | null;
+  readonly configOperation?: number;
+};
+export type LoggerLevelChangeResult = { readonly errorCode: number; readonly errorMessage: string | null };
 
 const Operation = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 } as const;
 
 /** Applies all of the level changes, or none if one of them is invalid. */
-export function changeLevels(
+export function changeLoggerLevels(
   loggers: Loggers,
   nodeId: number,
   resourceName: string,
-  changes: readonly LevelChange[],
+  changes: readonly LoggerLevelChange[],
   validateOnly: boolean,
-): LevelOutcome {
+): LoggerLevelChangeResult {
   const problem = nodeProblem(nodeId, resourceName) ?? firstProblem(loggers, changes);
   if (problem !== null) return problem;
   if (!validateOnly) {
@@ -29,7 +33,7 @@ export function changeLevels(
   return { errorCode: ErrorCode.NONE, errorMessage: null };
 }
 
-function firstProblem(loggers: Loggers, changes: readonly LevelChange[]): LevelOutcome | null {
+function firstProblem(loggers: Loggers, changes: readonly LoggerLevelChange[]): LoggerLevelChangeResult | null {
   for (const change of changes) {
     const problem = changeProblem(loggers, change);
     if (problem !== null) return problem;
@@ -37,13 +41,16 @@ function firstProblem(loggers: Loggers, changes: readonly LevelChange[]): LevelO
   return null;
 }
 
-function nodeProblem(nodeId: number, resourceName: string): LevelOutcome | null {
+function nodeProblem(nodeId: number, resourceName: string): LoggerLevelChangeResult | null {
   if (!/^[+-]?\d+$/.test(resourceName)) return invalidRequest(`Node id must be an integer, but it is: ${resourceName}`);
   if (Number(resourceName) === nodeId) return null;
   return invalidRequest(`Unexpected node id. Expected ${nodeId}, but received ${resourceName}`);
 }
 
-function changeProblem(loggers: Loggers, { name, value, configOperation }: LevelChange): LevelOutcome | null {
+function changeProblem(
+  loggers: Loggers,
+  { name, value, configOperation }: LoggerLevelChange,
+): LoggerLevelChangeResult | null {
   const known = loggers.get(name) === null ? invalidConfig(`Logger ${name} does not exist!`) : null;
   switch (configOperation) {
     case Operation.SET:
@@ -69,11 +76,11 @@ function levelNamed(text: string | null): LogLevel | null {
   return logLevels.find((level) => level === text) ?? null;
 }
 
-function invalidRequest(errorMessage: string): LevelOutcome {
+function invalidRequest(errorMessage: string): LoggerLevelChangeResult {
   return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
 }
 
-function invalidConfig(errorMessage: string): LevelOutcome {
+function invalidConfig(errorMessage: string): LoggerLevelChangeResult {
   return { errorCode: ErrorCode.INVALID_CONFIG, errorMessage };
 }
 

@@ -14,7 +14,11 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { TopicImage } from '../metadata/topics-image.ts';
 import { topicNameError } from '../controller/topic-names.ts';
 import type { AutoTopicCreation } from '../topic-creation/auto-topic-creation.ts';
-import { clusterOperations, operationsOmitted, topicOperations } from './authorized-operations.ts';
+import {
+  allClusterOperationBits,
+  authorizedOperationsOmitted,
+  allTopicOperationBits,
+} from './authorized-operations.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import { aliveNodes, partitionView, type NodeView, type PartitionViewOptions } from './partition-views.ts';
 
@@ -50,7 +54,7 @@ export function createMetadataHandler(options: MetadataHandlerOptions) {
       topics: requestedTopics(options, image, request, apiVersion, describe),
       // Only set this field in the versions that have it.
       ...(apiVersion >= 8 && apiVersion <= 10 && request.includeClusterAuthorizedOperations
-        ? { clusterAuthorizedOperations: clusterOperations }
+        ? { clusterAuthorizedOperations: allClusterOperationBits }
         : {}),
     };
   };
@@ -107,7 +111,9 @@ function missingTopics(options: MetadataHandlerOptions, request: MetadataRequest
   if (names.length === 0) return [];
   const creates = request.allowAutoTopicCreation && options.settings.boolean('auto.create.topics.enable');
   const errors = creates ? options.autoTopicCreation.request(names) : null;
-  const topicAuthorizedOperations = request.includeTopicAuthorizedOperations ? topicOperations : operationsOmitted;
+  const topicAuthorizedOperations = request.includeTopicAuthorizedOperations
+    ? allTopicOperationBits
+    : authorizedOperationsOmitted;
   return names.map((name) => {
     const isValid = topicNameError(name) === null;
     const refusal = isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION;
@@ -129,6 +135,6 @@ function describeTopic(
     topicId: topic.id,
     isInternal: isInternalTopic(topic.name),
     partitions,
-    topicAuthorizedOperations: includesOperations ? topicOperations : operationsOmitted,
+    topicAuthorizedOperations: includesOperations ? allTopicOperationBits : authorizedOperationsOmitted,
   };
 }

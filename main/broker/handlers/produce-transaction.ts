@@ -7,7 +7,11 @@ import type { ProduceRequest } from '../../wire/protocol/messages/produce.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 import { failedAppend } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
-import { produceErrorOf, type TransactionVerification, type Verification } from '../transaction-verification.ts';
+import {
+  toProduceVerificationError,
+  type TransactionVerification,
+  type PartitionVerificationResult,
+} from '../transaction-verification.ts';
 import type { PartitionAppend, TopicAppends } from './produce-parts.ts';
 
 /**
@@ -45,13 +49,13 @@ export function verifyTransaction(
   }
   const operation = apiVersion >= addsFrom ? 'add' : apiVersion >= abortableFrom ? 'verify-abortable' : 'verify';
   const targets = parts.map(({ partition, batch }) => ({ partition, baseSequence: batch.baseSequence }));
-  const take = (verifications: readonly Verification[]): void => {
+  const take = (verifications: readonly PartitionVerificationResult[]): void => {
     for (const [index, { part }] of parts.entries()) {
       const found = verifications[index];
       if (found === undefined || part.target === null) continue;
       if (found.errorCode === ErrorCode.NONE) part.target = { ...part.target, verificationGuard: found.guard };
       else {
-        const { errorCode, errorMessage } = produceErrorOf(found.errorCode, operation);
+        const { errorCode, errorMessage } = toProduceVerificationError(found.errorCode, operation);
         refuse(part, errorCode, errorMessage);
       }
     }

@@ -17,7 +17,7 @@ import { prepareCompression } from '../../wire/records/compression/compression.t
 import type { AppendOutcome, AppendTarget, AppendOptions } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TransactionVerification } from '../transaction-verification.ts';
-import { AppendOrder, whenStarted, type StartedAppend } from './append-order.ts';
+import { AppendOrder, flattenStartedAppend, type StartedAppend } from './append-order.ts';
 import { LeaderHints } from './leader-hints.ts';
 import { needsCodecLoad, splitProduceRequest, type TopicAppends } from './produce-parts.ts';
 import { verifyTransaction } from './produce-transaction.ts';
@@ -80,7 +80,7 @@ class ProduceRequests {
     const topics = splitProduceRequest(replicas, context, request);
     const verified = verifyTransaction(transactionVerification, context, request, topics);
     if (verified === undefined) return this.#append(context, request, topics);
-    return whenStarted(verified.then(() => this.#append(context, request, topics)));
+    return flattenStartedAppend(verified.then(() => this.#append(context, request, topics)));
   }
 
   #append(context: RequestContext, request: ProduceRequest, topics: TopicAppends[]): StartedAppend<Response> {

@@ -8,7 +8,7 @@ import type {
 } from '../../wire/protocol/messages/share-acknowledge.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { servesShareGroups } from './group-protocols.ts';
-import { shareAccess, withCurrentLeaders, type ShareFetchDependencies } from './share-fetch.ts';
+import { createShareAccessCheck, addShareLeaderHints, type ShareFetchDependencies } from './share-fetch.ts';
 
 export function createShareAcknowledgeHandler({
   shares,
@@ -18,7 +18,7 @@ export function createShareAcknowledgeHandler({
 }: ShareFetchDependencies): Handler<ShareAcknowledgeRequest, Writable<ShareAcknowledgeResponse>> {
   return async (context, request) => {
     if (!servesShareGroups(image())) return { errorCode: ErrorCode.UNSUPPORTED_VERSION };
-    const response = await shares.requests.acknowledge(request, context, shareAccess(access, context));
-    return withCurrentLeaders(replicas, context.listenerName, response);
+    const response = await shares.requests.acknowledge(request, context, createShareAccessCheck(access, context));
+    return addShareLeaderHints(replicas, context.listenerName, response);
   };
 }

@@ -10,7 +10,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import type { ShareAccess } from '../share-delivery/share-requests.ts';
+import type { ShareAccessCheck } from '../share-delivery/share-requests.ts';
 import type { ShareServices } from '../share-services.ts';
 import { servesShareGroups } from './group-protocols.ts';
 import { LeaderHints } from './leader-hints.ts';
@@ -31,13 +31,13 @@ export function createShareFetchHandler({
 }: ShareFetchDependencies): Handler<ShareFetchRequest, Writable<ShareFetchResponse>> {
   return async (context, request) => {
     if (!servesShareGroups(image())) return { errorCode: ErrorCode.UNSUPPORTED_VERSION };
-    const response = await shares.requests.fetch(request, context, shareAccess(access, context));
-    return withCurrentLeaders(replicas, context.listenerName, response);
+    const response = await shares.requests.fetch(request, context, createShareAccessCheck(access, context));
+    return addShareLeaderHints(replicas, context.listenerName, response);
   };
 }
 
 /** Builds the check for which topics a share group member may read and acknowledge. */
-export function shareAccess(access: Access | null, context: RequestContext): ShareAccess {
+export function createShareAccessCheck(access: Access | null, context: RequestContext): ShareAccessCheck {
   if (access === null) return () => ErrorCode.NONE;
   return (topic) =>
     access.topic(context, AclOperation.READ, topic) ? ErrorCode.NONE : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
@@ -47,7 +47,7 @@ type Row = { readonly partitionIndex?: number | undefined; readonly errorCode?: 
 type Topic = { readonly topicId?: string | undefined; readonly partitions?: readonly Row[] | undefined };
 
 /** Adds leader hints for the partitions that this broker no longer leads (KIP-951). */
-export function withCurrentLeaders<Response extends { readonly responses?: readonly Topic[] | undefined }>(
+export function addShareLeaderHints<Response extends { readonly responses?: readonly Topic[] | undefined }>(
   replicas: ReplicaManager,
   listenerName: string,
   response: Response,

@@ -9,7 +9,7 @@ import type {
   ShareGroupDescribeResponse,
 } from '../../wire/protocol/messages/share-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { groupOperations, operationsOmitted } from './authorized-operations.ts';
+import { allGroupOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
 export function createShareGroupDescribeHandler(
@@ -23,7 +23,10 @@ export function createShareGroupDescribeHandler(
       const group = await shares.describe(groupId);
       const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
       const includesOperations = isFine && includeAuthorizedOperations;
-      return { ...group, authorizedOperations: includesOperations ? groupOperations : operationsOmitted };
+      return {
+        ...group,
+        authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,
+      };
     });
     return { groups: await Promise.all(described) };
   };

@@ -9,14 +9,14 @@ import type {
   StreamsGroupDescribeResponse,
 } from '../../wire/protocol/messages/streams-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { groupOperations, operationsOmitted } from './authorized-operations.ts';
-import { servesStreamsGroups, type OfferedProtocols } from './group-protocols.ts';
+import { allGroupOperationBits, authorizedOperationsOmitted } from './authorized-operations.ts';
+import { servesStreamsGroups, type GroupProtocolSettings } from './group-protocols.ts';
 import { limitRepeatedNames } from './repeated-names.ts';
 
 export function createStreamsGroupDescribeHandler({
   groups,
   ...offered
-}: OfferedProtocols & { readonly groups: GroupCoordinator }): Handler<
+}: GroupProtocolSettings & { readonly groups: GroupCoordinator }): Handler<
   StreamsGroupDescribeRequest,
   Writable<StreamsGroupDescribeResponse>
 > {
@@ -29,7 +29,10 @@ export function createStreamsGroupDescribeHandler({
       const group = await streams.describe(groupId);
       const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
       const includesOperations = isFine && includeAuthorizedOperations;
-      return { ...group, authorizedOperations: includesOperations ? groupOperations : operationsOmitted };
+      return {
+        ...group,
+        authorizedOperations: includesOperations ? allGroupOperationBits : authorizedOperationsOmitted,
+      };
     });
     return { groups: await Promise.all(described) };
   };

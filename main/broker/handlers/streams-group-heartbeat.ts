@@ -16,10 +16,10 @@ import type {
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { StreamsTopicCreation } from '../topic-creation/streams-topic-creation.ts';
 import { clientIdentity } from './client-identity.ts';
-import { servesStreamsGroups, type OfferedProtocols } from './group-protocols.ts';
+import { servesStreamsGroups, type GroupProtocolSettings } from './group-protocols.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 
-export type StreamsGroupHeartbeatDependencies = OfferedProtocols & {
+export type StreamsGroupHeartbeatDependencies = GroupProtocolSettings & {
   /** Null if no authorizer is configured. */
   readonly access: Access | null;
   readonly groups: GroupCoordinator;

@@ -11,8 +11,8 @@ import type {
 } from '../../wire/protocol/messages/txn-offset-commit.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import { mergedTopics } from './offset-commit.ts';
-import type { TransactionOperation, TransactionVerification } from '../transaction-verification.ts';
+import { mergeCommitTopicResults } from './offset-commit.ts';
+import type { TransactionVerificationMode, TransactionVerification } from '../transaction-verification.ts';
 
 export type TxnOffsetCommitDependencies = {
   readonly groups: GroupCoordinator;
@@ -44,7 +44,7 @@ export function createTxnOffsetCommitHandler(
         errorCode: knownCode(row.errorCode ?? ErrorCode.NONE, apiVersion),
       })),
     }));
-    return { topics: mergedTopics(refused, committed) };
+    return { topics: mergeCommitTopicResults(refused, committed) };
   };
 }
 
@@ -67,7 +67,7 @@ async function commit(
   return groups.commitTransactionalOffsets(request, verification?.guard ?? null);
 }
 
-function operationOf(apiVersion: number): TransactionOperation {
+function operationOf(apiVersion: number): TransactionVerificationMode {
   if (apiVersion >= addsFrom) return 'add';
   return apiVersion >= abortableFrom ? 'verify-abortable' : 'verify';
 }

@@ -1,12 +1,12 @@
 // Sets up access control at startup, and validates the settings it needs before any client connects.
 
-import { createAccess, superUsersOf, UnknownAuthorizerError, type Access } from '../access/access.ts';
+import { createAccess, parseSuperUsers, UnknownAuthorizerError, type Access } from '../access/access.ts';
 import type { Logger } from '../../core/loggers.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { StartupError } from '../startup-error.ts';
 
-export type AccessStartup = {
+export type AccessControlSetupOptions = {
   readonly settings: BrokerSettings;
   readonly image: () => MetadataImage;
   /** Resolves once the node has caught up with the metadata log. */
@@ -17,7 +17,13 @@ export type AccessStartup = {
 };
 
 /** Creates the node's access control, or returns null if no authorizer is configured. Throws StartupError. */
-export function openAccess({ settings, image, whenReady, nodePrincipals, log }: AccessStartup): Access | null {
+export function setUpAccessControl({
+  settings,
+  image,
+  whenReady,
+  nodePrincipals,
+  log,
+}: AccessControlSetupOptions): Access | null {
   let access: Access | null;
   try {
     access = createAccess({ settings, image, whenReady, log });
@@ -26,7 +32,7 @@ export function openAccess({ settings, image, whenReady, nodePrincipals, log }: 
     throw new StartupError(error.message, 'remove the setting, or use the supported authorizer', error);
   }
   if (access === null) return null;
-  const superUsers = superUsersOf(settings);
+  const superUsers = parseSuperUsers(settings);
   const { toControllers, toBrokers } = nodePrincipals;
   // The principal that nodes use for the controller listener must be a super user. ACLs cannot authorize it, because a
   // node learns them only by fetching the metadata log.

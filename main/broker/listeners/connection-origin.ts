@@ -21,7 +21,7 @@ export function isBrokerClientId(clientId: string): boolean {
 }
 
 /** Returns the sender's broker id, `'clients'` for an ordinary client, or null for Highwater's own clients. */
-export function senderOf(clientId: string | null): number | 'clients' | null {
+export function senderFromClientId(clientId: string | null): number | 'clients' | null {
   const brokerId = brokersClientId.exec(clientId ?? '')?.[1];
   if (brokerId !== undefined) return Number(brokerId);
   return isOwnClientId(clientId) ? null : 'clients';

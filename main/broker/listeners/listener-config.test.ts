@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { brokerProperties, type Topology } from '../../cluster/supervisor/topology.ts';
 import { parseJaasConfig } from './jaas-config.ts';
-import { listenersOf } from './listener-config.ts';
+import { resolveListeners } from './listener-config.ts';
 
 const base = {
   'node.id': '1',
@@ -15,7 +15,8 @@ const base = {
   'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:SASL_PLAINTEXT',
 };
 
-const listeners = (changes: Record<string, string> = {}) => listenersOf(new BrokerSettings({ ...base, ...changes }));
+const listeners = (changes: Record<string, string> = {}) =>
+  resolveListeners(new BrokerSettings({ ...base, ...changes }));
 
 describe('listenersOf', () => {
   it('advertises each listener with its own name, address and protocol', () => {
@@ -43,7 +44,7 @@ describe('listenersOf', () => {
   it('selects the inter-broker listener by name or by security protocol', () => {
     expect(listeners({ 'inter.broker.listener.name': 'OUTSIDE' }).interBroker).toMatchObject({ port: 3 });
     const { 'inter.broker.listener.name': _, ...unnamed } = base;
-    expect(listenersOf(new BrokerSettings(unnamed)).interBroker).toMatchObject({ name: 'PLAINTEXT' });
+    expect(resolveListeners(new BrokerSettings(unnamed)).interBroker).toMatchObject({ name: 'PLAINTEXT' });
     const sealed = {
       ...unnamed,
       listeners: 'SSL://127.0.0.1:1,CONTROLLER://127.0.0.1:2',
@@ -51,7 +52,7 @@ describe('listenersOf', () => {
       'listener.security.protocol.map': 'SSL:SSL,CONTROLLER:SSL',
       'security.inter.broker.protocol': 'SSL',
     };
-    const { interBroker, controllerEndpoint } = listenersOf(new BrokerSettings(sealed));
+    const { interBroker, controllerEndpoint } = resolveListeners(new BrokerSettings(sealed));
     expect(interBroker).toMatchObject({ name: 'SSL', protocol: 'SSL' });
     expect(controllerEndpoint).toEqual({ name: 'CONTROLLER', host: '127.0.0.1', port: 2, securityProtocol: 1 });
   });
@@ -116,7 +117,7 @@ describe('parseJaasConfig', () => {
         ['user_bob b', ' '],
       ]),
     );
-    expect(listenersOf(new BrokerSettings(properties)).clients[1]).toEqual({
+    expect(resolveListeners(new BrokerSettings(properties)).clients[1]).toEqual({
       name: 'SASL_PLAINTEXT',
       host: '127.0.0.1',
       port: 3,

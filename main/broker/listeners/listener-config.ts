@@ -27,7 +27,7 @@ export type Listeners = {
 };
 
 /** Resolves the node's listeners from its settings. Throws StartupError if the listener settings are inconsistent. */
-export function listenersOf(settings: BrokerSettings): Listeners {
+export function resolveListeners(settings: BrokerSettings): Listeners {
   const advertised = parseListeners(settings.text('advertised.listeners') ?? '');
   const protocolOf = protocolMap(settings);
   const listeners = parseListeners(settings.text('listeners') ?? '').map((each) => ({
@@ -123,11 +123,15 @@ export type SettingSource = { text(name: string): string | null };
 
 /** Reads a setting for one listener. `listener.name.<name>.<setting>` takes precedence over `<setting>`. */
 export function listenerSetting(settings: SettingSource, listener: ListenerAddress, name: string): string | null {
-  return ownListenerSetting(settings, listener, name) ?? settings.text(name);
+  return listenerPrefixedSetting(settings, listener, name) ?? settings.text(name);
 }
 
 /** Reads only the listener-specific form of a setting. Returns null if that form is not set. */
-export function ownListenerSetting(settings: SettingSource, { name }: ListenerAddress, setting: string): string | null {
+export function listenerPrefixedSetting(
+  settings: SettingSource,
+  { name }: ListenerAddress,
+  setting: string,
+): string | null {
   return settings.text(listenerSettingName(name, setting));
 }
 

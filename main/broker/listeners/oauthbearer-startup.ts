@@ -10,11 +10,11 @@ import {
   type UnsecuredTokenRules,
 } from '../../wire/net/sasl/web-token.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
-import { listValues } from '../metadata/configs/config-definition.ts';
+import { parseListSetting } from '../metadata/configs/config-definition.ts';
 import { StartupError } from '../startup-error.ts';
-import { WebKeys } from './web-keys.ts';
+import { JwksCache } from './web-keys.ts';
 
-export type OauthbearerStartup = {
+export type OauthbearerSetupOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'disk' | 'network'>;
   /** Reads a setting, preferring the mechanism-specific value, then the listener's, then the broker-wide one. */
   readonly setting: (name: string) => string | null;
@@ -27,7 +27,7 @@ export type OauthbearerStartup = {
 const validatorClass = 'org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler';
 
 /** Creates the listener's OAUTHBEARER mechanism. Throws StartupError if the settings are invalid. */
-export function createOauthbearerMechanism(startup: OauthbearerStartup): SaslMechanism {
+export function createOauthbearerMechanism(startup: OauthbearerSetupOptions): SaslMechanism {
   const { sessionMsMax, log } = startup;
   const handler = startup.setting('sasl.server.callback.handler.class') ?? '';
   if (handler !== '' && handler !== validatorClass) {
@@ -40,7 +40,7 @@ export function createOauthbearerMechanism(startup: OauthbearerStartup): SaslMec
 
 type Validate = (token: string) => BearerToken;
 
-function unsecured({ options, runtime }: OauthbearerStartup): Validate {
+function unsecured({ options, runtime }: OauthbearerSetupOptions): Validate {
   const option = (name: string): string => options.get(`unsecuredValidator${name}`)?.trim() ?? '';
   const skew = option('AllowableClockSkewMs');
   if (!/^\d*$/.test(skew)) {
@@ -57,11 +57,11 @@ function unsecured({ options, runtime }: OauthbearerStartup): Validate {
   return (token) => readUnsecuredToken(token, rules, runtime.clock.wallMs());
 }
 
-function signed({ setting, runtime, log }: OauthbearerStartup): Validate {
+function signed({ setting, runtime, log }: OauthbearerSetupOptions): Validate {
   const keys = webKeys(setting, runtime, log);
   const rules = {
     subjectClaim: setting('sasl.oauthbearer.sub.claim.name') ?? 'sub',
-    audiences: listValues(setting('sasl.oauthbearer.expected.audience') ?? ''),
+    audiences: parseListSetting(setting('sasl.oauthbearer.expected.audience') ?? ''),
     issuer: setting('sasl.oauthbearer.expected.issuer'),
     clockSkewMs: Number(setting('sasl.oauthbearer.clock.skew.seconds')) * 1000,
   };
@@ -76,10 +76,10 @@ function signed({ setting, runtime, log }: OauthbearerStartup): Validate {
 }
 
 function webKeys(
-  setting: OauthbearerStartup['setting'],
-  runtime: OauthbearerStartup['runtime'],
+  setting: OauthbearerSetupOptions['setting'],
+  runtime: OauthbearerSetupOptions['runtime'],
   log: (text: string) => void,
-): WebKeys {
+): JwksCache {
   const name = 'sasl.oauthbearer.jwks.endpoint.url';
   const text = setting(name) ?? '';
   const url = URL.canParse(text) ? new URL(text) : null;
@@ -89,7 +89,7 @@ function webKeys(
   }
   const number = (last: string): number => Number(setting(`sasl.oauthbearer.jwks.endpoint.${last}`));
   try {
-    return new WebKeys({
+    return new JwksCache({
       ...runtime,
       url,
       refreshMs: number('refresh.ms'),

@@ -5,7 +5,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { principalName, tokenSecret } from '../metadata/delegation-tokens.ts';
 import { scramKey } from '../metadata/settings-image.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { listValues } from '../metadata/configs/config-definition.ts';
+import { parseListSetting } from '../metadata/configs/config-definition.ts';
 import type { Authentication } from '../../wire/net/authentication.ts';
 import type { PasswordCredentials } from '../../wire/net/sasl/sasl-client.ts';
 import { plainMechanism } from '../../wire/net/sasl/plain-mechanism.ts';
@@ -24,7 +24,7 @@ import { listenerSetting, type ListenerAddress } from './listener-config.ts';
 import { createOauthbearerMechanism } from './oauthbearer-startup.ts';
 import { StartupError } from '../startup-error.ts';
 
-export type SaslStartup = {
+export type SaslSetupOptions = {
   readonly settings: BrokerSettings;
   readonly listener: ListenerAddress;
   readonly runtime: Runtime;
@@ -40,7 +40,7 @@ const nonceBytes = 18;
 const tokenSaltBytes = 20;
 
 /** Builds a listener's SASL authentication. Throws StartupError for unsupported mechanisms and malformed settings. */
-export function saslAuthentication(startup: SaslStartup): Authentication {
+export function saslAuthentication(startup: SaslSetupOptions): Authentication {
   const { settings, listener, runtime } = startup;
   const { clock } = runtime;
   const enabled = enabledMechanisms(startup);
@@ -53,7 +53,7 @@ export function saslAuthentication(startup: SaslStartup): Authentication {
   };
 }
 
-function mechanismNamed(name: string, startup: SaslStartup): SaslMechanism {
+function mechanismNamed(name: string, startup: SaslSetupOptions): SaslMechanism {
   const { settings, listener, runtime, image, log } = startup;
   const ofMechanism = listenerSetting(settings, listener, `${name.toLowerCase()}.connections.max.reauth.ms`);
   const sessionMsMax = Number(ofMechanism ?? listenerSetting(settings, listener, 'connections.max.reauth.ms'));
@@ -87,7 +87,11 @@ function mechanismNamed(name: string, startup: SaslStartup): SaslMechanism {
  * Builds the SCRAM login for a delegation token, whose password is the token's HMAC. The salt is generated for each
  * login rather than stored. A stored salt would add no security, because the HMAC is as long as the derived keys.
  */
-function tokenLogin(tokenId: string, mechanism: ScramMechanism, startup: SaslStartup): DelegationTokenLogin | null {
+function tokenLogin(
+  tokenId: string,
+  mechanism: ScramMechanism,
+  startup: SaslSetupOptions,
+): DelegationTokenLogin | null {
   const { settings, runtime, image } = startup;
   const secret = tokenSecret(settings);
   const token = secret === null ? undefined : image().delegationTokens.get(tokenId);
@@ -119,7 +123,7 @@ export type PeerMechanismSetting = 'sasl.mechanism.inter.broker.protocol' | 'sas
  * StartupError.
  */
 export function peerCredentials(
-  startup: Pick<SaslStartup, 'settings' | 'listener'>,
+  startup: Pick<SaslSetupOptions, 'settings' | 'listener'>,
   setting: PeerMechanismSetting,
 ): PasswordCredentials {
   const { settings, listener } = startup;
@@ -149,8 +153,8 @@ function isClientMechanism(name: string): name is PasswordCredentials['mechanism
   return name === 'PLAIN' || findScramMechanism(name) !== null;
 }
 
-function enabledMechanisms({ settings, listener }: Pick<SaslStartup, 'settings' | 'listener'>): string[] {
-  const names = listValues(listenerSetting(settings, listener, 'sasl.enabled.mechanisms') ?? '');
+function enabledMechanisms({ settings, listener }: Pick<SaslSetupOptions, 'settings' | 'listener'>): string[] {
+  const names = parseListSetting(listenerSetting(settings, listener, 'sasl.enabled.mechanisms') ?? '');
   return [...new Set(names.filter((each) => each !== ''))];
 }
 

@@ -8,7 +8,7 @@ import type { TlsError, TlsIdentity, TlsSettings, TlsVersion } from '../../runti
 import {
   listenerSetting,
   listenerSettingName,
-  ownListenerSetting,
+  listenerPrefixedSetting,
   type NodeListener,
   type SettingSource,
 } from './listener-config.ts';
@@ -240,7 +240,7 @@ export class SettingReader {
   }
 
   own(setting: string): string | null {
-    return ownListenerSetting(this.#settings, this.#listener, setting) || null;
+    return listenerPrefixedSetting(this.#settings, this.#listener, setting) || null;
   }
 
   list(setting: string): string[] {

@@ -18,7 +18,7 @@ type Machine = { readonly disk: Disk; readonly network: Network; readonly clock:
 export type NodeTls = { readonly server: ListenerTls; readonly client: ClientTlsContext };
 
 /** Builds a listener's TLS contexts. Throws StartupError if the TLS settings are invalid. */
-export function nodeTls(
+export function createNodeTls(
   settings: SettingSource,
   listener: NodeListener,
   { disk, network, clock }: Machine,

@@ -8,7 +8,7 @@ import { testCertificates, type TestCertificates } from '../../../tests/support/
 import { createAuthority, issueCertificate, type Certificate } from '../../cluster/security/certificates.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
-import { listenersOf } from './listener-config.ts';
+import { resolveListeners } from './listener-config.ts';
 import { TlsStores } from './tls-stores.ts';
 
 const dayMs = 86_400_000;
@@ -41,7 +41,7 @@ function stores(own: Record<string, string> = {}): TlsStores {
   });
   return new TlsStores({
     settings,
-    listeners: listenersOf(settings),
+    listeners: resolveListeners(settings),
     runtime: nodeRuntime(),
     log: (text) => log.push(text),
   });

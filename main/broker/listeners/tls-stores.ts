@@ -9,7 +9,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { TlsContext } from '../../runtime/tls.ts';
 import { usesTls, listenerSetting, type Listeners, type NodeListener, type SettingSource } from './listener-config.ts';
 import { StartupError } from '../startup-error.ts';
-import { nodeTls, type NodeTls } from './tls-startup.ts';
+import { createNodeTls, type NodeTls } from './tls-startup.ts';
 
 export type TlsStoresOptions = {
   readonly settings: BrokerSettings;
@@ -75,7 +75,7 @@ export class TlsStores {
 
   #read(listener: NodeListener, settings: SettingSource): NodeTls {
     const { runtime, log } = this.#options;
-    return nodeTls(settings, listener, runtime, log);
+    return createNodeTls(settings, listener, runtime, log);
   }
 
   /** As in Kafka, only listener-prefixed settings can change dynamically. */

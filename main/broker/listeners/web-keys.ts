@@ -6,7 +6,7 @@ import { httpGet } from '../../wire/net/http-get.ts';
 import { parseJwks, type JwksKey } from '../../wire/net/sasl/web-token.ts';
 import type { Clock, Disk, Network } from '../../runtime/runtime.ts';
 
-export type WebKeysOptions = {
+export type JwksOptions = {
   readonly clock: Clock;
   readonly disk: Disk;
   readonly network: Network;
@@ -23,8 +23,8 @@ const responseBytesMax = 1024 * 1024;
 /** Limits the refreshes that an unauthenticated client can trigger by presenting unknown keys. */
 const earlyRefreshIntervalMs = 10_000;
 
-export class WebKeys {
-  readonly #options: WebKeysOptions;
+export class JwksCache {
+  readonly #options: JwksOptions;
   #keys: readonly JwksKey[] = [];
   #refreshedMs = -Infinity;
   #failureCount = 0;
@@ -33,7 +33,7 @@ export class WebKeys {
    * Throws DiskError or TokenRefused if a key file is unusable. An unreachable endpoint is retried in the background
    * instead.
    */
-  constructor(options: WebKeysOptions) {
+  constructor(options: JwksOptions) {
     this.#options = options;
     const { url, disk } = options;
     if (url.protocol === 'file:') {

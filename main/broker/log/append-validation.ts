@@ -76,7 +76,7 @@ export function toAppendResult(validated: ValidatedAppend, logStartOffset: Offse
 }
 
 /** The result for a duplicate batch, with the offsets and timestamp of the original append. */
-export function duplicateResult(
+export function duplicateAppendResult(
   known: BatchMetadata,
   validated: ValidatedAppend,
   logStartOffset: Offset,
@@ -91,7 +91,7 @@ export function duplicateResult(
 }
 
 /** The result of an append that contained no complete batch. */
-export function emptyResult(logEndOffset: Offset, logStartOffset: Offset): AppendResult {
+export function emptyAppendResult(logEndOffset: Offset, logStartOffset: Offset): AppendResult {
   return {
     firstOffset: logEndOffset,
     lastOffset: logEndOffset,

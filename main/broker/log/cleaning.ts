@@ -48,7 +48,7 @@ export type CleanableLog = {
 };
 
 /** Runs one pass. Returns the new first dirty offset, or null if the pass was abandoned. */
-export function* clean(log: CleanableLog, range: CleaningRange): CleaningPass {
+export function* compactLog(log: CleanableLog, range: CleaningRange): CleaningPass {
   const map = new OffsetMap();
   yield* buildMap(log, range, map);
   if (log.isStale()) return null;
@@ -58,7 +58,7 @@ export function* clean(log: CleanableLog, range: CleaningRange): CleaningPass {
   );
   const transactions: { current: Segment | null } = { current: null };
   const followed = new CleanedTransactions((transaction) => transactions.current?.transactionIndex.append(transaction));
-  for (const group of groupBySize(sources, log.config, range.firstUncleanableOffset)) {
+  for (const group of groupSegmentsBySize(sources, log.config, range.firstUncleanableOffset)) {
     const [first] = group;
     if (first === undefined) continue;
     const cleaned = log.createCleaned(first.baseOffset);
@@ -209,7 +209,7 @@ class CleanerFilter implements RecordFilter {
 }
 
 /** Groups adjacent segments whose combined data and indexes fit into one segment. */
-export function groupBySize(segments: readonly Segment[], config: LogConfig, endOffset: number): Segment[][] {
+export function groupSegmentsBySize(segments: readonly Segment[], config: LogConfig, endOffset: number): Segment[][] {
   const groups: Segment[][] = [];
   let sums = { bytes: 0, offsetEntries: 0, timeEntries: 0 };
   for (const [index, segment] of segments.entries()) {

@@ -2,7 +2,7 @@
 // open.
 
 import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
-import { busyRetryMs } from './partition-directory.ts';
+import { fileInUseRetryMs } from './partition-directory.ts';
 
 type Removal = { readonly path: string; readonly dueMs: number };
 
@@ -34,7 +34,7 @@ export class DeletedLogs {
 
   /** Retries later if another program, such as a virus scanner, has the directory open. */
   #onRemovalFailed(path: string, error: unknown): void {
-    if (error instanceof DiskError && error.code === 'busy') this.add(path, busyRetryMs);
+    if (error instanceof DiskError && error.code === 'busy') this.add(path, fileInUseRetryMs);
     else this.#onFailure(error);
   }
 }

@@ -6,7 +6,7 @@ import { metaPropertiesName, readMetaProperties, writeMetaProperties, type MetaP
 import { joinPath } from './segment-names.ts';
 
 /** The file in which `kafka-storage format` stores the initial metadata records for the first active controller. */
-export const bootstrapName = 'bootstrap.checkpoint';
+export const bootstrapCheckpointName = 'bootstrap.checkpoint';
 
 export type FormatOptions = MetaProperties & {
   readonly disk: Disk;
@@ -28,7 +28,7 @@ export function formatLogDirectory(options: FormatOptions): void {
     );
   }
   if (options.bootstrapCheckpoint !== undefined) {
-    disk.writeFileAtomic(joinPath(path, bootstrapName), options.bootstrapCheckpoint);
+    disk.writeFileAtomic(joinPath(path, bootstrapCheckpointName), options.bootstrapCheckpoint);
   }
   writeMetaProperties(disk, path, options, options.clock?.wallMs() ?? null);
 }

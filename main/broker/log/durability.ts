@@ -14,7 +14,7 @@ import type { Segment } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
 import type { UnsyncedMarkers } from './unsynced-markers.ts';
 
-export type DurabilityOptions = {
+export type RecoveryPointTrackerOptions = {
   readonly segments: SegmentList;
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
@@ -23,8 +23,8 @@ export type DurabilityOptions = {
   readonly recoveryPoint: Offset;
 };
 
-export class Durability {
-  readonly #options: DurabilityOptions;
+export class RecoveryPointTracker {
+  readonly #options: RecoveryPointTrackerOptions;
   #recoveryPoint: Offset;
   /** Incremented whenever batches are removed. A sync that overlaps a removal must not advance the recovery point. */
   #removalCount = 0;
@@ -32,7 +32,7 @@ export class Durability {
   #failure: DiskError | null = null;
   #isClosed = false;
 
-  constructor(options: DurabilityOptions) {
+  constructor(options: RecoveryPointTrackerOptions) {
     this.#options = options;
     this.#recoveryPoint = options.recoveryPoint;
     this.#lastFlushMs = options.clock.wallMs();

@@ -185,7 +185,7 @@ export class IndexFile {
 }
 
 /** Binary search: returns the first index in [0, count) for which `isBefore` is false, or `count` if there is none. */
-export function partitionPoint(count: number, isBefore: (index: number) => boolean): number {
+export function binarySearchBoundary(count: number, isBefore: (index: number) => boolean): number {
   let low = 0;
   let high = count;
   while (low < high) {

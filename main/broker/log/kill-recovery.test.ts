@@ -7,8 +7,8 @@ import { buildEndTransactionMarker } from '../../wire/records/control-records.ts
 import type { Disk, File } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, contents, movableClock, openTestLog, startMs } from './log.test-kit.ts';
-import { logConfigFrom } from './log-config.ts';
+import { append, readLogContents, movableClock, openTestLog, startMs } from './log.test-kit.ts';
+import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
 import type { PartitionLog } from './partition-log.ts';
 
@@ -119,7 +119,7 @@ function killInRecovery(disk: Disk, seed: number): void {
 function stateOf(log: PartitionLog): unknown {
   return {
     end: log.logEndOffset,
-    records: contents(log),
+    records: readLogContents(log),
     epochs: log.epochEntries,
     aborted: log.abortedTransactions(0, log.logEndOffset),
     producers: log.activeProducers().sort((a, b) => a.producerId - b.producerId),
@@ -139,7 +139,7 @@ test.each(Array.from({ length: 150 }, (_, seed) => seed))(
       const acknowledged = work(dyingDisk(disk, changesMax), seed);
       if (seed % 3 === 0) killInRecovery(disk, seed);
       const log = openTestLog({ disk, settings, hadCleanShutdown: false, hasKeptPower });
-      const found = contents(log);
+      const found = readLogContents(log);
       for (const line of acknowledged) if (line !== 'marker') expect(found).toContain(line);
       const states = [stateOf(log)];
       append(log, ['on']);
@@ -173,7 +173,7 @@ function countedDirectory(settings: Record<string, string> = {}) {
       };
       return { ...file, read };
     };
-    const configFor = () => logConfigFrom({ 'segment.index.bytes': '4096', ...settings });
+    const configFor = () => logConfigFromSettings({ 'segment.index.bytes': '4096', ...settings });
     const clock = movableClock();
     return LogDirectory.open({
       disk,
@@ -224,5 +224,5 @@ test('rolled segments that recovery skipped after a kill become durable with the
 
   world.crash(3);
   const third = open().getLog('t', toPartitionId(0));
-  expect(third && contents(third, 0, 100_000).length).toBe(1001);
+  expect(third && readLogContents(third, 0, 100_000).length).toBe(1001);
 });

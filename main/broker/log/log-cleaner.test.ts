@@ -3,7 +3,7 @@ import { toOffset, toPartitionId, toTopicId } from '../../core/ids.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { cleanerDefaults, type CleanerSettings } from './log-cleaner.ts';
-import { logConfigFrom } from './log-config.ts';
+import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
 import { append, movableClock, record, startMs } from './log.test-kit.ts';
 
@@ -23,7 +23,7 @@ function openWith(settings: () => CleanerSettings, topicConfig: Record<string, s
       path: '/node-3',
       nodeId: 3,
       clusterId: null,
-      configFor: () => logConfigFrom({ 'internal.segment.bytes': '3000', ...topicConfig }),
+      configFor: () => logConfigFromSettings({ 'internal.segment.bytes': '3000', ...topicConfig }),
       cleanerSettings: settings,
       preallocateIndexes: false,
     });

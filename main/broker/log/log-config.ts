@@ -110,7 +110,7 @@ const numberFields: Readonly<Record<string, NumberField>> = {
 const compressionTargets: readonly CompressionTarget[] = ['producer', 'none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
 /** Builds a LogConfig from topic settings keyed by Kafka's names. Unknown settings are ignored. */
-export function logConfigFrom(
+export function logConfigFromSettings(
   settings: Readonly<Record<string, string>>,
   defaults: LogConfig = defaultLogConfig,
 ): LogConfig {

@@ -5,8 +5,8 @@ import { toOffset, toPartitionId, toTopicId } from '../../core/ids.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, contents, movableClock, record, startMs, type MovableClock } from './log.test-kit.ts';
-import { logConfigFrom } from './log-config.ts';
+import { append, readLogContents, movableClock, record, startMs, type MovableClock } from './log.test-kit.ts';
+import { logConfigFromSettings } from './log-config.ts';
 import { formatLogDirectory, LogDirectory, readMetaProperties } from './log-directory.ts';
 import { LogDirectoryError } from './log-error.ts';
 
@@ -29,7 +29,7 @@ function open(disk: Disk, changes: { nodeId?: number; clusterId?: string; clock?
     path: '/node-3',
     nodeId: changes.nodeId ?? 3,
     clusterId: changes.clusterId ?? null,
-    configFor: () => logConfigFrom({ 'segment.index.bytes': '4096', 'file.delete.delay.ms': '1000' }),
+    configFor: () => logConfigFromSettings({ 'segment.index.bytes': '4096', 'file.delete.delay.ms': '1000' }),
   });
 }
 
@@ -102,7 +102,7 @@ test("logs, high watermarks and log start offsets survive a restart through Kafk
   const found = again.getLog('orders.eu-west', toPartitionId(12));
   expect(found).toMatchObject({ topicId, logStartOffset: 2, logEndOffset: 4 });
   expect(again.checkpointedHighWatermark({ topic: 'orders.eu-west', partition: toPartitionId(12) })).toBe(3);
-  expect(found === null ? [] : contents(found)).toEqual(['2:c', '3:d']);
+  expect(found === null ? [] : readLogContents(found)).toEqual(['2:c', '3:d']);
   expect(again.logs.size).toBe(2);
 });
 
@@ -174,7 +174,7 @@ test('a recreated topic inherits no checkpoint entries from the deleted topic of
   file.close();
   world.kill(3);
   const found = open(world.runtimeFor(3).disk).getLog('t', partition);
-  expect(found === null ? [] : contents(found)).toEqual(['0:x', '1:y']);
+  expect(found === null ? [] : readLogContents(found)).toEqual(['0:x', '1:y']);
 });
 
 test("createLog applies the topic's settings to a log that was opened at startup", () => {
@@ -183,7 +183,7 @@ test("createLog applies the topic's settings to a log that was opened at startup
   const first = open(disk);
   first.createLog('t', toPartitionId(0), topicId);
   first.close(1);
-  const config = logConfigFrom({ 'cleanup.policy': 'compact', 'retention.ms': '-1' });
+  const config = logConfigFromSettings({ 'cleanup.policy': 'compact', 'retention.ms': '-1' });
   expect(open(disk).createLog('t', toPartitionId(0), topicId, config).config).toEqual(config);
 });
 
@@ -203,7 +203,7 @@ test('recovery keeps all records when the recovery point checkpoint is damaged',
   file.write(Buffer.from('x'), 0);
   file.close();
   const found = open(disk).getLog('t', toPartitionId(0));
-  expect(found === null ? [] : contents(found)).toEqual(['0:a', '1:b']);
+  expect(found === null ? [] : readLogContents(found)).toEqual(['0:a', '1:b']);
 });
 
 test('truncating below the recovery point rewrites its checkpoint immediately', () => {
@@ -230,7 +230,7 @@ test('maintain deletes expired segments and returns the time of its next run', (
     path: '/node-3',
     nodeId: 3,
     clusterId: null,
-    configFor: () => logConfigFrom({ 'retention.ms': '5000', 'file.delete.delay.ms': '100' }),
+    configFor: () => logConfigFromSettings({ 'retention.ms': '5000', 'file.delete.delay.ms': '100' }),
     retentionCheckIntervalMs: 1000,
     preallocateIndexes: false,
   });
@@ -255,7 +255,7 @@ test('maintain compacts logs and records the progress in cleaner-offset-checkpoi
     path: '/node-3',
     nodeId: 3,
     clusterId: null,
-    configFor: () => logConfigFrom({ 'cleanup.policy': 'compact', 'internal.segment.bytes': '300' }),
+    configFor: () => logConfigFromSettings({ 'cleanup.policy': 'compact', 'internal.segment.bytes': '300' }),
     preallocateIndexes: false,
   });
   const log = directory.createLog('t', toPartitionId(0), topicId);
@@ -264,7 +264,7 @@ test('maintain compacts logs and records the progress in cleaner-offset-checkpoi
   // Loop until the cleaner backs off, which takes far longer than any pause within a pass.
   for (let nextMs = startMs; nextMs < startMs + 1000; await world.runFor(10)) nextMs = directory.maintain(startMs);
   expect(log.sizeBytes).toBeLessThan(before / 2);
-  expect(contents(log).slice(-4)).toEqual(['36:value 36', '37:value 37', '38:value 38', '39:value 39']);
+  expect(readLogContents(log).slice(-4)).toEqual(['36:value 36', '37:value 37', '38:value 38', '39:value 39']);
   const cleanedTo = log.segments.at(-1)?.baseOffset;
   expect(text(disk, 'cleaner-offset-checkpoint')).toBe(`0\n1\nt 0 ${cleanedTo}\n`);
 });
@@ -402,7 +402,7 @@ test('topics that differ only in case get separate directories on a case-insensi
   const second = open(world.runtimeFor(3).disk);
   const held = (topic: string): string[] => {
     const log = second.getLog(topic, partition);
-    return log === null ? [] : contents(log);
+    return log === null ? [] : readLogContents(log);
   };
   expect([held('Orders'), held('orders'), held('ORDERS')]).toEqual([['0:a'], ['0:b', '1:c'], ['0:d']]);
   second.deleteLog('Orders', partition);
@@ -421,9 +421,14 @@ test('a promoted future log gets a zero-padded directory name if its name collid
   format(world.runtimeFor(3).disk);
   const directory = open(world.runtimeFor(3).disk);
   append(directory.createLog('Orders', partition, topicId), ['a']);
-  const copy = directory.createFuture('orders', partition, toTopicId('EEEEEEEEEEEEEEEEEEEEEE'), logConfigFrom({}));
+  const copy = directory.createFuture(
+    'orders',
+    partition,
+    toTopicId('EEEEEEEEEEEEEEEEEEEEEE'),
+    logConfigFromSettings({}),
+  );
   if (copy === null) throw new Error('no copy');
   append(copy, ['b']);
-  expect(contents(directory.promoteFuture('orders', partition))).toEqual(['0:b']);
+  expect(readLogContents(directory.promoteFuture('orders', partition))).toEqual(['0:b']);
   expect(world.runtimeFor(3).disk.isDirectory('/node-3/orders-00')).toBe(true);
 });

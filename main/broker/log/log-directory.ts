@@ -42,7 +42,7 @@ import { joinPath } from './segment-names.ts';
 import { TailCache, tailCacheBytesMaxDefault } from './tail-cache.ts';
 import { TopicIdFile } from './topic-id-file.ts';
 
-export { bootstrapName, formatLogDirectory } from './directory-format.ts';
+export { bootstrapCheckpointName, formatLogDirectory } from './directory-format.ts';
 export { readMetaProperties, type MetaProperties } from './meta-properties.ts';
 
 const highWatermarksName = 'replication-offset-checkpoint';

@@ -8,7 +8,7 @@ import { recordsOf } from '../../wire/records/record.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import { FilePool } from './file-pool.ts';
 import { DeferredWrites } from './deferred-writes.ts';
-import { logConfigFrom } from './log-config.ts';
+import { logConfigFromSettings } from './log-config.ts';
 import type { AppendResult, ReadLimit } from './log-types.ts';
 import type { LogEnvironment } from './log-environment.ts';
 import { PartitionLog } from './partition-log.ts';
@@ -67,7 +67,7 @@ export function openTestLog(options: TestLogOptions): PartitionLog {
     topic: 't',
     partition: toPartitionId(0),
     topicId: zeroTopicId,
-    config: logConfigFrom({ ...settings, ...options.settings }),
+    config: logConfigFromSettings({ ...settings, ...options.settings }),
     recoveryPoint: toOffset(options.recoveryPoint ?? 0),
     logStartOffset: toOffset(options.logStartOffset ?? 0),
     hadCleanShutdown: options.hadCleanShutdown ?? true,
@@ -100,7 +100,7 @@ export function append(
 }
 
 /** Reads the log from `from` on, `maxBytes` at a time, and returns each record as `offset:value`. */
-export function contents(
+export function readLogContents(
   log: PartitionLog,
   from: number = log.logStartOffset,
   maxBytes = 1000,

@@ -10,7 +10,7 @@ import { DamagedCheckpoint, offsetCheckpointText, readOffsetCheckpoint } from '.
 import { joinPath } from './segment-names.ts';
 
 /** Identifies a log in a checkpoint file. `name` has the form `topic-3`. */
-export type NamedLog = { readonly name: string; readonly topic: string; readonly partition: number };
+export type CheckpointedLog = { readonly name: string; readonly topic: string; readonly partition: number };
 
 type OffsetCheckpointOptions<Log> = {
   readonly disk: Disk;
@@ -24,7 +24,7 @@ type OffsetCheckpointOptions<Log> = {
 /** The entries of the file, as parallel arrays. */
 type Lines<Log> = { readonly logs: readonly Log[]; readonly offsets: readonly number[] };
 
-export class OffsetCheckpoint<Log extends NamedLog> {
+export class OffsetCheckpoint<Log extends CheckpointedLog> {
   readonly #options: OffsetCheckpointOptions<Log>;
   readonly #path: string;
   /** The entries last written, or null if the file's contents are unknown. */
@@ -136,7 +136,10 @@ export class OffsetCheckpoint<Log extends NamedLog> {
   }
 }
 
-function compose({ logs, offsets }: Lines<NamedLog>): { readonly text: string; readonly named: ReadonlySet<string> } {
+function compose({ logs, offsets }: Lines<CheckpointedLog>): {
+  readonly text: string;
+  readonly named: ReadonlySet<string>;
+} {
   const lines = logs.map(({ topic, partition }, index) => ({ topic, partition, offset: offsets[index] ?? 0 }));
   return { text: offsetCheckpointText(lines), named: new Set(logs.map(({ name }) => name)) };
 }

@@ -4,7 +4,7 @@
 import { putInt32 } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
 import type { PooledFile } from './file-pool.ts';
-import { IndexFile, partitionPoint } from './index-file.ts';
+import { IndexFile, binarySearchBoundary } from './index-file.ts';
 
 const entryBytes = 8;
 
@@ -39,13 +39,13 @@ export class OffsetIndex {
    * The position at which to start scanning for `offset`: that of the last indexed batch ending at or before it, or 0.
    */
   positionBefore(offset: number): number {
-    const index = partitionPoint(this.entries.count, (entry) => this.#offsetAt(entry) <= offset) - 1;
+    const index = binarySearchBoundary(this.entries.count, (entry) => this.#offsetAt(entry) <= offset) - 1;
     return index < 0 ? 0 : this.#positionAt(index);
   }
 
   /** Drops the entries of batches that end at or after `offset`. */
   truncateTo(offset: number): void {
-    this.entries.truncateToEntries(partitionPoint(this.entries.count, (entry) => this.#offsetAt(entry) < offset));
+    this.entries.truncateToEntries(binarySearchBoundary(this.entries.count, (entry) => this.#offsetAt(entry) < offset));
   }
 
   #offsetAt(index: number): number {

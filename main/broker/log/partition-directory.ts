@@ -29,11 +29,11 @@ import type { TopicIdFile } from './topic-id-file.ts';
 export type DeferredFiles = { completeFiles(): void };
 
 /** The delay before retrying the removal of a file that another program has open. */
-export const busyRetryMs = 60_000;
+export const fileInUseRetryMs = 60_000;
 
-const smallFiles = [partitionMetadataName, epochCheckpointName] as const;
+const metadataFileNames = [partitionMetadataName, epochCheckpointName] as const;
 
-type SmallFile = (typeof smallFiles)[number];
+type MetadataFileName = (typeof metadataFileNames)[number];
 
 /** A shared empty array, which saves memory because most logs have nothing in the lists that use it. */
 const none: readonly never[] = [];
@@ -57,7 +57,7 @@ export class PartitionDirectory implements DeferredWriter {
    * For partition.metadata and leader-epoch-checkpoint, the number of the file's latest unsynced change, or 0 if it is
    * synced.
    */
-  readonly #unsyncedFiles: Record<SmallFile, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
+  readonly #unsyncedFiles: Record<MetadataFileName, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
   #isTopicIdUnsynced = false;
   /** The number of the latest unsynced change to the directory's entries, or null if they are synced. */
   #unsyncedNames: number | null = 0;
@@ -70,7 +70,7 @@ export class PartitionDirectory implements DeferredWriter {
   #incomplete: DeferredFiles | null = null;
   #removals: readonly Removal[] = none;
   /** Which of partition.metadata and leader-epoch-checkpoint existed when the log was opened. */
-  #found: readonly SmallFile[] = none;
+  #found: readonly MetadataFileName[] = none;
 
   constructor({ environment, directory: path, isThere }: PartitionLogOptions, owner: FailureListener) {
     const { pool, deferredWrites: laterWrites, topicIds } = environment;
@@ -95,7 +95,7 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   get isUnsynced(): boolean {
-    const hasUnsyncedFile = smallFiles.some((name) => this.#unsyncedFiles[name] > 0);
+    const hasUnsyncedFile = metadataFileNames.some((name) => this.#unsyncedFiles[name] > 0);
     return this.#unsyncedNames !== null || hasUnsyncedFile || this.#deferredEpochs !== null;
   }
 
@@ -237,11 +237,11 @@ export class PartitionDirectory implements DeferredWriter {
 
   syncNow(): void {
     this.#writeDeferredEpochs();
-    for (const name of smallFiles) if (this.#unsyncedFiles[name] > 0) this.#syncFileNow(name);
+    for (const name of metadataFileNames) if (this.#unsyncedFiles[name] > 0) this.#syncFileNow(name);
     this.#syncNames();
   }
 
-  #syncFileNow(name: SmallFile): void {
+  #syncFileNow(name: MetadataFileName): void {
     const file = this.#disk.open(joinPath(this.path, name), 'write');
     try {
       file.syncNow();
@@ -253,7 +253,7 @@ export class PartitionDirectory implements DeferredWriter {
 
   async sync(): Promise<void> {
     this.#writeDeferredEpochs();
-    await Promise.all(smallFiles.map((name) => this.#syncFile(name)));
+    await Promise.all(metadataFileNames.map((name) => this.#syncFile(name)));
     const names = this.#unsyncedNames;
     const settled = names === null ? [] : [this.#disk.settleDirectory(this.path)];
     if (this.#isParentUnsynced) settled.push(this.#disk.settleDirectory(this.#parent));
@@ -262,7 +262,7 @@ export class PartitionDirectory implements DeferredWriter {
     this.#isParentUnsynced = false;
   }
 
-  async #syncFile(name: SmallFile): Promise<void> {
+  async #syncFile(name: MetadataFileName): Promise<void> {
     const change = this.#unsyncedFiles[name];
     if (change === 0) return;
     const file = this.#disk.open(joinPath(this.path, name), 'write');
@@ -294,11 +294,11 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   #onRemovalFailed(path: string, nowMs: number, error: unknown): void {
-    if (error instanceof DiskError && error.code === 'busy') this.removeLater([path], nowMs + busyRetryMs);
+    if (error instanceof DiskError && error.code === 'busy') this.removeLater([path], nowMs + fileInUseRetryMs);
     else this.#owner.noteFailure(error);
   }
 
-  #write(name: SmallFile, text: string, isInPlace = false): void {
+  #write(name: MetadataFileName, text: string, isInPlace = false): void {
     const path = joinPath(this.path, name);
     const isThere = (): boolean => !this.isNew || this.#unsyncedFiles[name] > 0 || this.#disk.exists(path);
     if (isInPlace || !isThere()) writeNewFile(this.#disk, path, text);

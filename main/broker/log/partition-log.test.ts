@@ -8,7 +8,7 @@ import { batchesIn } from '../../wire/records/record-batch.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, contents, movableClock, openTestLog, record, startMs } from './log.test-kit.ts';
+import { append, batchOf, readLogContents, movableClock, openTestLog, record, startMs } from './log.test-kit.ts';
 import { LogError, OffsetOutOfRange, UnexpectedAppendOffset } from './log-error.ts';
 import type { PartitionLog } from './partition-log.ts';
 
@@ -50,8 +50,9 @@ describe('reading', () => {
     for (const log of [uncached, half]) expect(fill(log, 60)).toEqual(expected);
     for (const log of [cached, uncached, half]) {
       expect(log.segments.length).toBeGreaterThan(5);
-      for (const maxBytes of [0, 1, 90, 300, 5000]) expect(contents(log, 0, maxBytes)).toEqual(expected);
-      for (let from = 0; from < expected.length; from++) expect(contents(log, from, 150)).toEqual(expected.slice(from));
+      for (const maxBytes of [0, 1, 90, 300, 5000]) expect(readLogContents(log, 0, maxBytes)).toEqual(expected);
+      for (let from = 0; from < expected.length; from++)
+        expect(readLogContents(log, from, 150)).toEqual(expected.slice(from));
     }
   });
 
@@ -74,9 +75,9 @@ describe('reading', () => {
       append(log, ['open'], { producerId: 4, producerEpoch: 0, baseSequence: 0, isTransactional: true });
       append(log, ['c']);
       log.updateHighWatermark(3);
-      expect(contents(log, 0, 1000, 'log-end')).toEqual(['0:a', '1:b', '2:open', '3:c']);
-      expect(contents(log, 0, 1000, 'high-watermark')).toEqual(['0:a', '1:b', '2:open']);
-      expect(contents(log, 0, 1000, 'last-stable')).toEqual(['0:a', '1:b']);
+      expect(readLogContents(log, 0, 1000, 'log-end')).toEqual(['0:a', '1:b', '2:open', '3:c']);
+      expect(readLogContents(log, 0, 1000, 'high-watermark')).toEqual(['0:a', '1:b', '2:open']);
+      expect(readLogContents(log, 0, 1000, 'last-stable')).toEqual(['0:a', '1:b']);
       expect(log.read(4, 1000, 'log-end', true).records).toEqual([]);
       expect(() => log.read(5, 1000, 'log-end', true)).toThrow(OffsetOutOfRange);
     }
@@ -105,7 +106,7 @@ describe('reading', () => {
   test('reopens files that the pool has closed', () => {
     const log = openTestLog({ disk: newDisk(), settings: smallSegments, openFilesMax: 2, tailCacheBytesMax: 0 });
     const expected = fill(log, 60);
-    expect(contents(log)).toEqual(expected);
+    expect(readLogContents(log)).toEqual(expected);
   });
 });
 
@@ -123,10 +124,10 @@ describe('truncating', () => {
       expect(log.highWatermark).toBe(boundary);
       append(log, ['new']);
       const kept = [...expected.slice(0, boundary), `${boundary}:new`];
-      expect(contents(log)).toEqual(kept);
+      expect(readLogContents(log)).toEqual(kept);
       log.close();
       const again = openTestLog({ disk, settings: smallSegments });
-      expect(contents(again)).toEqual(kept);
+      expect(readLogContents(again)).toEqual(kept);
     }
   });
 
@@ -146,7 +147,7 @@ describe('truncating', () => {
     expect([log.logStartOffset, log.logEndOffset, log.sizeBytes]).toEqual([1000, 1000, 0]);
     append(log, ['on']);
     log.close();
-    expect(contents(openTestLog({ disk, settings: smallSegments }))).toEqual(['1000:on']);
+    expect(readLogContents(openTestLog({ disk, settings: smallSegments }))).toEqual(['1000:on']);
   });
 
   test('forgets the sequence numbers of the removed batches', () => {
@@ -165,7 +166,7 @@ describe('appendAsFollower', () => {
     const first = batchOf(['a'], { baseOffset: 0, partitionLeaderEpoch: 1 });
     const second = batchOf(['b'], { baseOffset: 10, partitionLeaderEpoch: 4 });
     log.appendAsFollower(Buffer.concat([first, second]));
-    expect(contents(log)).toEqual(['0:a', '10:b']);
+    expect(readLogContents(log)).toEqual(['0:a', '10:b']);
     expect(log.epochEntries).toEqual([
       { epoch: 1, startOffset: 0 },
       { epoch: 4, startOffset: 10 },
@@ -180,7 +181,7 @@ describe('appendAsFollower', () => {
     );
     const result = log.appendAsFollower(Buffer.concat(batches));
     expect(result).toMatchObject({ firstOffset: 0, lastOffset: 5, recordCount: 6 });
-    expect(contents(log)).toEqual(['0:a', '1:b', '2:c', '3:d', '4:e', '5:f']);
+    expect(readLogContents(log)).toEqual(['0:a', '1:b', '2:c', '3:d', '4:e', '5:f']);
   });
 
   test('rejects offsets below the log end and skips batches of a newer epoch', () => {
@@ -245,12 +246,12 @@ describe('retention', () => {
     const expected = fill(log, 40);
     expect(log.incrementLogStartOffset(25)).toBe(true);
     expect(log.logStartOffsetToCheckpoint).toBe(25);
-    expect(contents(log)).toEqual(expected.slice(25));
+    expect(readLogContents(log)).toEqual(expected.slice(25));
     expect(errorOf(() => log.incrementLogStartOffset(1e6)).errorCode).toBe(ErrorCode.OFFSET_OUT_OF_RANGE);
     expect(log.deleteOldSegments(startMs)).toBeGreaterThan(0);
     log.close();
     const again = openTestLog({ disk, settings: smallSegments, logStartOffset: 25 });
-    expect(contents(again)).toEqual(expected.slice(25));
+    expect(readLogContents(again)).toEqual(expected.slice(25));
   });
 });
 
@@ -344,7 +345,7 @@ describe('reopening a log', () => {
     file.write(Buffer.from('0\n1\n3 0\n'), 0);
     file.close();
     const again = openTestLog({ disk, hadCleanShutdown: false });
-    expect(contents(again)).toEqual(['0:a', '1:b', '2:c']);
+    expect(readLogContents(again)).toEqual(['0:a', '1:b', '2:c']);
     expect(again.epochEntries).toEqual([
       { epoch: 1, startOffset: 0 },
       { epoch: 2, startOffset: 1 },
@@ -374,7 +375,7 @@ describe('reopening a log', () => {
       let recoveryPoint = 0;
       for (let life = 0; life < 4; life++) {
         const log = openTestLog({ disk, settings: smallSegments, hadCleanShutdown: false, recoveryPoint });
-        const found = contents(log);
+        const found = readLogContents(log);
         // An unflushed truncation may be undone, which restores the records that it removed.
         expect(found.slice(0, recoveryPoint)).toEqual(written.slice(0, recoveryPoint));
         expect(found.filter((line) => !everWritten.has(line))).toEqual([]);
@@ -424,9 +425,9 @@ describe('when the disk fails', () => {
     world.disk(1).fault = null;
     expect(() => append(log, ['c'])).toThrow(DiskError);
     expect(log.failure).toMatchObject({ code: 'no-space' });
-    expect(contents(log)).toEqual(['0:a']);
+    expect(readLogContents(log)).toEqual(['0:a']);
     log.close();
-    expect(contents(openTestLog({ disk, hadCleanShutdown: false }))).toEqual(['0:a']);
+    expect(readLogContents(openTestLog({ disk, hadCleanShutdown: false }))).toEqual(['0:a']);
   });
 });
 
@@ -460,7 +461,7 @@ describe('damaged files', () => {
       const log = openTestLog({ disk, settings, tailCacheBytesMax: 0 });
       expect(log.logEndOffset, `bit ${bit}`).toBe(expected.length);
       for (let from = 0; from < expected.length; from += 3) {
-        expect(contents(log, from, 150), `bit ${bit} from ${from}`).toEqual(expected.slice(from));
+        expect(readLogContents(log, from, 150), `bit ${bit} from ${from}`).toEqual(expected.slice(from));
       }
       // Append enough for a new index entry, whose offset must be above the previous entry's.
       for (let count = 0; count < 3; count++) append(log, ['more'.repeat(20)]);
@@ -481,7 +482,8 @@ describe('damaged files', () => {
       first.close();
       corrupt(disk, `${path}.index`, change);
       const log = openTestLog({ disk, settings, tailCacheBytesMax: 0 });
-      for (let from = 0; from < expected.length; from++) expect(contents(log, from, 150)).toEqual(expected.slice(from));
+      for (let from = 0; from < expected.length; from++)
+        expect(readLogContents(log, from, 150)).toEqual(expected.slice(from));
       append(log, ['more']);
       log.close();
     }
@@ -495,12 +497,12 @@ describe('damaged files', () => {
       append(first, [`a${epoch}`], {}, epoch);
       append(first, [`b${epoch}`], {}, epoch);
     }
-    const expected = contents(first);
+    const expected = readLogContents(first);
     const epochs = first.epochEntries;
     first.abandon();
     disk.remove(`${path}.index`);
     const log = openTestLog({ disk, settings, hadCleanShutdown: false });
-    expect(contents(log)).toEqual(expected);
+    expect(readLogContents(log)).toEqual(expected);
     expect(log.epochEntries).toEqual(epochs);
   });
 
@@ -531,11 +533,14 @@ describe('damaged files', () => {
       first.close();
       corrupt(disk, `${path}.log`, change);
       const log = openTestLog({ disk, settings, tailCacheBytesMax: 0 });
-      const kept = contents(log);
+      const kept = readLogContents(log);
       const { firstOffset } = append(log, ['new']);
-      expect(contents(log)).toEqual([...kept, `${firstOffset}:new`]);
+      expect(readLogContents(log)).toEqual([...kept, `${firstOffset}:new`]);
       log.close();
-      expect(contents(openTestLog({ disk, settings, tailCacheBytesMax: 0 }))).toEqual([...kept, `${firstOffset}:new`]);
+      expect(readLogContents(openTestLog({ disk, settings, tailCacheBytesMax: 0 }))).toEqual([
+        ...kept,
+        `${firstOffset}:new`,
+      ]);
     }
   });
 
@@ -559,6 +564,6 @@ describe('damaged files', () => {
     expect(error.errorCode).toBe(ErrorCode.CORRUPT_MESSAGE);
     expect(error.message).toContain(`${path}.log is damaged`);
     expect(error.message).toContain('copied from the other replicas');
-    expect(contents(log, second)).toEqual(expected.slice(second));
+    expect(readLogContents(log, second)).toEqual(expected.slice(second));
   });
 });

@@ -30,15 +30,15 @@ import type { ValidatedAppend } from '../../wire/records/validation.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { appendInParts } from './append-parts.ts';
 import {
-  duplicateResult,
-  emptyResult,
+  duplicateAppendResult,
+  emptyAppendResult,
   toAppendResult,
   validateAsFollower,
   validateAsLeader,
 } from './append-validation.ts';
-import { clean, type CleanableLog, type CleaningPass } from './cleaning.ts';
+import { compactLog, type CleanableLog, type CleaningPass } from './cleaning.ts';
 import { cleaningRange, type CleaningRange } from './cleaning-range.ts';
-import { Durability } from './durability.ts';
+import { RecoveryPointTracker } from './durability.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
 import { neverMs, type LogConfig } from './log-config.ts';
 import type { LogEnvironment, PartitionLogOptions } from './log-environment.ts';
@@ -62,7 +62,7 @@ import type { BatchMetadata, ProducerOrigin } from './producer-entry.ts';
 import { checkNotFenced, checkProducers, type ProducerChanges } from './producer-checks.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { loadLog, rebuildProducers, reportRecovery } from './recovery.ts';
-import { segmentsToDelete } from './retention.ts';
+import { countDeletableSegments } from './retention.ts';
 import { SegmentList } from './segment-list.ts';
 import { SegmentLifecycle } from './segment-lifecycle.ts';
 import type { LogTail } from './tail-cache.ts';
@@ -92,7 +92,7 @@ export class PartitionLog implements FailureListener {
   #logStartOffset: Offset;
   #logEndOffset: Offset;
   #highWatermark: Offset;
-  readonly #durability: Durability;
+  readonly #durability: RecoveryPointTracker;
   #failure: DiskError | null = null;
   #isClosed = false;
 
@@ -119,7 +119,7 @@ export class PartitionLog implements FailureListener {
     this.#logStartOffset = loaded.logStartOffset;
     this.#logEndOffset = loaded.logEndOffset;
     this.#highWatermark = loaded.logStartOffset;
-    this.#durability = new Durability({
+    this.#durability = new RecoveryPointTracker({
       segments: this.#segments,
       directory: this.#directory,
       producers: this.#producers,
@@ -221,9 +221,9 @@ export class PartitionLog implements FailureListener {
     const nowMs = this.#environment.clock.wallMs();
     const facts = { name: this.name, config: this.#config, logEndOffset: this.#logEndOffset, nowMs };
     const validated = validateAsLeader(records, options, facts);
-    if (validated.recordCount === 0) return emptyResult(this.#logEndOffset, this.#logStartOffset);
+    if (validated.recordCount === 0) return emptyAppendResult(this.#logEndOffset, this.#logStartOffset);
     const duplicate = this.#append(validated, options.origin, options);
-    if (duplicate !== null) return duplicateResult(duplicate, validated, this.#logStartOffset);
+    if (duplicate !== null) return duplicateAppendResult(duplicate, validated, this.#logStartOffset);
     return toAppendResult(validated, this.#logStartOffset);
   }
 
@@ -444,7 +444,7 @@ export class PartitionLog implements FailureListener {
    */
   deleteOldSegments(nowMs: number): number {
     const segments = this.#segments.all;
-    const count = segmentsToDelete(segments, nowMs, this);
+    const count = countDeletableSegments(segments, nowMs, this);
     if (count === 0) return 0;
     if (count === segments.length) this.#lifecycle.roll(this.#logEndOffset);
     const first = present(segments[count], 'segment after the deleted ones');
@@ -503,7 +503,7 @@ export class PartitionLog implements FailureListener {
       },
       isStale: () => this.#isClosed || removals !== this.#durability.removalCount,
     };
-    return clean(log, range);
+    return compactLog(log, range);
   }
 
   /** Performs the syncs of `close` asynchronously. If nothing is appended afterwards, `close` does not block. */

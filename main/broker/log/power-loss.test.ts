@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { present } from '../../core/assert.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, contents, openTestLog, record, startMs } from './log.test-kit.ts';
+import { append, batchOf, readLogContents, openTestLog, record, startMs } from './log.test-kit.ts';
 
 const pageBytes = 4096;
 const twoPagesPerSegment = { 'internal.segment.bytes': String(2 * pageBytes) };
@@ -34,7 +34,7 @@ function machine(seed: number, settings: Record<string, string> = {}) {
     expectStartOf(histories: string[], recoveryPoint: number) {
       world.crash(1, { torn: true });
       const log = open({ recoveryPoint });
-      const found = contents(log).map((line) => line.replace(/\.+$/, ''));
+      const found = readLogContents(log).map((line) => line.replace(/\.+$/, ''));
       const starts = histories.map((history) =>
         history
           .split(' ')
@@ -117,7 +117,7 @@ test('recovery keeps offset gaps replicated from the leader, and the records aft
     log.appendAsFollower(batch);
   }
   log.abandon();
-  const offsetsOf = (opened: typeof log) => contents(opened).map((line) => Number.parseInt(line));
+  const offsetsOf = (opened: typeof log) => readLogContents(opened).map((line) => Number.parseInt(line));
   const unflushed = open();
   expect(offsetsOf(unflushed)).toEqual([0, 1, 7, 8, 20]);
   unflushed.flush();
@@ -132,7 +132,7 @@ test('recovery does not mistake compaction gaps in an unflushed segment for lost
   const cleaning = log.clean(present(log.cleaningRange(null, startMs), 'range'), startMs);
   while (cleaning.next().done !== true);
   log.abandon();
-  expect(contents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);
+  expect(readLogContents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);
 });
 
 test('a flush removes the marker files for unsynced rolls and truncations', () => {

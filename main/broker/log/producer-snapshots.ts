@@ -7,7 +7,7 @@
 import type { Disk } from '../../runtime/runtime.ts';
 import { decodeProducerSnapshot, DamagedSnapshot, encodeProducerSnapshot } from './producer-snapshot.ts';
 import { ProducerState } from './producer-state.ts';
-import { joinPath, offsetInName, offsetName, snapshotSuffix } from './segment-names.ts';
+import { joinPath, parseFileNameOffset, zeroPaddedOffset, snapshotSuffix } from './segment-names.ts';
 
 export type ProducerSnapshotsOptions = {
   readonly disk: Disk;
@@ -143,14 +143,14 @@ export class ProducerSnapshots {
   }
 
   #path(offset: number): string {
-    return joinPath(this.#directory, offsetName(offset) + snapshotSuffix);
+    return joinPath(this.#directory, zeroPaddedOffset(offset) + snapshotSuffix);
   }
 }
 
 export function snapshotOffsets(names: readonly string[]): number[] {
   return names
     .filter((name) => name.endsWith(snapshotSuffix))
-    .map((name) => offsetInName(name))
+    .map((name) => parseFileNameOffset(name))
     .filter((offset) => offset !== null)
     .sort((a, b) => a - b);
 }

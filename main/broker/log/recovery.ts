@@ -24,9 +24,9 @@ import {
   deletedSuffix,
   joinPath,
   logSuffix,
-  offsetInName,
+  parseFileNameOffset,
   offsetIndexSuffix,
-  offsetName,
+  zeroPaddedOffset,
   swapSuffix,
   timeIndexSuffix,
   transactionIndexSuffix,
@@ -182,7 +182,7 @@ class Recovery {
   /** Removes the `.deleted` and `.cleaned` files. Returns the `.swap` files of completed compactions. */
   #removeTemporaryFiles(names: readonly string[]): string[] {
     const cleaned = names.filter((name) => name.endsWith(cleanedSuffix));
-    const firstCleaned = Math.min(...cleaned.map((name) => offsetInName(name) ?? Number.POSITIVE_INFINITY));
+    const firstCleaned = Math.min(...cleaned.map((name) => parseFileNameOffset(name) ?? Number.POSITIVE_INFINITY));
     for (const name of names) {
       if (name.endsWith(deletedSuffix) || name.endsWith(cleanedSuffix)) this.#remove(name);
     }
@@ -190,7 +190,7 @@ class Recovery {
       if (!name.endsWith(swapSuffix)) return false;
       // A `.swap` file whose offset is at or after that of the first `.cleaned` file belongs to an unfinished
       // operation, such as a segment split by Kafka.
-      const isFinished = (offsetInName(name) ?? 0) < firstCleaned;
+      const isFinished = (parseFileNameOffset(name) ?? 0) < firstCleaned;
       if (!isFinished) this.#remove(name);
       return isFinished;
     });
@@ -206,7 +206,7 @@ class Recovery {
     let from = Number.POSITIVE_INFINITY;
     let to = -1;
     for (const name of swaps) {
-      const baseOffset = offsetInName(name);
+      const baseOffset = parseFileNameOffset(name);
       if (baseOffset === null || !name.endsWith(logSuffix + swapSuffix)) continue;
       const segment = new Segment({ environment, directory, baseOffset, config, suffix: swapSuffix });
       from = Math.min(from, baseOffset);
@@ -214,7 +214,7 @@ class Recovery {
       segment.release();
     }
     for (const name of this.#list()) {
-      const offset = offsetInName(name);
+      const offset = parseFileNameOffset(name);
       if (!name.endsWith(swapSuffix) && offset !== null && offset >= from && offset < to) this.#remove(name);
     }
     for (const name of swaps) {
@@ -229,9 +229,9 @@ class Recovery {
     const names = new Set(listed);
     const newest = listed.findLast((name) => name.endsWith(logSuffix));
     for (const name of listed) {
-      const baseOffset = offsetInName(name);
+      const baseOffset = parseFileNameOffset(name);
       if (baseOffset === null) continue;
-      const stem = offsetName(baseOffset);
+      const stem = zeroPaddedOffset(baseOffset);
       const isIndex =
         name === stem + offsetIndexSuffix || name === stem + timeIndexSuffix || name === stem + transactionIndexSuffix;
       if (isIndex && !names.has(stem + logSuffix)) this.#remove(name);
@@ -280,7 +280,7 @@ class Recovery {
       const isCut = this.#recoverSegment(segment) > 0;
       if (!isCut && !this.#hasLostEnd(segment, this.#segments[index + 1])) continue;
       this.#findings.push(
-        `log segment ${offsetName(segment.baseOffset)} ended early: truncated after its last valid batch, at offset ${segment.nextOffset()}`,
+        `log segment ${zeroPaddedOffset(segment.baseOffset)} ended early: truncated after its last valid batch, at offset ${segment.nextOffset()}`,
       );
       this.#deleteSegments(this.#segments.splice(index + 1));
       return;
@@ -325,7 +325,7 @@ class Recovery {
     this.#recoverSegment(last);
     this.#wasDamaged = true;
     this.#findings.push(
-      `log segment ${offsetName(last.baseOffset)} was damaged after a clean shutdown: truncated after its last valid batch, at offset ${last.nextOffset()}`,
+      `log segment ${zeroPaddedOffset(last.baseOffset)} was damaged after a clean shutdown: truncated after its last valid batch, at offset ${last.nextOffset()}`,
     );
   }
 
@@ -368,7 +368,7 @@ class Recovery {
   #deleteSegments(segments: readonly Segment[]): void {
     for (const segment of segments) {
       this.#truncatedBytes += segment.sizeBytes;
-      this.#findings.push(`deleted segment ${offsetName(segment.baseOffset)}`);
+      this.#findings.push(`deleted segment ${zeroPaddedOffset(segment.baseOffset)}`);
       this.#deletedPaths.push(...segment.markDeleted());
     }
   }
@@ -418,7 +418,7 @@ function isTemporary(name: string): boolean {
   return name.endsWith(deletedSuffix) || name.endsWith(cleanedSuffix) || name.endsWith(swapSuffix);
 }
 
-export type RebuildOptions = {
+export type RebuildProducersOptions = {
   readonly producers: ProducerSnapshots;
   readonly segments: readonly Segment[];
   readonly name: string;
@@ -429,7 +429,7 @@ export type RebuildOptions = {
 };
 
 /** Rebuilds the producer state up to `logEndOffset` from the newest snapshot and the batches after it. */
-export function rebuildProducers(options: RebuildOptions): void {
+export function rebuildProducers(options: RebuildProducersOptions): void {
   const { producers, segments, logStartOffset, logEndOffset } = options;
   const last = segments.at(-1);
   const snapshotAt = [segments.at(-2)?.baseOffset, last?.baseOffset].filter((offset) => offset !== undefined);

@@ -15,7 +15,7 @@ export type RetentionOptions = {
  * The number of oldest segments that may be deleted. It never includes an empty active segment, or a segment with
  * records at or above the high watermark, which followers may still need.
  */
-export function segmentsToDelete(segments: readonly Segment[], nowMs: number, options: RetentionOptions): number {
+export function countDeletableSegments(segments: readonly Segment[], nowMs: number, options: RetentionOptions): number {
   const { config } = options;
   let count = countWhile(
     segments,

@@ -3,7 +3,7 @@
 // of them.
 
 import type { Offset } from '../../core/ids.ts';
-import type { Durability } from './durability.ts';
+import type { RecoveryPointTracker } from './durability.ts';
 import type { LogConfig } from './log-config.ts';
 import type { LogEnvironment } from './log-environment.ts';
 import type { PartitionDirectory } from './partition-directory.ts';
@@ -19,7 +19,7 @@ type SegmentLifecycleOptions = {
   readonly segments: SegmentList;
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
-  readonly durability: Durability;
+  readonly durability: RecoveryPointTracker;
   readonly marks: UnsyncedMarkers;
 };
 

@@ -16,7 +16,7 @@ export const swapSuffix = '.swap';
 export const epochCheckpointName = 'leader-epoch-checkpoint';
 export const partitionMetadataName = 'partition.metadata';
 
-export function offsetName(offset: number): string {
+export function zeroPaddedOffset(offset: number): string {
   return String(offset).padStart(20, '0');
 }
 
@@ -24,9 +24,9 @@ export function offsetName(offset: number): string {
 const firstNames = new Map<string, string>();
 
 export function segmentFileName(baseOffset: number, ending: string): string {
-  if (baseOffset !== 0) return offsetName(baseOffset) + ending;
+  if (baseOffset !== 0) return zeroPaddedOffset(baseOffset) + ending;
   let name = firstNames.get(ending);
-  if (name === undefined) firstNames.set(ending, (name = offsetName(0) + ending));
+  if (name === undefined) firstNames.set(ending, (name = zeroPaddedOffset(0) + ending));
   return name;
 }
 
@@ -35,7 +35,7 @@ export function joinPath(directory: string, name: string): string {
 }
 
 /** Parses the offset at the start of a file name. Returns null unless the name starts with 20 digits and a dot. */
-export function offsetInName(name: string): Offset | null {
+export function parseFileNameOffset(name: string): Offset | null {
   if (name[20] !== '.') return null;
   const digits = /^(\d{20})\./.exec(name)?.[1];
   return digits === undefined ? null : toOffset(Number(digits));

@@ -26,7 +26,7 @@ import {
   deletedSuffix,
   logSuffix,
   offsetIndexSuffix,
-  offsetName,
+  zeroPaddedOffset,
   segmentFileName,
   timeIndexSuffix,
   transactionIndexSuffix,
@@ -110,7 +110,7 @@ export class Segment {
         ? 0
         : Math.floor(environment.jitter() * Math.min(config.segmentJitterMs, config.segmentMs));
     this.#sizeBytes = this.log.sizeBytes();
-    if (options.names?.has(offsetName(baseOffset) + transactionIndexSuffix) === false)
+    if (options.names?.has(zeroPaddedOffset(baseOffset) + transactionIndexSuffix) === false)
       this.transactionIndex.setMissing();
     this.#createdMs = environment.clock.wallMs();
   }

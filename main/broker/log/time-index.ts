@@ -3,7 +3,7 @@
 
 import { int64At, putInt32, putInt64 } from '../../core/big-endian.ts';
 import type { PooledFile } from './file-pool.ts';
-import { IndexFile, partitionPoint } from './index-file.ts';
+import { IndexFile, binarySearchBoundary } from './index-file.ts';
 
 const entryBytes = 12;
 
@@ -41,12 +41,12 @@ export class TimeIndex {
 
   /** The offset of the last entry whose timestamp is at most `timestamp`, or the base offset if there is none. */
   offsetBefore(timestamp: number): number {
-    const index = partitionPoint(this.entries.count, (entry) => this.#timestampAt(entry) <= timestamp) - 1;
+    const index = binarySearchBoundary(this.entries.count, (entry) => this.#timestampAt(entry) <= timestamp) - 1;
     return index < 0 ? this.#baseOffset : this.#offsetAt(index);
   }
 
   truncateTo(offset: number): void {
-    this.entries.truncateToEntries(partitionPoint(this.entries.count, (entry) => this.#offsetAt(entry) < offset));
+    this.entries.truncateToEntries(binarySearchBoundary(this.entries.count, (entry) => this.#offsetAt(entry) < offset));
   }
 
   #timestampAt(index: number): number {

@@ -97,7 +97,10 @@ export function brokerToRecord(broker: BrokerRegistration): MetadataRecord {
  * Applies a BrokerRegistrationChangeRecord. In its flag fields, 1 sets the state and 0 leaves it unchanged. The
  * `fenced` field also uses -1, which unfences the broker.
  */
-export function mergeBroker(before: BrokerRegistration, change: BrokerRegistrationChangeRecord): BrokerRegistration {
+export function applyBrokerChangeRecord(
+  before: BrokerRegistration,
+  change: BrokerRegistrationChangeRecord,
+): BrokerRegistration {
   return {
     ...before,
     isFenced: change.fenced === 0 ? before.isFenced : change.fenced === 1,

@@ -17,7 +17,7 @@ import type {
 import {
   brokerFromRecord,
   controllerFromRecord,
-  mergeBroker,
+  applyBrokerChangeRecord,
   type BrokerRegistration,
   type ControllerRegistration,
 } from './cluster-image.ts';
@@ -160,7 +160,7 @@ export class MetadataDelta {
         this.#brokers.delete(record.value.brokerId);
         return;
       case 'BrokerRegistrationChangeRecord':
-        this.#changeBroker(record.value.brokerId, (broker) => mergeBroker(broker, record.value));
+        this.#changeBroker(record.value.brokerId, (broker) => applyBrokerChangeRecord(broker, record.value));
         return;
       case 'FenceBrokerRecord':
         this.#changeBroker(record.value.id, (broker) => ({ ...broker, isFenced: true }));

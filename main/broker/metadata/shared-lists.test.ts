@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { sharedLists } from './shared-lists.ts';
+import { createListInterner } from './shared-lists.ts';
 
 it('returns one shared instance for equal lists and keeps different lists apart', () => {
-  const shared = sharedLists<number>();
+  const shared = createListInterner<number>();
   const first = shared([1, 2, 3]);
   expect(shared([1, 2, 3])).toBe(first);
   expect(shared([3, 2, 1])).toEqual([3, 2, 1]);

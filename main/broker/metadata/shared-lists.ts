@@ -4,7 +4,7 @@
 /** The cache is cleared at this size. Lists that are in use stay valid. */
 const listsMax = 4096;
 
-export function sharedLists<T extends number | string>(): (list: readonly T[]) => readonly T[] {
+export function createListInterner<T extends number | string>(): (list: readonly T[]) => readonly T[] {
   const lists = new Map<string, readonly T[]>();
   return (list) => {
     const key = list.join();

@@ -8,7 +8,7 @@ import type {
   TopicRecord,
 } from '../../wire/protocol/messages/metadata-records.ts';
 import {
-  mergePartition,
+  applyPartitionChangeRecord,
   newTopicImage,
   partitionFromRecord,
   type PartitionRegistration,
@@ -101,7 +101,7 @@ export class TopicsDelta {
     const change = this.#changeOf(record.topicId);
     const before = change.all.get(record.partitionId);
     const what = `partition ${record.partitionId} of topic ${record.topicId}`;
-    this.#set(record.topicId, record.partitionId, mergePartition(present(before, what), record));
+    this.#set(record.topicId, record.partitionId, applyPartitionChangeRecord(present(before, what), record));
   }
 
   /** Removes the topic and returns its name. */

@@ -6,7 +6,7 @@ import type {
   PartitionChangeRecord,
   PartitionRecord,
 } from '../../wire/protocol/messages/metadata-records.ts';
-import { sharedLists } from './shared-lists.ts';
+import { createListInterner } from './shared-lists.ts';
 
 /** The leader id of a partition that has no leader. */
 export const noLeader = -1;
@@ -55,8 +55,8 @@ export type TopicsImage = {
 export const emptyTopicsImage: TopicsImage = { byId: new Map(), byName: new Map() };
 
 const noBrokers: readonly number[] = [];
-const sharedBrokers = sharedLists<number>();
-const sharedDirectories = sharedLists<string>();
+const sharedBrokers = createListInterner<number>();
+const sharedDirectories = createListInterner<string>();
 
 function listOf(ids: readonly number[] | null | undefined): readonly number[] {
   return ids === null || ids === undefined || ids.length === 0 ? noBrokers : sharedBrokers(ids);
@@ -90,7 +90,10 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
  * Applies a PartitionChangeRecord. The record contains no leader or partition epoch, so each node increments them here.
  * Replaying a record twice or skipping one would therefore make the nodes disagree.
  */
-export function mergePartition(before: PartitionRegistration, change: PartitionChangeRecord): PartitionRegistration {
+export function applyPartitionChangeRecord(
+  before: PartitionRegistration,
+  change: PartitionChangeRecord,
+): PartitionRegistration {
   const changesLeader = change.leader !== leaderUnchanged;
   return {
     replicas: changedList(change.replicas, before.replicas),
@@ -117,11 +120,13 @@ function mergedDirectories(before: PartitionRegistration, change: PartitionChang
   if (change.replicas === null) return before.directories;
   // The record changes the replicas without listing their directories, so keep the directory of each replica that
   // remains.
-  return sharedDirectories(change.replicas.map((replica) => directoryOf(before, replica) ?? directoryUnassigned));
+  return sharedDirectories(
+    change.replicas.map((replica) => replicaDirectoryId(before, replica) ?? directoryUnassigned),
+  );
 }
 
 /** The log directory id of the broker's replica, or null if the broker has no replica. */
-export function directoryOf(partition: PartitionRegistration, brokerId: number): string | null {
+export function replicaDirectoryId(partition: PartitionRegistration, brokerId: number): string | null {
   const index = partition.replicas.indexOf(brokerId);
   return index < 0 ? null : (partition.directories[index] ?? directoryUnassigned);
 }

@@ -14,7 +14,7 @@ const statesOf = {
   streams: ['Empty', 'NotReady', 'Assigning', 'Reconciling', 'Stable', 'Dead'],
 } as const;
 
-export function readGroups(readings: MBeanReadings, { byTypeAndState, offsetCount }: GroupCounts): void {
+export function collectGroupMetrics(readings: MBeanReadings, { byTypeAndState, offsetCount }: GroupCounts): void {
   const count = (type: string, state: string): number => byTypeAndState.get(type)?.get(state) ?? 0;
   const total = (type: string): number => [...(byTypeAndState.get(type)?.values() ?? [])].reduce((a, b) => a + b, 0);
   readings.gauge(manager, 'NumGroups', total('classic'));

@@ -11,7 +11,7 @@ const controller: BeanType = ['kafka.controller', 'KafkaController'];
 const raft: BeanType = ['kafka.server', 'raft-metrics'];
 const brokerMetadata: BeanType = ['kafka.server', 'broker-metadata-metrics'];
 
-export type MetadataSources = {
+export type MetadataMetricSources = {
   readonly nodeId: number;
   readonly isActiveController: boolean;
   readonly image: MetadataImage;
@@ -22,7 +22,7 @@ export type MetadataSources = {
   readonly wallMs: number;
 };
 
-export function readMetadata(readings: MBeanReadings, sources: MetadataSources): void {
+export function collectMetadataMetrics(readings: MBeanReadings, sources: MetadataMetricSources): void {
   const { image, lastOffset, wallMs } = sources;
   const { lastContainedLogTimeMs } = image.provenance;
   const lagMs = sources.isActiveController || lastContainedLogTimeMs < 0 ? 0 : wallMs - lastContainedLogTimeMs;
@@ -62,7 +62,7 @@ function readPartitions(readings: MBeanReadings, { topics }: MetadataImage): voi
   readings.gauge(controller, 'PreferredReplicaImbalanceCount', imbalanced);
 }
 
-function readQuorum(readings: MBeanReadings, { quorum, nodeId, voterCount }: MetadataSources): void {
+function readQuorum(readings: MBeanReadings, { quorum, nodeId, voterCount }: MetadataMetricSources): void {
   if (quorum === null) return;
   const votesForItself = quorum.role === 'leader' || quorum.role === 'candidate';
   readings.attribute(raft, 'current-state-info', 1, { state: quorumState(quorum) });

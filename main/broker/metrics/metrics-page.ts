@@ -5,14 +5,14 @@
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import { NetworkError, type Clock, type Runtime } from '../../runtime/runtime.ts';
 import { HttpServer, type HttpPage } from '../../wire/net/http-server.ts';
-import { readMetadata, type MetadataSources } from './metadata-readings.ts';
+import { collectMetadataMetrics, type MetadataMetricSources } from './metadata-readings.ts';
 import { MBeanReadings } from './mbean-readings.ts';
 import { prometheusContentType, prometheusText } from './prometheus-text.ts';
-import { readServers, type ServerSources } from './server-readings.ts';
+import { collectServerMetrics, type ServerMetricSources } from './server-readings.ts';
 
 export type MetricsSources = {
-  readonly servers: () => ServerSources;
-  readonly metadata: () => MetadataSources;
+  readonly servers: () => ServerMetricSources;
+  readonly metadata: () => MetadataMetricSources;
   /** Reads the replica and group metrics, yielding after each partition. */
   readonly services: (readings: MBeanReadings) => Iterable<unknown>;
 };
@@ -40,8 +40,8 @@ export async function serveMetrics(
 async function metricsPage(sources: MetricsSources, clock: Clock): Promise<HttpPage> {
   const readings = new MBeanReadings();
   await runInTimeSlices(clock, sources.services(readings));
-  readMetadata(readings, sources.metadata());
-  readServers(readings, sources.servers());
+  collectMetadataMetrics(readings, sources.metadata());
+  collectServerMetrics(readings, sources.servers());
   const text: string[] = [];
   await runInTimeSlices(clock, prometheusText(readings.families, text));
   return { contentType: prometheusContentType, body: text.join('') };

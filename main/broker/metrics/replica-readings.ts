@@ -16,7 +16,7 @@ const logBean: BeanType = ['kafka.log', 'Log'];
 const logManager: BeanType = ['kafka.log', 'LogManager'];
 
 /** Reads all replica metrics, yielding after each partition. */
-export function* readReplicas(
+export function* collectReplicaMetrics(
   readings: MBeanReadings,
   replicas: ReplicaManager,
   image: MetadataImage,

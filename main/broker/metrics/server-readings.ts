@@ -12,7 +12,7 @@ const requestMetrics: BeanType = ['kafka.network', 'RequestMetrics'];
 const socketServer: BeanType = ['kafka.server', 'socket-server-metrics'];
 const kafkaServer: BeanType = ['kafka.server', 'KafkaServer'];
 
-export type ServerSources = {
+export type ServerMetricSources = {
   /** The counters of each listener. */
   readonly servers: readonly (readonly [listener: string, counters: ServerCounters])[];
   readonly phase: LifecyclePhase;
@@ -20,7 +20,7 @@ export type ServerSources = {
   readonly monotonicMs: number;
 };
 
-export function readServers(readings: MBeanReadings, sources: ServerSources): void {
+export function collectServerMetrics(readings: MBeanReadings, sources: ServerMetricSources): void {
   const byApi = new Map<number, ApiCounters[]>();
   for (const [, counters] of sources.servers) {
     for (const [apiKey, ofApi] of counters.byApi) byApi.set(apiKey, [...(byApi.get(apiKey) ?? []), ofApi]);

@@ -3,7 +3,7 @@
 // --replica-alter-log-dirs-throttle.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { numberValue } from '../metadata/configs/config-definition.ts';
+import { parseNumberSetting } from '../metadata/configs/config-definition.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { QuotaRate } from '../../wire/net/quota-rate.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -38,7 +38,7 @@ export class MoveThrottle {
 
   /** Returns how long to wait before copying more, or 0 to continue immediately. */
   waitMs(): number {
-    const bound = numberValue(this.#settings.text(settingName, this.#image()) ?? '');
+    const bound = parseNumberSetting(this.#settings.text(settingName, this.#image()) ?? '');
     if (!(bound > 0)) return 0;
     return Math.min(this.#rate.throttleMs(bound, this.#clock.monotonicMs()), waitMsMax);
   }

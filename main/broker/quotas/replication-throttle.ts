@@ -2,7 +2,7 @@
 // In-sync replicas are never throttled. A broker has one throttle for its leader side and one for its follower side.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { listValues, numberValue } from '../metadata/configs/config-definition.ts';
+import { parseListSetting, parseNumberSetting } from '../metadata/configs/config-definition.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType, configValues } from '../metadata/settings-image.ts';
 import type { ReplicationThrottle } from '../replication/contract.ts';
@@ -73,12 +73,12 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
     for (const { resource, values } of configs.values()) {
       const listed = values.get(`${this.#side}.replication.throttled.replicas`);
       if (resource.type !== ConfigResourceType.TOPIC || listed === undefined) continue;
-      const replicas = listValues(listed).map((entry) => entry.split(':'));
+      const replicas = parseListSetting(listed).map((entry) => entry.split(':'));
       const isAll = replicas.some(([first]) => first === '*');
       const ours = replicas.filter(([, broker]) => broker === nodeId).map(([partition]) => Number(partition));
       topics.set(resource.name, isAll ? null : new Set(ours));
     }
-    const bound = rate === undefined ? Number.NaN : numberValue(rate);
+    const bound = rate === undefined ? Number.NaN : parseNumberSetting(rate);
     // Brokers accept unknown configs without validation, so the rate may not be a number.
     return { bound: bound >= 0 ? bound : Number.POSITIVE_INFINITY, topics };
   }

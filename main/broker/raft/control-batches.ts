@@ -95,7 +95,7 @@ export function snapshotFooterBatch(place: BatchPosition): Buffer {
 
 type Found<T> = { readonly offset: number; readonly value: T };
 
-export type ControlContents = {
+export type ControlBatchContents = {
   /** The timestamp from a snapshot header, or null if the batch is not one. */
   readonly lastContainedLogTimestampMs: number | null;
   readonly kraftVersion: Found<number> | null;
@@ -106,7 +106,7 @@ export type ControlContents = {
  * Extracts the snapshot timestamp, kraft.version and voters from a control batch. Other record types are skipped, as in
  * Kafka.
  */
-export function readControlBatch(batch: RecordBatch): ControlContents {
+export function readControlBatch(batch: RecordBatch): ControlBatchContents {
   let lastContainedLogTimestampMs: number | null = null;
   let kraftVersion: Found<number> | null = null;
   let voters: Found<VotersRecord> | null = null;

@@ -7,15 +7,19 @@ import type { Role } from './roles/role.ts';
 import type { VoterSet } from './voter-set.ts';
 
 /** The outcome of the validation: Kafka's error message, no change, or the voter set to write to the log. */
-export type KraftUpgrade =
+export type KraftUpgradeValidation =
   | { readonly kind: 'refused'; readonly message: string }
   | { readonly kind: 'unchanged' }
   | { readonly kind: 'upgrade'; readonly voters: VoterSet };
 
 /** Validates an upgrade to `version`. The highest existing kraft.version is 1. */
-export function kraftUpgrade(role: Role & { name: 'leader' }, view: VotersView, version: number): KraftUpgrade {
+export function validateKraftUpgrade(
+  role: Role & { name: 'leader' },
+  view: VotersView,
+  version: number,
+): KraftUpgradeValidation {
   const { kraftVersion } = view;
-  const refused = (message: string): KraftUpgrade => ({ kind: 'refused', message });
+  const refused = (message: string): KraftUpgradeValidation => ({ kind: 'refused', message });
   if (version === kraftVersion) return { kind: 'unchanged' };
   if (version < kraftVersion) {
     return refused(

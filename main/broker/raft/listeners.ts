@@ -27,7 +27,7 @@ export type LeaderStatus = {
   readonly epochStartOffset: number | null;
 };
 
-export class Listeners<R> {
+export class RaftListenerDispatcher<R> {
   readonly #log: MetadataLog;
   readonly #codec: RecordCodec<R>;
   readonly #onNewBytes: (sizeBytes: number) => void;

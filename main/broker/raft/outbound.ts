@@ -5,8 +5,8 @@ import type { RaftTransport, Voter } from './contract.ts';
 import type { QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import {
   addVoterRequest,
-  parseChangeResponse,
-  parseUpdateResponse,
+  parseVoterChangeResponse,
+  parseUpdateVoterResponse,
   parseVersionsResponse,
   removeVoterRequest,
   updateVoterRequest,
@@ -60,14 +60,14 @@ export async function sendRequest(
     }
     case 'addVoter': {
       const message = addVoterRequest(wire, request, timeoutMs);
-      return parseChangeResponse(request.api, await transport.send(to, 'addRaftVoter', message, timeoutMs));
+      return parseVoterChangeResponse(request.api, await transport.send(to, 'addRaftVoter', message, timeoutMs));
     }
     case 'removeVoter': {
       const message = removeVoterRequest(wire, request);
-      return parseChangeResponse(request.api, await transport.send(to, 'removeRaftVoter', message, timeoutMs));
+      return parseVoterChangeResponse(request.api, await transport.send(to, 'removeRaftVoter', message, timeoutMs));
     }
     case 'updateVoter':
-      return parseUpdateResponse(
+      return parseUpdateVoterResponse(
         await transport.send(to, 'updateRaftVoter', updateVoterRequest(wire, request), timeoutMs),
       );
     case 'apiVersions':

@@ -12,7 +12,7 @@ type Peer = {
   notBeforeMs: number;
 };
 
-export class Peers {
+export class PeerRequestTracker {
   readonly #timeouts: PeerTimeouts;
   readonly #peers = new Map<number, Peer>();
   #lastCorrelation = 0;

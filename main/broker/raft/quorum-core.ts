@@ -9,7 +9,7 @@
 import { assert } from '../../core/assert.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import type { Voter } from './contract.ts';
-import { Peers } from './peers.ts';
+import { PeerRequestTracker } from './peers.ts';
 import type {
   VoterChangeResponse,
   Effect,
@@ -23,7 +23,7 @@ import type {
 } from './quorum-types.ts';
 import { Follower } from './roles/follower.ts';
 import { Leader } from './roles/leader.ts';
-import { Candidate, Prospective, Tally } from './roles/nominee.ts';
+import { Candidate, Prospective, VoteTally } from './roles/nominee.ts';
 import { Resigned } from './roles/resigned.ts';
 import type { Role } from './roles/role.ts';
 import { Unattached } from './roles/unattached.ts';
@@ -62,7 +62,7 @@ export class QuorumCore {
   readonly timeouts: QuorumTimeouts;
   readonly log: LogView;
   readonly randomBelow: (limit: number) => number;
-  readonly peers: Peers;
+  readonly peers: PeerRequestTracker;
   role: Role;
   /** The highest high watermark seen in any role, or null if none is known. Never decreases. */
   highWatermark: number | null;
@@ -98,7 +98,7 @@ export class QuorumCore {
     this.log = options.log;
     this.randomBelow = options.randomBelow;
     this.nowMs = options.nowMs;
-    this.peers = new Peers(options.timeouts);
+    this.peers = new PeerRequestTracker(options.timeouts);
     this.persisted = options.election;
     this.vote = options.election && { epoch: options.election.epoch, directory: options.election.votedDirectory };
     this.syncedEndOffset = options.log.endOffset;
@@ -198,15 +198,15 @@ export class QuorumCore {
     if (tally.isWon) this.becomeLeader(tally);
   }
 
-  private newTally(): Tally {
-    return new Tally(this.voters.length, this.isVoter ? this.self : null);
+  private newTally(): VoteTally {
+    return new VoteTally(this.voters.length, this.isVoter ? this.self : null);
   }
 
   /**
    * Becomes the leader and appends a leader-change record. Records of earlier epochs can commit only together with a
    * record of this epoch, so without it the high watermark would stall until the next append.
    */
-  becomeLeader(tally: Tally): void {
+  becomeLeader(tally: VoteTally): void {
     const epoch = this.role.epoch;
     const grantingVoters = [...tally.granted].sort((a, b) => a - b);
     const { self, voters, voterSet, selfKey } = this;

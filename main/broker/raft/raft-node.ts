@@ -22,14 +22,14 @@ import {
 } from './control-batches.ts';
 import { readElectionFile, writeElectionFile } from './election-state-file.ts';
 import { AdaptiveTimeouts, type TimeoutChange } from './adaptive-timeouts.ts';
-import { kraftUpgrade } from './kraft-upgrade.ts';
-import { Listeners, type LeaderStatus } from './listeners.ts';
+import { validateKraftUpgrade } from './kraft-upgrade.ts';
+import { RaftListenerDispatcher, type LeaderStatus } from './listeners.ts';
 import { MetadataLog, replayVoterRecords } from './metadata-log.ts';
 import { NodeAddresses } from './node-addresses.ts';
 import { sendRequest } from './outbound.ts';
 import type { Effect, ElectionState, QuorumInput, QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import { Quorum } from './quorum.ts';
-import { RaftRequests, type RequestsHost } from './requests.ts';
+import { RaftRequests, type RaftRequestDependencies } from './requests.ts';
 import type { Role } from './roles/role.ts';
 import { SnapshotPolicy } from './snapshot-policy.ts';
 import { encodeSnapshot } from './snapshots.ts';
@@ -52,7 +52,7 @@ export class RaftNode<R> {
   readonly #timeouts: AdaptiveTimeouts;
   readonly #addresses: NodeAddresses;
   readonly #wire: WireContext;
-  readonly #listeners: Listeners<R>;
+  readonly #listeners: RaftListenerDispatcher<R>;
   readonly #snapshotPolicy: SnapshotPolicy;
   readonly #inputs: QuorumInput[] = [];
   #isStepping = false;
@@ -114,7 +114,7 @@ export class RaftNode<R> {
       },
     };
     this.#snapshotPolicy = new SnapshotPolicy(config, clock.wallMs());
-    this.#listeners = new Listeners(this.#log, codec, (bytes) => this.#snapshotPolicy.committed(bytes));
+    this.#listeners = new RaftListenerDispatcher(this.#log, codec, (bytes) => this.#snapshotPolicy.committed(bytes));
     this.requests = new RaftRequests(this.#wire, this.#requestsHost());
     clock.soon(() => this.#handleInput({ type: 'tick' }));
   }
@@ -205,7 +205,7 @@ export class RaftNode<R> {
    * already has that value.
    */
   kraftUpgradeRefusal(epoch: LeaderEpoch, version: number): string | null {
-    const upgrade = kraftUpgrade(this.#requireLeader(epoch), this.#voterHistory, version);
+    const upgrade = validateKraftUpgrade(this.#requireLeader(epoch), this.#voterHistory, version);
     return upgrade.kind === 'refused' ? upgrade.message : null;
   }
 
@@ -214,7 +214,7 @@ export class RaftNode<R> {
    * `kraftUpgradeRefusal` first, because a rejected upgrade fails an assertion. Throws NotLeaderError.
    */
   upgradeKraftVersion(epoch: LeaderEpoch, kraftVersion: number): void {
-    const upgrade = kraftUpgrade(this.#requireLeader(epoch), this.#voterHistory, kraftVersion);
+    const upgrade = validateKraftUpgrade(this.#requireLeader(epoch), this.#voterHistory, kraftVersion);
     assert(upgrade.kind !== 'refused', 'an upgrade of kraft.version that was refused');
     if (upgrade.kind === 'unchanged') return;
     const voters = toVotersRecord(upgrade.voters);
@@ -520,7 +520,7 @@ export class RaftNode<R> {
       .catch(this.#ignoreAfterFailure);
   }
 
-  #requestsHost(): RequestsHost {
+  #requestsHost(): RaftRequestDependencies {
     return {
       quorum: this.#quorum,
       log: this.#log,

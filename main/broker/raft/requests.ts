@@ -29,9 +29,9 @@ import type { MetadataLog } from './metadata-log.ts';
 import type { VoterChangeResponse, QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import type { Quorum } from './quorum.ts';
 import type { Leader, ReplicaProgress } from './roles/leader.ts';
-import { parseAddVoter, parseRemoveVoter, parseUpdateVoter, type ChangeContext } from './voter-messages.ts';
+import { parseAddVoter, parseRemoveVoter, parseUpdateVoter, type VoterChangeContext } from './voter-messages.ts';
 import {
-  epochResponse,
+  quorumEpochResponse,
   fetchResponse,
   fetchSnapshotResponse,
   parseBeginQuorumEpoch,
@@ -48,7 +48,7 @@ import {
 export type HandlerResult<T> = Writable<T> | Promise<Writable<T>>;
 
 /** The parts of the RaftNode that the handlers use. */
-export type RequestsHost = {
+export type RaftRequestDependencies = {
   readonly quorum: Quorum;
   readonly log: MetadataLog;
   readonly clock: Clock;
@@ -58,7 +58,7 @@ export type RequestsHost = {
 };
 
 type PartitionParsed<A> = Exclude<ParsedRequest<A>, { readonly topLevelError: number }>;
-type EpochResponse = ReturnType<typeof epochResponse>;
+type EpochResponse = ReturnType<typeof quorumEpochResponse>;
 type EpochAndLeader = { readonly epoch: number; readonly leader: number | null };
 
 type ReplicaState = {
@@ -74,9 +74,9 @@ const directoryIdsVersionMin = 2;
 
 export class RaftRequests {
   readonly #wire: WireContext;
-  readonly #host: RequestsHost;
+  readonly #host: RaftRequestDependencies;
 
-  constructor(wire: WireContext, host: RequestsHost) {
+  constructor(wire: WireContext, host: RaftRequestDependencies) {
     this.#wire = wire;
     this.#host = host;
   }
@@ -203,7 +203,7 @@ export class RaftRequests {
     return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.request);
   }
 
-  #changeContext(): ChangeContext {
+  #changeContext(): VoterChangeContext {
     return { wire: this.#wire, isLeader: this.#host.quorum.role.name === 'leader' && !this.#host.isClosed() };
   }
 
@@ -247,9 +247,11 @@ export class RaftRequests {
 
   #handleEpochRequest(parsed: PartitionParsed<QuorumRequest>): EpochResponse | Promise<EpochResponse> {
     const wire = this.#wire;
-    const refused = (code: number): EpochResponse => epochResponse(wire, this.#refused(code));
+    const refused = (code: number): EpochResponse => quorumEpochResponse(wire, this.#refused(code));
     return this.#handle(parsed, refused, (response) =>
-      response.api === 'beginQuorumEpoch' || response.api === 'endQuorumEpoch' ? epochResponse(wire, response) : null,
+      response.api === 'beginQuorumEpoch' || response.api === 'endQuorumEpoch'
+        ? quorumEpochResponse(wire, response)
+        : null,
     );
   }
 

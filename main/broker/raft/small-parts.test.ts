@@ -4,19 +4,19 @@ import { describe, expect, it } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { formatElection, parseElection, readElectionFile } from './election-state-file.ts';
-import { isElectionLost, majorityEndOffset, majorityOf } from './majority.ts';
+import { isElectionLost, majorityEndOffset, majoritySize } from './majority.ts';
 import { SnapshotPolicy } from './snapshot-policy.ts';
 import { parseQuorumVoters, VoterSet } from './voter-set.ts';
 
 describe('majority', () => {
   it('two majorities of the same voter set always overlap', () => {
-    for (let voters = 1; voters <= 9; voters++) expect(2 * majorityOf(voters)).toBeGreaterThan(voters);
+    for (let voters = 1; voters <= 9; voters++) expect(2 * majoritySize(voters)).toBeGreaterThan(voters);
   });
 
   it('an election is lost exactly when the remaining voters cannot form a majority', () => {
     for (let voters = 1; voters <= 9; voters++) {
       for (let refusals = 0; refusals <= voters; refusals++) {
-        expect(isElectionLost(voters, refusals)).toBe(voters - refusals < majorityOf(voters));
+        expect(isElectionLost(voters, refusals)).toBe(voters - refusals < majoritySize(voters));
       }
     }
   });
@@ -24,8 +24,8 @@ describe('majority', () => {
   it('majorityEndOffset returns the largest offset that a majority has reached, for one to five voters', () => {
     const check = (ends: number[]): void => {
       const reached = majorityEndOffset(ends);
-      expect(ends.filter((end) => end >= reached).length).toBeGreaterThanOrEqual(majorityOf(ends.length));
-      expect(ends.filter((end) => end > reached).length).toBeLessThan(majorityOf(ends.length));
+      expect(ends.filter((end) => end >= reached).length).toBeGreaterThanOrEqual(majoritySize(ends.length));
+      expect(ends.filter((end) => end > reached).length).toBeLessThan(majoritySize(ends.length));
     };
     for (let code = 0; code < 4 ** 5; code++) {
       const ends = [0, 1, 2, 3, 4].map((place) => Math.floor(code / 4 ** place) % 4);

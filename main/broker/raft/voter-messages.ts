@@ -22,20 +22,20 @@ import type {
   UpdateVoterRequest,
   VersionsResponse,
 } from './quorum-types.ts';
-import { directoryOrNull, fromErrorCode, leaderIdOrNull, type WireContext } from './wire-messages.ts';
+import { directoryIdOrNull, fromErrorCode, leaderIdOrNull, type WireContext } from './wire-messages.ts';
 
 /** A parsed request, or the error that rejects it before it reaches the quorum. */
-export type ParsedChange<A> =
+export type ParsedVoterChange<A> =
   { readonly request: A } | { readonly errorCode: number; readonly errorMessage: string | null };
 
 /**
  * The inputs for the first two checks of a voter change. As in Kafka, the cluster id is checked first and leadership
  * second.
  */
-export type ChangeContext = { readonly wire: WireContext; readonly isLeader: boolean };
+export type VoterChangeContext = { readonly wire: WireContext; readonly isLeader: boolean };
 
 function refusal(
-  { wire, isLeader }: ChangeContext,
+  { wire, isLeader }: VoterChangeContext,
   clusterId: string | null,
 ): { readonly errorCode: number; readonly errorMessage: string | null } | null {
   if (clusterId !== null && clusterId !== wire.clusterId) {
@@ -47,11 +47,14 @@ function refusal(
 
 const invalid = (errorMessage: string | null) => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
 
-export function parseAddVoter(context: ChangeContext, request: AddRaftVoterRequest): ParsedChange<AddVoterRequest> {
+export function parseAddVoter(
+  context: VoterChangeContext,
+  request: AddRaftVoterRequest,
+): ParsedVoterChange<AddVoterRequest> {
   const refused = refusal(context, request.clusterId);
   if (refused !== null) return refused;
   const { voterId, voterDirectoryId, ackWhenCommitted, listeners } = request;
-  if (voterId < 0 || directoryOrNull(voterDirectoryId) === null) {
+  if (voterId < 0 || directoryIdOrNull(voterDirectoryId) === null) {
     return invalid("Add voter request didn't include a valid voter");
   }
   const { listenerName } = context.wire;
@@ -64,25 +67,28 @@ export function parseAddVoter(context: ChangeContext, request: AddRaftVoterReque
 }
 
 export function parseRemoveVoter(
-  context: ChangeContext,
+  context: VoterChangeContext,
   request: RemoveRaftVoterRequest,
-): ParsedChange<RemoveVoterRequest> {
+): ParsedVoterChange<RemoveVoterRequest> {
   const refused = refusal(context, request.clusterId);
   if (refused !== null) return refused;
-  const directoryId = directoryOrNull(request.voterDirectoryId);
+  const directoryId = directoryIdOrNull(request.voterDirectoryId);
   if (request.voterId < 0 || directoryId === null) {
     return invalid("Remove voter request didn't include a valid voter");
   }
   return { request: { api: 'removeVoter', voter: { id: request.voterId, directoryId } } };
 }
 
-export function parseUpdateVoter(wire: WireContext, request: UpdateRaftVoterRequest): ParsedChange<UpdateVoterRequest> {
+export function parseUpdateVoter(
+  wire: WireContext,
+  request: UpdateRaftVoterRequest,
+): ParsedVoterChange<UpdateVoterRequest> {
   const refused = refusal({ wire, isLeader: true }, request.clusterId);
   if (refused !== null) return refused;
   const { voterId, voterDirectoryId, listeners, currentLeaderEpoch: epoch, kRaftVersionFeature } = request;
   const { minSupportedVersion: min, maxSupportedVersion: max } = kRaftVersionFeature;
   const voter = voterOf(voterId, voterDirectoryId, listeners, wire.listenerName);
-  const isValid = voterId >= 0 && directoryOrNull(voterDirectoryId) !== null && min >= 0 && max >= min;
+  const isValid = voterId >= 0 && directoryIdOrNull(voterDirectoryId) !== null && min >= 0 && max >= min;
   if (!isValid || voter === null) return invalid(null);
   return { request: { api: 'updateVoter', epoch, voter: { ...voter, kraftVersions: { min, max } } } };
 }
@@ -132,7 +138,7 @@ export function versionsRequest(): Writable<ApiVersionsRequest> {
 }
 
 /** Parses an AddRaftVoter or RemoveRaftVoter response. These carry no epoch or leader. */
-export function parseChangeResponse(
+export function parseVoterChangeResponse(
   api: 'addVoter' | 'removeVoter',
   response: AddRaftVoterResponse | RemoveRaftVoterResponse,
 ): VoterChangeResponse {
@@ -140,7 +146,7 @@ export function parseChangeResponse(
   return { api, error: fromErrorCode(errorCode), message, epoch: -1, leader: null };
 }
 
-export function parseUpdateResponse(response: UpdateRaftVoterResponse): VoterChangeResponse {
+export function parseUpdateVoterResponse(response: UpdateRaftVoterResponse): VoterChangeResponse {
   const { leaderEpoch: epoch, leaderId } = response.currentLeader;
   return {
     api: 'updateVoter',

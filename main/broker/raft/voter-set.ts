@@ -79,7 +79,7 @@ function isUnknown(directoryId: string | null | undefined): boolean {
 }
 
 /** Builds a key from wire fields, where the zero UUID means that the directory id is unknown. */
-export function replicaKeyOf(id: number, directoryId: string): ReplicaKey {
+export function toReplicaKey(id: number, directoryId: string): ReplicaKey {
   return { id, directoryId: isUnknown(directoryId) ? null : directoryId };
 }
 

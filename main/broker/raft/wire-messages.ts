@@ -16,7 +16,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
 import type { RaftConfig, Voter } from './contract.ts';
-import { replicaKeyOf } from './voter-set.ts';
+import { toReplicaKey } from './voter-set.ts';
 import type {
   BeginEpochRequest,
   EndEpochRequest,
@@ -78,8 +78,8 @@ export function leaderIdOrNull(id: number): number | null {
   return id < 0 ? null : id;
 }
 
-export function directoryOrNull(directoryId: string): string | null {
-  return replicaKeyOf(0, directoryId).directoryId;
+export function directoryIdOrNull(directoryId: string): string | null {
+  return toReplicaKey(0, directoryId).directoryId;
 }
 
 type Named = { readonly topicName: string };
@@ -114,9 +114,9 @@ export function parseVote(context: WireContext, request: VoteRequest): ParsedReq
   }
   const keys = {
     candidate,
-    candidateDirectory: directoryOrNull(found.partition.replicaDirectoryId),
+    candidateDirectory: directoryIdOrNull(found.partition.replicaDirectoryId),
     voter: request.voterId,
-    voterDirectory: directoryOrNull(found.partition.voterDirectoryId),
+    voterDirectory: directoryIdOrNull(found.partition.voterDirectoryId),
   };
   return { request: { api: 'vote', epoch, ...keys, lastEpoch: lastOffsetEpoch, lastOffset, preVote } };
 }
@@ -128,7 +128,7 @@ export function parseBeginQuorumEpoch(
   const found = onlyPartition(context, request.clusterId, request.topics);
   if (!('partition' in found)) return found;
   const { leaderEpoch: epoch, leaderId: leader } = found.partition;
-  const voterDirectory = directoryOrNull(found.partition.voterDirectoryId);
+  const voterDirectory = directoryIdOrNull(found.partition.voterDirectoryId);
   return { request: { api: 'beginQuorumEpoch', epoch, leader, voter: request.voterId, voterDirectory } };
 }
 
@@ -158,7 +158,7 @@ export function parseFetch(context: WireContext, request: FetchRequest): ParsedR
   const replica = request.replicaState.replicaId >= 0 ? request.replicaState.replicaId : request.replicaId;
   if (request.maxWaitMs < 0 || lastFetchedEpoch > epoch) return { partitionError: ErrorCode.INVALID_REQUEST };
   const { maxWaitMs } = request;
-  const replicaDirectory = directoryOrNull(found.partition.replicaDirectoryId);
+  const replicaDirectory = directoryIdOrNull(found.partition.replicaDirectoryId);
   const place = { fetchOffset, lastFetchedEpoch, highWatermark };
   return { request: { api: 'fetch', epoch, replica, replicaDirectory, ...place, maxWaitMs } };
 }
@@ -176,7 +176,7 @@ export function parseFetchSnapshot(
   const { currentLeaderEpoch: epoch, snapshotId, position } = found.partition;
   const id = { offset: snapshotId.endOffset, epoch: snapshotId.epoch };
   const replica = request.replicaId;
-  const replicaDirectory = directoryOrNull(found.partition.replicaDirectoryId);
+  const replicaDirectory = directoryIdOrNull(found.partition.replicaDirectoryId);
   return { request: { api: 'fetchSnapshot', epoch, replica, replicaDirectory, snapshotId: id, position } };
 }
 
@@ -200,7 +200,7 @@ export function voteResponse(context: WireContext, response: Head & { granted: b
   } satisfies Writable<VoteResponse>;
 }
 
-export function epochResponse(context: WireContext, response: Head & { code?: number }) {
+export function quorumEpochResponse(context: WireContext, response: Head & { code?: number }) {
   const { epoch: leaderEpoch, leader } = response;
   const errorCode = response.code ?? toErrorCode(response.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch };

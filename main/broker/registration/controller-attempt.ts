@@ -8,7 +8,7 @@ import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 
 export type ActiveController = { readonly leaderId: number | null; readonly epoch: number };
 
-export type AttemptOptions = {
+export type ControllerAttemptOptions = {
   readonly clock: Clock;
   /** The current leader according to this node's raft client. */
   readonly activeController: () => ActiveController;
@@ -29,7 +29,7 @@ const movedCheckMs = 100;
 
 /** Sends a request to the active controller. Returns `not-sent` immediately if there is none. */
 export function attemptControllerRequest<Q, P>(
-  { clock, activeController }: AttemptOptions,
+  { clock, activeController }: ControllerAttemptOptions,
   api: Api<Q, P>,
   { lane, request, timeoutMs, ...rest }: Attempt<Q>,
 ): Promise<Outcome<P>> {
@@ -64,7 +64,7 @@ export function attemptControllerRequest<Q, P>(
  * respond.
  */
 function untilControllerChanges<P>(
-  { clock, activeController }: AttemptOptions,
+  { clock, activeController }: ControllerAttemptOptions,
   target: ActiveController,
   outcome: Promise<Outcome<P>>,
   formerLeaderTimeoutMs: number,

@@ -12,8 +12,8 @@ import { envelopeApi } from '../../wire/protocol/messages/envelope.ts';
 import { defaultPrincipalData } from '../../wire/protocol/messages/embedded-messages.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { pause } from '../../runtime/pause.ts';
-import { attemptControllerRequest, type AttemptOptions } from './controller-attempt.ts';
-import { ControllerLanes } from './controller-lanes.ts';
+import { attemptControllerRequest, type ControllerAttemptOptions } from './controller-attempt.ts';
+import { ControllerConnectionPool } from './controller-lanes.ts';
 
 export type ControllerSendOptions = {
   /** The total time allowed, including retries. */
@@ -47,7 +47,7 @@ export type ControllerChannel = {
   forward(context: RequestContext, options: ControllerForwardOptions): Promise<Buffer>;
 };
 
-export type ControllerChannelOptions = AttemptOptions & {
+export type ControllerChannelOptions = ControllerAttemptOptions & {
   /** Creates a new set of connections to the controller listeners, addressed by node id. */
   readonly connections: () => NodeConnections;
   /** How long to wait for a response (`controller.socket.timeout.ms`). */
@@ -73,13 +73,13 @@ const brokerLanesMax = 16;
 export function createControllerChannel(options: ControllerChannelOptions): ControllerChannel & { closeAll(): void } {
   const { clock, responseTimeoutMs } = options;
   const backoffMs = options.retryBackoffMs ?? defaultRetryBackoffMs;
-  const lanes = (controllerLanesMax: number): ControllerLanes =>
-    new ControllerLanes({ clock, open: options.connections, controllerLanesMax });
+  const lanes = (controllerLanesMax: number): ControllerConnectionPool =>
+    new ControllerConnectionPool({ clock, open: options.connections, controllerLanesMax });
   const forBroker = lanes(brokerLanesMax);
   const forClients = lanes(clientLanesMax);
 
   async function sendOver<Q, P>(
-    lanesOfKind: ControllerLanes,
+    lanesOfKind: ControllerConnectionPool,
     api: Api<Q, P>,
     request: Writable<Q>,
     { apiName, timeoutMs, isRepeatable }: ControllerForwardOptions,

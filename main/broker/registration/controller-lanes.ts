@@ -8,20 +8,20 @@ import type { NodeConnections } from '../../wire/net/node-connections.ts';
  * Options for the controller connection pool. Once all connections are in use, further requests wait for one to be
  * released.
  */
-export type ControllerLanesOptions = {
+export type ControllerConnectionPoolOptions = {
   readonly clock: Clock;
   readonly open: () => NodeConnections;
   readonly controllerLanesMax: number;
 };
 
-export class ControllerLanes {
-  readonly #options: ControllerLanesOptions;
+export class ControllerConnectionPool {
+  readonly #options: ControllerConnectionPoolOptions;
   readonly #idle: NodeConnections[] = [];
   readonly #all: NodeConnections[] = [];
   readonly #waiting = new Set<(lane: NodeConnections | null) => void>();
   #isClosed = false;
 
-  constructor(options: ControllerLanesOptions) {
+  constructor(options: ControllerConnectionPoolOptions) {
     this.#options = options;
   }
 

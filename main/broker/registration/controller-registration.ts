@@ -21,7 +21,9 @@ export type ControllerRegistrationOptions = {
 const retryMs = 1000;
 
 /** Returns a publisher to install in the metadata loader. `stop` ends its retries. */
-export function controllerRegistration(options: ControllerRegistrationOptions): MetadataPublisher & { stop(): void } {
+export function createControllerRegistrationPublisher(
+  options: ControllerRegistrationOptions,
+): MetadataPublisher & { stop(): void } {
   const { clock, channel, nodeId, incarnationId, endpoints, features, timeoutMs } = options;
   let isRegistered = false;
   let isSending = false;

@@ -3,7 +3,7 @@
 
 import { partitionName, type PartitionId, type TopicId } from '../../core/ids.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { directoryOf } from '../metadata/topics-image.ts';
+import { replicaDirectoryId } from '../metadata/topics-image.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import {
   assignReplicasToDirsApi,
@@ -100,7 +100,7 @@ export class DirectoryAssignments implements Assignments {
       if (batch.length >= assignmentsPerRequestMax) break;
       this.#waiting.delete(key);
       const registration = image().topics.byId.get(each.topicId)?.partitions.get(each.partition);
-      const assigned = registration === undefined ? null : directoryOf(registration, nodeId);
+      const assigned = registration === undefined ? null : replicaDirectoryId(registration, nodeId);
       if (assigned === null) continue;
       if (assigned === each.directoryId) each.onAccepted();
       else batch.push(each);

@@ -7,7 +7,7 @@ import type { RaftListener } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/raft-node.ts';
 
 /** Returns a raft listener that must be registered after the metadata loader. */
-export function metadataSnapshots(
+export function createMetadataSnapshotListener(
   raft: RaftNode<MetadataRecord>,
   loader: MetadataLoader,
   log: (text: string) => void,

@@ -51,7 +51,7 @@ export function failedAppend(
 }
 
 /** Appends to all targets in order and returns their outcomes in the same order. */
-export class Appends {
+export class LeaderAppender {
   private readonly clock: Clock;
   private readonly deadlines: DeadlineQueue;
   private readonly onAppended: (bytes: number, messages: number) => void;

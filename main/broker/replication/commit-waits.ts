@@ -11,7 +11,7 @@ export type CommitWait = {
 };
 
 /** The queue's array is compacted when at least this many slots, and at least half of all slots, have been consumed. */
-const compactFrom = 1024;
+const consumedSlotsToCompactMin = 1024;
 
 export class CommitWaits {
   private waits: (CommitWait | undefined)[] = [];
@@ -54,7 +54,7 @@ export class CommitWaits {
     if (this.head === this.waits.length) {
       this.waits = [];
       this.head = 0;
-    } else if (this.head >= compactFrom && this.head * 2 >= this.waits.length) {
+    } else if (this.head >= consumedSlotsToCompactMin && this.head * 2 >= this.waits.length) {
       this.waits = this.waits.slice(this.head);
       this.head = 0;
     }

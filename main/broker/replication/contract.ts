@@ -90,7 +90,7 @@ export class ReplicationError extends Error {
   }
 }
 
-export type CoordinatorAppend = {
+export type CoordinatorAppendResult = {
   readonly firstOffset: Offset;
   readonly lastOffset: Offset;
   /**
@@ -100,7 +100,7 @@ export type CoordinatorAppend = {
   readonly committed: Promise<void>;
 };
 
-export type CoordinatorRead = {
+export type CoordinatorReadResult = {
   /** Whole batches, starting with the one that contains `fromOffset`. Empty at the log end. */
   readonly records: readonly Buffer[];
   readonly logStartOffset: Offset;
@@ -126,9 +126,9 @@ export type PartitionHost = {
     records: Buffer,
     leaderEpoch: LeaderEpoch,
     terms?: TransactionalAppendOptions,
-  ): CoordinatorAppend;
+  ): CoordinatorAppendResult;
   /** Reads up to the log end offset. Throws ReplicationError if this broker is not the partition's leader. */
-  read(topic: string, partition: PartitionId, fromOffset: Offset, bytesMax: number): CoordinatorRead;
+  read(topic: string, partition: PartitionId, fromOffset: Offset, bytesMax: number): CoordinatorReadResult;
   /**
    * Calls `listener` whenever the high watermark of a leader partition advances. Returns a function that unsubscribes.
    */

@@ -21,12 +21,12 @@ import {
   nextSessionEpoch,
   noSessionId,
   type FetchEntry,
-  type SessionWait,
+  type FetchSessionWaiter,
 } from './fetch-session.ts';
 import {
   failedFetch,
   fetchPartition,
-  readableEnd,
+  readableEndOffset,
   type FetchedPartition,
   type FetchParameters,
 } from './partition-fetch.ts';
@@ -355,7 +355,8 @@ export class FetchRequests {
     for (const entry of wait.changed) {
       if (isRefused(entry, fetch)) continue;
       if (fetch.minBytes <= 1) {
-        if (entry.partition !== null && entry.fetchOffset < readableEnd(entry.partition, fetch.limit)) return true;
+        if (entry.partition !== null && entry.fetchOffset < readableEndOffset(entry.partition, fetch.limit))
+          return true;
         continue;
       }
       const fetched = this.readEntry(entry, fetch, fetch.maxBytes, true, false, nowMs);
@@ -383,7 +384,7 @@ export class FetchRequests {
 }
 
 /** A parked Fetch request. */
-class FetchWait implements SessionWait {
+class FetchWait implements FetchSessionWaiter {
   readonly session: FetchSession;
   readonly mode: Mode;
   readonly fetch: FetchParameters;
@@ -462,7 +463,7 @@ function requiresImmediateResponse(fetched: FetchedPartition): boolean {
  * no notification will arrive for records that already exist.
  */
 function hasUnsent({ partition, fetchOffset }: FetchEntry, fetch: FetchParameters): boolean {
-  return partition !== null && !partition.isClosed && fetchOffset < readableEnd(partition, fetch.limit);
+  return partition !== null && !partition.isClosed && fetchOffset < readableEndOffset(partition, fetch.limit);
 }
 
 /**

@@ -6,7 +6,7 @@
 // something to send, or the fetcher would not receive it until the partition changes again.
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
-import { markPollEvaluated, type FollowerContact } from './in-sync-replicas.ts';
+import { markPollEvaluated, type FollowerLastFetchTime } from './in-sync-replicas.ts';
 import type { Partition, PartitionChange, PartitionWatcher } from './partition.ts';
 
 /** The session id of a fetch without a session. */
@@ -31,7 +31,7 @@ export type FetchPosition = {
 };
 
 /** A fetch parked on a session. It is notified when one of the session's partitions changes. */
-export type SessionWait = { entryChanged(entry: FetchEntry, change: PartitionChange): void };
+export type FetchSessionWaiter = { entryChanged(entry: FetchEntry, change: PartitionChange): void };
 
 /** The state of one partition in a fetch session. */
 export class FetchEntry implements PartitionWatcher {
@@ -111,9 +111,9 @@ export class FetchSession {
   readonly usesTopicIds: boolean;
   readonly createdMs: number;
   lastUsedMs: number;
-  readonly contact: FollowerContact;
+  readonly contact: FollowerLastFetchTime;
   readonly replicaId: number;
-  wait: SessionWait | null = null;
+  wait: FetchSessionWaiter | null = null;
   private readonly topics = new Map<string, Map<number, FetchEntry>>();
   private count = 0;
   private firstReady: FetchEntry | null = null;

@@ -4,11 +4,11 @@ import { toBrokerId, toPartitionId, type BrokerId, type LeaderEpoch, type TopicI
 import type { LogConfig } from '../log/log-config.ts';
 import { isActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { directoryOf, directoryUnassigned } from '../metadata/topics-image.ts';
+import { replicaDirectoryId, directoryUnassigned } from '../metadata/topics-image.ts';
 import type { LocalPartition, LocalReplicaChanges } from '../metadata/topics-delta.ts';
 import type { AssignmentChanges, BrokerEndpoint, ClusterMetadata, PartitionAssignment } from './contract.ts';
 
-export class ImageMetadata implements ClusterMetadata {
+export class ImageBackedClusterMetadata implements ClusterMetadata {
   private readonly image: () => MetadataImage;
   private readonly listenerName: string;
   private readonly configOf: (topic: string) => LogConfig;
@@ -81,6 +81,6 @@ function toAssignment(local: LocalPartition, nodeId: BrokerId): PartitionAssignm
     partitionEpoch: registration.partitionEpoch,
     replicas: registration.replicas.map(toBrokerId),
     inSyncReplicas: registration.inSyncReplicas.map(toBrokerId),
-    directoryId: directoryOf(registration, nodeId) ?? directoryUnassigned,
+    directoryId: replicaDirectoryId(registration, nodeId) ?? directoryUnassigned,
   };
 }

@@ -8,9 +8,9 @@ import {
   outOfSyncReplicas,
   recordFetch,
   resetForNewLeader,
-  creditIdlePoll,
+  markCaughtUpIfIdle,
   proposeShrink,
-  unknownFollower,
+  newFollowerProgress,
   type FollowerProgress,
   type InSyncState,
 } from './in-sync-replicas.ts';
@@ -18,7 +18,7 @@ import {
 const [one, two, three] = [toBrokerId(1), toBrokerId(2), toBrokerId(3)];
 
 function follower(id: number, logEndOffset: number, lastCaughtUpMs = 0): FollowerProgress {
-  return { ...unknownFollower(toBrokerId(id)), logEndOffset, lastCaughtUpMs };
+  return { ...newFollowerProgress(toBrokerId(id)), logEndOffset, lastCaughtUpMs };
 }
 
 function committed(...ids: number[]): InSyncState {
@@ -60,7 +60,7 @@ describe('follower progress', () => {
     const progress = follower(2, -1);
     recordFetch(progress, 10, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
-    creditIdlePoll(progress, 10);
+    markCaughtUpIfIdle(progress, 10);
     expect(isCaughtUp(progress, 11, 60_500, 1000)).toBe(true);
     expect(isCaughtUp(progress, 11, 61_001, 1000)).toBe(false);
   });
@@ -69,7 +69,7 @@ describe('follower progress', () => {
     const progress = follower(2, -1);
     recordFetch(progress, 5, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
-    creditIdlePoll(progress, 10);
+    markCaughtUpIfIdle(progress, 10);
     expect(progress.lastFetchMs).toBe(500);
   });
 

@@ -11,7 +11,7 @@ import type { BrokerId } from '../../core/ids.ts';
  * The time of a follower's last poll. All partitions of a fetch session share one object, so an idle poll is a single
  * update.
  */
-export type FollowerContact = { lastFetchMs: number };
+export type FollowerLastFetchTime = { lastFetchMs: number };
 
 /** The leader's record of one follower. Offsets are -1 until its first fetch. */
 export type FollowerProgress = {
@@ -27,7 +27,7 @@ export type FollowerProgress = {
   lastCaughtUpMs: number;
   /** The follower's broker epoch, or -1 if unknown. Fetch requests include it only from version 15 on. */
   brokerEpoch: number;
-  contact: FollowerContact | null;
+  contact: FollowerLastFetchTime | null;
   /**
    * The time of the follower's latest fetch that cannot add it to the ISR, because that fetch was already evaluated or
    * was sent while the follower was in the ISR. Only a later fetch can add the follower.
@@ -35,7 +35,7 @@ export type FollowerProgress = {
   evaluatedPollMs: number;
 };
 
-export function unknownFollower(brokerId: BrokerId): FollowerProgress {
+export function newFollowerProgress(brokerId: BrokerId): FollowerProgress {
   return {
     brokerId,
     logStartOffset: -1,
@@ -93,7 +93,7 @@ export function recordFetch(
  * append. Idle fetches are not recorded per partition, so the follower would otherwise appear to have lagged since the
  * last write.
  */
-export function creditIdlePoll(follower: FollowerProgress, leaderLogEndOffset: number): void {
+export function markCaughtUpIfIdle(follower: FollowerProgress, leaderLogEndOffset: number): void {
   const contact = follower.contact;
   if (contact === null || follower.logEndOffset !== leaderLogEndOffset) return;
   if (contact.lastFetchMs <= follower.lastFetchMs) return;
@@ -150,7 +150,7 @@ export function maximalInSync(state: InSyncState): readonly BrokerId[] {
   return state.kind === 'expanding' ? state.proposed : state.inSync;
 }
 
-export function isInFlight(state: InSyncState): boolean {
+export function isIsrChangePending(state: InSyncState): boolean {
   return state.kind !== 'committed';
 }
 

@@ -122,7 +122,8 @@ function readRecords(
   mustReturnBatch: boolean,
 ): FetchedPartition {
   const { log } = partition;
-  if (entry.fetchOffset >= readableEnd(partition, fetch.limit)) return emptyFetch(entry.index, partition, fetch, -1);
+  if (entry.fetchOffset >= readableEndOffset(partition, fetch.limit))
+    return emptyFetch(entry.index, partition, fetch, -1);
   try {
     const read = log.read(entry.fetchOffset, bytesMax, fetch.limit, mustReturnBatch);
     return {
@@ -148,7 +149,7 @@ function readRecords(
 }
 
 /** The exclusive upper bound of the offsets that the fetch may read. */
-export function readableEnd({ log }: Partition, limit: ReadLimit): number {
+export function readableEndOffset({ log }: Partition, limit: ReadLimit): number {
   switch (limit) {
     case 'log-end':
       return log.logEndOffset;

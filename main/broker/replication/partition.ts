@@ -37,18 +37,18 @@ import { nextHighWatermark } from './high-watermark.ts';
 import {
   proposeExpansion,
   hasUnevaluatedPoll,
-  isInFlight,
+  isIsrChangePending,
   matchesProposal,
   maximalInSync,
   outOfSyncReplicas,
   recordFetch,
   resetForNewLeader,
-  creditIdlePoll,
+  markCaughtUpIfIdle,
   markMemberPollsEvaluated,
   markPollEvaluated,
   proposeShrink,
-  unknownFollower,
-  type FollowerContact,
+  newFollowerProgress,
+  type FollowerLastFetchTime,
   type FollowerProgress,
   type InSyncProposal,
   type InSyncState,
@@ -107,7 +107,7 @@ export type FollowerFetch = {
   readonly brokerEpoch: number;
   readonly fetchOffset: number;
   readonly logStartOffset: number;
-  readonly contact: FollowerContact | null;
+  readonly contact: FollowerLastFetchTime | null;
 };
 
 export class Partition {
@@ -170,7 +170,7 @@ export class Partition {
     if (before.kind === 'leader') markMemberPollsEvaluated(known, before.inSync);
     const followers = assignment.replicas
       .filter((id) => id !== nodeId)
-      .map((id) => known.find((follower) => follower.brokerId === id) ?? unknownFollower(id));
+      .map((id) => known.find((follower) => follower.brokerId === id) ?? newFollowerProgress(id));
     let epochStartOffset = before.kind === 'leader' ? before.epochStartOffset : 0;
     if (isNewEpoch) {
       // Record the new epoch before serving any fetch, because followers use it to find their truncation point.
@@ -289,7 +289,7 @@ export class Partition {
       );
     }
     const endBefore = this.log.logEndOffset;
-    for (const follower of role.followers) creditIdlePoll(follower, endBefore);
+    for (const follower of role.followers) markCaughtUpIfIdle(follower, endBefore);
     // List the properties instead of spreading `options`: V8 takes 3 µs to add a property to a copied object.
     const { origin, verificationGuard = null, transactionVersion = 0 } = options;
     const { leaderEpoch } = this;
@@ -344,7 +344,7 @@ export class Partition {
     const end = this.log.logEndOffset;
     const { replicaLagTimeMaxMs: lagMaxMs, replicaFetchWaitMaxMs } = this.context.config;
     const pollAgeMaxMs = Math.min(lagMaxMs, 2 * replicaFetchWaitMaxMs);
-    if (!isInFlight(role.inSync)) {
+    if (!isIsrChangePending(role.inSync)) {
       markMemberPollsEvaluated(role.followers, role.inSync);
       const lagging = outOfSyncReplicas(role.inSync, role.followers, end, nowMs, lagMaxMs);
       if (lagging.length > 0) this.propose(role, proposeShrink(role.inSync, lagging));
@@ -352,7 +352,7 @@ export class Partition {
         if (hasUnevaluatedPoll(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
       }
     }
-    let againMs = isInFlight(role.inSync) ? lagMaxMs / 2 : Infinity;
+    let againMs = isIsrChangePending(role.inSync) ? lagMaxMs / 2 : Infinity;
     for (const follower of role.followers) {
       const isMember = role.inSync.inSync.includes(follower.brokerId);
       if (isMember && follower.logEndOffset === end) continue;
@@ -433,7 +433,7 @@ export class Partition {
    * epoch may already have been acknowledged.
    */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
-    if (isInFlight(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
+    if (isIsrChangePending(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
     // If the follower is not eligible (for example, fenced), leave its fetch unevaluated, so that the fetch can add it
     // to the ISR once it is eligible.
     if (!this.isEligible(follower)) return;

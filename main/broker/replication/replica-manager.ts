@@ -27,14 +27,14 @@ import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/f
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { AlterPartitionSender } from './alter-partition-sender.ts';
-import { Appends, type AppendOutcome, type AppendTarget, type AppendOptions } from './appends.ts';
+import { LeaderAppender, type AppendOutcome, type AppendTarget, type AppendOptions } from './appends.ts';
 import {
   ReplicationError,
   type AlterPartitionChannel,
   type AssignmentChanges,
   type ClusterMetadata,
-  type CoordinatorAppend,
-  type CoordinatorRead,
+  type CoordinatorAppendResult,
+  type CoordinatorReadResult,
   type LeaderConnections,
   type PartitionAssignment,
   type PartitionHost,
@@ -102,7 +102,7 @@ export class ReplicaManager implements PartitionHost {
   private readonly context: PartitionContext;
   private readonly alterPartitions: AlterPartitionSender;
   private readonly fetches: FetchRequests;
-  private readonly appends: Appends;
+  private readonly appends: LeaderAppender;
   readonly directories: ReplicaDirectories;
   private readonly reports: ReplicaReports;
   private inSyncTimer: Timer | null = null;
@@ -151,7 +151,7 @@ export class ReplicaManager implements PartitionHost {
       onDiskError: (error) => this.diskFailed(error, null),
     });
     const onStorageError = (partition: Partition, error: DiskError): void => this.storageFailed(partition, error);
-    this.appends = new Appends({
+    this.appends = new LeaderAppender({
       clock,
       deadlines: this.deadlines,
       onAppended: (bytes, messages) => {
@@ -458,7 +458,7 @@ export class ReplicaManager implements PartitionHost {
     records: Buffer,
     leaderEpoch: LeaderEpoch,
     terms: TransactionalAppendOptions = {},
-  ): CoordinatorAppend {
+  ): CoordinatorAppendResult {
     const hosted = this.led(topic, partition);
     if (hosted.leaderEpoch !== leaderEpoch) {
       throw new ReplicationError(
@@ -494,7 +494,7 @@ export class ReplicaManager implements PartitionHost {
     }
   }
 
-  read(topic: string, partition: PartitionId, fromOffset: Offset, bytesMax: number): CoordinatorRead {
+  read(topic: string, partition: PartitionId, fromOffset: Offset, bytesMax: number): CoordinatorReadResult {
     const { log } = this.led(topic, partition);
     const { logStartOffset, logEndOffset, highWatermark } = log;
     if (fromOffset >= logEndOffset) return { records: [], logStartOffset, logEndOffset, highWatermark };

@@ -1,7 +1,7 @@
 // Looks up the high watermarks of partitions from their leaders. The share group coordinator needs them to compute lag,
 // and may lead none of those partitions itself.
 
-import type { PartitionEnd } from '../coordinators/group/share/share-groups.ts';
+import type { PartitionEndOffsetResult } from '../coordinators/group/share/share-groups.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -9,7 +9,7 @@ import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 
-export type PartitionEndsOptions = {
+export type HighWatermarkLookupOptions = {
   readonly nodeId: number;
   readonly image: () => MetadataImage;
   readonly replicas: ReplicaManager;
@@ -24,16 +24,16 @@ const consumerId = -1;
 /**
  * Returns a function that looks up the high watermarks of partitions. Its results are in the same order as its input.
  */
-export function partitionEnds(
-  options: PartitionEndsOptions,
-): (partitions: readonly TopicPartition[]) => Promise<readonly PartitionEnd[]> {
+export function createHighWatermarkLookup(
+  options: HighWatermarkLookupOptions,
+): (partitions: readonly TopicPartition[]) => Promise<readonly PartitionEndOffsetResult[]> {
   return (partitions) => Promise.all(partitions.map((each) => endOf(options, each)));
 }
 
 async function endOf(
-  { nodeId, image, replicas, connections }: PartitionEndsOptions,
+  { nodeId, image, replicas, connections }: HighWatermarkLookupOptions,
   { topic, partition }: TopicPartition,
-): Promise<PartitionEnd> {
+): Promise<PartitionEndOffsetResult> {
   const registration = image().topics.byName.get(topic)?.partitions.get(partition);
   if (registration === undefined) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION };
   const { leader } = registration;

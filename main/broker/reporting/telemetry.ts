@@ -10,7 +10,7 @@ import type { MetadataDelta } from '../metadata/metadata-delta.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { MetadataPublisher } from '../metadata/metadata-loader.ts';
 import {
-  directoryOf,
+  replicaDirectoryId,
   directoryUnassigned,
   isDirectoryOnline,
   isReassigning,
@@ -221,7 +221,8 @@ function withoutDirectory(
   const offlineReplicas = registration.replicas.filter((id) => {
     const directories = cluster.brokers.get(id)?.directories;
     return (
-      directories !== undefined && !isDirectoryOnline(directoryOf(registration, id) ?? directoryUnassigned, directories)
+      directories !== undefined &&
+      !isDirectoryOnline(replicaDirectoryId(registration, id) ?? directoryUnassigned, directories)
     );
   });
   return offlineReplicas.length === 0 ? {} : { offlineReplicas };

@@ -1,13 +1,13 @@
 // Builds the supervisor's report about a message that a `hold` fault has intercepted.
 
-import type { CaughtMessage } from '../../runtime/faulty/message-gate.ts';
+import type { InterceptedMessage } from '../../runtime/faulty/message-gate.ts';
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { BrokerReport, CapturedBytes } from '../contract.ts';
 import { captureFetchResponse } from './fetch-response.ts';
 import { capturePartialFrame } from './frame-capture.ts';
 import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
 
-export function heldMessageReport(caught: CaughtMessage): BrokerReport {
+export function heldMessageReport(caught: InterceptedMessage): BrokerReport {
   const { holdId, from, request, frameBytes } = caught;
   const { apiVersion, clientId } = request;
   return {
@@ -21,7 +21,7 @@ export function heldMessageReport(caught: CaughtMessage): BrokerReport {
   };
 }
 
-function keptOf({ request, message, frame, frameBytes }: CaughtMessage): CapturedBytes | null {
+function keptOf({ request, message, frame, frameBytes }: InterceptedMessage): CapturedBytes | null {
   const { apiKey, apiVersion } = request;
   if (message === 'request') return secretRequestApis.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
   if (secretResponseApis.has(apiKey)) return null;

@@ -1,7 +1,7 @@
 // Tests how share group members acquire, acknowledge and release records.
 
 import { beforeEach, describe, expect, it } from 'vitest';
-import { InFlightRecords, type AcknowledgeType, type PendingChange } from './in-flight-records.ts';
+import { InFlightRecords, type AcknowledgeType, type PendingShareStateWrite } from './in-flight-records.ts';
 
 const limits = { deliveryCountLimit: 5, recordLocksMax: 200 };
 const terms = { deliveryCountLimit: 5, renewedUntilMs: 2000 };
@@ -31,7 +31,7 @@ function acquire(
 }
 
 function acknowledge(memberId: string, firstOffset: number, lastOffset: number, ...types: AcknowledgeType[]) {
-  const change: PendingChange = { id: Symbol(memberId) };
+  const change: PendingShareStateWrite = { id: Symbol(memberId) };
   const stored = records.acknowledge(memberId, [{ firstOffset, lastOffset, types }], change, terms);
   return { change, stored };
 }
@@ -232,7 +232,7 @@ describe('acquisition locks', () => {
   it('releasing a member’s records makes them available to other members', () => {
     acquire('a');
     acquire('b');
-    const change: PendingChange = { id: Symbol('gone') };
+    const change: PendingShareStateWrite = { id: Symbol('gone') };
     expect(records.release('a', change, 5)).toHaveLength(1);
     records.complete(change, true, 0, 5);
     expect(records.nextFetchOffset).toBe(0);

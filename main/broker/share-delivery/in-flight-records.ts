@@ -29,12 +29,12 @@ type Range = RangeState & {
    * are a fraction of this size.
    */
   readonly originalCount: number;
-  readonly change: PendingChange | null;
+  readonly change: PendingShareStateWrite | null;
   readonly before: RangeState | null;
 };
 
 /** Identifies a change that is being written to the share coordinator. The affected ranges refer to this token. */
-export type PendingChange = { readonly id: symbol };
+export type PendingShareStateWrite = { readonly id: symbol };
 
 export type DeliveredRange = {
   readonly firstOffset: number;
@@ -266,7 +266,7 @@ export class InFlightRecords {
   acknowledge(
     memberId: string,
     batches: readonly AcknowledgedBatch[],
-    change: PendingChange,
+    change: PendingShareStateWrite,
     { deliveryCountLimit, renewedUntilMs }: { readonly deliveryCountLimit: number; readonly renewedUntilMs: number },
   ): AcknowledgeRejection | StoredRange[] {
     const before = this.#ranges;
@@ -305,7 +305,7 @@ export class InFlightRecords {
   }
 
   /** Releases all records of a departed member. Records that have reached the delivery count limit are archived. */
-  release(memberId: string, change: PendingChange, deliveryCountLimit: number): StoredRange[] {
+  release(memberId: string, change: PendingShareStateWrite, deliveryCountLimit: number): StoredRange[] {
     return this.#releaseMatching(deliveryCountLimit, change, (range) => range.memberId === memberId);
   }
 
@@ -316,7 +316,7 @@ export class InFlightRecords {
 
   #releaseMatching(
     limit: number,
-    change: PendingChange | null,
+    change: PendingShareStateWrite | null,
     shouldRelease: (range: Range) => boolean,
   ): StoredRange[] {
     const stored: StoredRange[] = [];
@@ -331,7 +331,7 @@ export class InFlightRecords {
   }
 
   /** Finishes a change: keeps it if the share coordinator stored it, and otherwise rolls it back. */
-  complete(change: PendingChange, isStored: boolean, nowMs: number, deliveryCountLimit: number): void {
+  complete(change: PendingShareStateWrite, isStored: boolean, nowMs: number, deliveryCountLimit: number): void {
     this.#ranges = this.#ranges.map((range) => {
       if (range.change !== change) return range;
       const { before } = range;
@@ -404,7 +404,7 @@ function isTerminal({ state }: Range): boolean {
   return state === 'acknowledged' || state === 'archived';
 }
 
-function changed(range: Range, condition: RangeState, change: PendingChange): Range {
+function changed(range: Range, condition: RangeState, change: PendingShareStateWrite): Range {
   const { state, deliveryCount, memberId, lockedUntilMs } = range;
   return { ...range, ...condition, change, before: { state, deliveryCount, memberId, lockedUntilMs } };
 }

@@ -14,7 +14,7 @@ import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { AcknowledgedBatch } from './in-flight-records.ts';
 import { isoDurationMs } from './iso-duration.ts';
 import { SharePartition, type ShareError } from './share-partition.ts';
-import { ShareReads, type ShareReadResult, type ShareRead } from './share-reads.ts';
+import { ShareReads, type ShareReadResult, type ShareReadRequest } from './share-reads.ts';
 import { initialEpoch, ShareSessions, type SessionPartition, type SessionRequest } from './share-sessions.ts';
 
 export type ShareLeaderOptions = {
@@ -32,7 +32,7 @@ type Cached = { readonly share: SharePartition; readonly led: Partition; readonl
 /** A partition that cannot be read, with the error to return for it. */
 export type UnreadablePartition = SessionPartition & ShareError;
 
-export type MemberRead = Omit<ShareRead, 'partitions' | 'isReadCommitted'> & {
+export type MemberFetchRequest = Omit<ShareReadRequest, 'partitions' | 'isReadCommitted'> & {
   readonly groupId: string;
   readonly partitions: readonly SessionPartition[];
 };
@@ -95,7 +95,7 @@ export class ShareLeader {
   // ── records ──
 
   async read(
-    read: MemberRead,
+    read: MemberFetchRequest,
   ): Promise<{ rows: readonly ShareReadResult[]; unreadable: readonly UnreadablePartition[] }> {
     const partitions: SharePartition[] = [];
     const unreadable: UnreadablePartition[] = [];

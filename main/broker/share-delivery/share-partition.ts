@@ -12,7 +12,7 @@ import {
   InFlightRecords,
   type AcknowledgedBatch,
   type AcquireRequest,
-  type PendingChange,
+  type PendingShareStateWrite,
   type DeliveredRange,
   type AcknowledgeRejection,
   type StoredRange,
@@ -155,7 +155,7 @@ export class SharePartition {
         errorMessage: 'Renewing acquisition locks is not enabled for the group.',
       };
     }
-    const change: PendingChange = { id: Symbol(memberId) };
+    const change: PendingShareStateWrite = { id: Symbol(memberId) };
     const renewedUntilMs = clock.monotonicMs() + recordLockDurationMs;
     const stored = this.#records.acknowledge(memberId, batches, change, { deliveryCountLimit, renewedUntilMs });
     if (typeof stored === 'string') return refusals[stored];
@@ -166,11 +166,11 @@ export class SharePartition {
   /** Releases all records of a departed member. */
   async release(memberId: string): Promise<ShareError> {
     if (this.phase !== 'active') return noError;
-    const change: PendingChange = { id: Symbol(memberId) };
+    const change: PendingShareStateWrite = { id: Symbol(memberId) };
     return this.#store(change, this.#records.release(memberId, change, this.#limits.deliveryCountLimit));
   }
 
-  async #store(change: PendingChange, stored: readonly StoredRange[]): Promise<ShareError> {
+  async #store(change: PendingShareStateWrite, stored: readonly StoredRange[]): Promise<ShareError> {
     if (stored.length === 0) return noError;
     const failure = await this.#write(stored);
     const { clock, onProgress, onUnusable } = this.#options;

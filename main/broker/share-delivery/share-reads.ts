@@ -10,7 +10,7 @@ import { abortedBatches, batchesBetween, batchBounds, type BatchBounds } from '.
 import type { DeliveredRange } from './in-flight-records.ts';
 import type { SharePartition } from './share-partition.ts';
 
-export type ShareRead = {
+export type ShareReadRequest = {
   readonly memberId: string;
   /** The partitions to read, in the order in which they should be served. */
   readonly partitions: readonly SharePartition[];
@@ -33,7 +33,7 @@ export type ShareReadResult = {
 };
 
 type Waiting = {
-  readonly read: ShareRead;
+  readonly read: ShareReadRequest;
   readonly settle: (rows: readonly ShareReadResult[]) => void;
   deadline: Timer | null;
 };
@@ -62,7 +62,7 @@ export class ShareReads {
     this.#options = options;
   }
 
-  read(read: ShareRead): Promise<readonly ShareReadResult[]> {
+  read(read: ShareReadRequest): Promise<readonly ShareReadResult[]> {
     const rows = this.#attempt(read, read.maxWaitMs <= 0 || this.#waitingCount >= waitingMax);
     if (rows !== null) return Promise.resolve(rows);
     return new Promise((settle) => {
@@ -118,7 +118,7 @@ export class ShareReads {
   }
 
   /** Tries to complete a fetch. Returns null if it should keep waiting. */
-  #attempt(read: ShareRead, isLastTime: boolean): ShareReadResult[] | null {
+  #attempt(read: ShareReadRequest, isLastTime: boolean): ShareReadResult[] | null {
     const failed = read.partitions.filter(({ phase }) => phase === 'failed' || phase === 'fenced');
     const free = read.partitions.filter((partition) => partition.canAcquire);
     const bytesEach = Math.max(1, Math.floor(read.maxBytes / Math.max(1, free.length)));
@@ -173,7 +173,7 @@ export class ShareReads {
   }
 
   #deliver(
-    read: ShareRead,
+    read: ShareReadRequest,
     partition: SharePartition,
     fetchOffset: number,
     { records, abortedTransactions }: ReadResult,

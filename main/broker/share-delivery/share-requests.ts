@@ -38,7 +38,7 @@ export type ShareRequestsOptions = {
 export type ShareRequestSource = { readonly connectionId: string; readonly apiVersion: number };
 
 /** Authorizes access to a topic. Returns NONE, or the error code for all of its partitions. */
-export type ShareAccess = (topicName: string) => number;
+export type ShareAccessCheck = (topicName: string) => number;
 
 const renewFrom = 2;
 const strictMode = 1;
@@ -54,7 +54,7 @@ export class ShareRequests {
   async fetch(
     request: ShareFetchRequest,
     source: ShareRequestSource,
-    access: ShareAccess,
+    access: ShareAccessCheck,
   ): Promise<Writable<ShareFetchResponse>> {
     const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
     if (groupId === null || !isShareMemberId(memberId) || (isRenewAck && asksForRecords(request))) {
@@ -99,7 +99,7 @@ export class ShareRequests {
   async acknowledge(
     request: ShareAcknowledgeRequest,
     source: ShareRequestSource,
-    access: ShareAccess,
+    access: ShareAccessCheck,
   ): Promise<Writable<ShareAcknowledgeResponse>> {
     const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
     if (groupId === null || !isShareMemberId(memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
@@ -130,7 +130,7 @@ export class ShareRequests {
     groupId: string,
     memberId: string,
     session: readonly SessionPartition[],
-    access: ShareAccess,
+    access: ShareAccessCheck,
   ): Promise<Map<string, Placed>> {
     const rows = new Map<string, Placed>();
     const { sessions } = this.#options.leader;
@@ -177,7 +177,7 @@ export class ShareRequests {
       readonly memberId: string;
       readonly source: ShareRequestSource;
       readonly isRenewAck: boolean;
-      readonly access: ShareAccess;
+      readonly access: ShareAccessCheck;
     },
   ): Promise<(SessionPartition & { readonly outcome: Outcome })[]> {
     const { groupId, memberId, source, isRenewAck, access } = terms;
@@ -194,7 +194,7 @@ export class ShareRequests {
     );
   }
 
-  #refusal({ topicId, partition }: SessionPartition, access: ShareAccess): number {
+  #refusal({ topicId, partition }: SessionPartition, access: ShareAccessCheck): number {
     const topic = this.#options.image().topics.byId.get(topicId);
     if (topic === undefined) return ErrorCode.UNKNOWN_TOPIC_ID;
     const denied = access(topic.name);

@@ -14,7 +14,7 @@ export type RoundRobinSend = <Q, P>(turn: number, api: Api<Q, P>, request: Writa
 
 export type ExpectedTopic = { readonly exists: boolean; readonly partitions: number } | 'unknown';
 
-export class Administrator {
+export class TopicAdminWorkload {
   readonly expected = new Map<string, ExpectedTopic>();
   readonly wrong: string[] = [];
   requestCount = 0;

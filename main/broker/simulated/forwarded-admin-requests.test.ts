@@ -2,9 +2,9 @@
 // either the true outcome or a timeout.
 
 import { describe, expect, test } from 'vitest';
-import { Administrator, type RoundRobinSend } from './administrator.test-kit.ts';
+import { TopicAdminWorkload, type RoundRobinSend } from './administrator.test-kit.ts';
 import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
-import { withResponseFaults, type ResponseFaults, type ResponseFaultCounts } from './response-faults.test-kit.ts';
+import { injectResponseFaults, type ResponseFaults, type ResponseFaultCounts } from './response-faults.test-kit.ts';
 
 const adminCount = 10;
 const topicsEach = 34;
@@ -12,12 +12,13 @@ const topicsEach = 34;
 async function administer(seed: number, trouble: ResponseFaults) {
   const counts: ResponseFaultCounts = { late: 0, lost: 0, doubled: 0 };
   const cluster = new SimulatedCluster(seed);
-  cluster.wrapRuntime = (runtime) => withResponseFaults(runtime, trouble, counts);
+  cluster.wrapRuntime = (runtime) => injectResponseFaults(runtime, trouble, counts);
   await cluster.startAll();
   const ask: RoundRobinSend = (turn, api, request) => cluster.request(1 + (turn % cluster.ids.length), api, request);
-  const admins = Array.from({ length: adminCount }, (_, index) => new Administrator(ask, `admin-${index}`));
+  const admins = Array.from({ length: adminCount }, (_, index) => new TopicAdminWorkload(ask, `admin-${index}`));
   await cluster.world.settle(Promise.all(admins.map((admin) => admin.work(topicsEach))), 3_600_000);
-  const sum = (of: (admin: Administrator) => number): number => admins.reduce((total, each) => total + of(each), 0);
+  const sum = (of: (admin: TopicAdminWorkload) => number): number =>
+    admins.reduce((total, each) => total + of(each), 0);
   const misreported: string[] = [];
   for (const { expected } of admins) {
     for (const [name, state] of expected) {

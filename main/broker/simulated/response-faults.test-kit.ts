@@ -102,7 +102,7 @@ class FaultyResponseConnection implements Connection {
   }
 }
 
-export function withResponseFaults(runtime: Runtime, trouble: ResponseFaults, counts: ResponseFaultCounts): Runtime {
+export function injectResponseFaults(runtime: Runtime, trouble: ResponseFaults, counts: ResponseFaultCounts): Runtime {
   const { network } = runtime;
   const troubled: Network = {
     ...network,

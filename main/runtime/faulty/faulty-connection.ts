@@ -1,9 +1,9 @@
 // A connection over a link that may have faults. On a healthy link it costs one comparison per call. Otherwise, data in
-// each direction passes through a `Flow`. As on a real network, a fault shows up as delay or silence, not as an error.
+// each direction passes through a `InFlightDataQueue`. As on a real network, a fault shows up as delay or silence, not as an error.
 
 import type { Clock, Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
-import { Flow, type FlowSegment } from './flow.ts';
+import { InFlightDataQueue, type InFlightSegment } from './flow.ts';
 import type { LinkDirection } from './link-direction.ts';
 
 /** Beyond this many outgoing bytes in flight, `write` signals backpressure, like a full socket buffer. */
@@ -22,8 +22,8 @@ export class FaultyConnection implements Connection {
   readonly #base: Connection;
   readonly #classify: ((firstBytes: Buffer) => DuplexLink | null) | null;
   #receivers: Receivers | null = null;
-  #out: Flow | null = null;
-  #in: Flow | null = null;
+  #out: InFlightDataQueue | null = null;
+  #in: InFlightDataQueue | null = null;
   #isClassified: boolean;
   #isPaused = false;
   #isBasePaused = false;
@@ -115,8 +115,8 @@ export class FaultyConnection implements Connection {
 
   #use(lines: DuplexLink): void {
     const endWatch = lines.in.watch(() => this.#updateReading());
-    this.#out = new Flow(this.#clock, lines.out, (piece) => this.#sendOn(piece));
-    this.#in = new Flow(this.#clock, lines.in, (piece) => this.#receive(piece));
+    this.#out = new InFlightDataQueue(this.#clock, lines.out, (piece) => this.#sendOn(piece));
+    this.#in = new InFlightDataQueue(this.#clock, lines.in, (piece) => this.#receive(piece));
     this.#endWatch = endWatch;
   }
 
@@ -144,7 +144,7 @@ export class FaultyConnection implements Connection {
     else incoming.sendClose('end', reason);
   }
 
-  #sendOn(piece: FlowSegment): void {
+  #sendOn(piece: InFlightSegment): void {
     if (piece.kind === 'reset') this.#base.destroy();
     else if (piece.kind === 'end') this.#base.end();
     else if (piece.kind === 'data') this.#base.write([piece.bytes]);
@@ -153,7 +153,7 @@ export class FaultyConnection implements Connection {
     this.#receivers?.onDrain();
   }
 
-  #receive(piece: FlowSegment): void {
+  #receive(piece: InFlightSegment): void {
     if (piece.kind !== 'data') {
       this.#reportClose(piece.error);
       return;

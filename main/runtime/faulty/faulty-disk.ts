@@ -6,11 +6,11 @@ import type { Clock, Disk, File, OpenMode, Random } from '../runtime.ts';
 import { pause } from '../pause.ts';
 import { DiskError } from '../runtime.ts';
 import { noFaults, type DiskFaults } from './broker-faults.ts';
-import { FaultyFile, type FileHost } from './faulty-file.ts';
+import { FaultyFile, type FaultyFileDependencies } from './faulty-file.ts';
 import { NewDirectoryCache } from './new-directory.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
 import { UnsyncedFiles } from './unsynced-files.ts';
-import { UnsyncedNames } from './unsynced-names.ts';
+import { UnsyncedDirectoryChanges } from './unsynced-names.ts';
 
 /**
  * The size of the largest removed or replaced file that a simulated power loss can restore. The removal of a larger
@@ -30,9 +30,9 @@ export class FaultyDisk implements Disk {
   readonly #clock: Clock;
   readonly #block: (ms: number) => void;
   readonly #files = new UnsyncedFiles();
-  readonly #names = new UnsyncedNames();
+  readonly #names = new UnsyncedDirectoryChanges();
   readonly #newDirectory = new NewDirectoryCache();
-  readonly #host: FileHost;
+  readonly #host: FaultyFileDependencies;
   #faults: DiskFaults = noFaults.disk;
   #hasFaults = false;
   #usedBytes = 0;

@@ -5,7 +5,7 @@ import { DiskError, type File } from '../runtime.ts';
 import type { UnsyncedFile } from './unsynced-file.ts';
 
 /** The services that a file needs from its disk. */
-export type FileHost = {
+export type FaultyFileDependencies = {
   /** Throws if an active fault fails the operation. */
   check(operation: DiskOperation, path: string): void;
   /** Reserves space for up to `bytes` more bytes and returns how many fit. */
@@ -21,7 +21,7 @@ export class FaultyFile implements File {
   readonly path: string;
   readonly #base: File;
   readonly #unsynced: UnsyncedFile | null;
-  readonly #host: FileHost;
+  readonly #host: FaultyFileDependencies;
   #isOpen = true;
   readonly #read = (position: number, length: number): Buffer => {
     const bytes = Buffer.alloc(length);
@@ -30,7 +30,7 @@ export class FaultyFile implements File {
   };
 
   /** `unsynced` is null for a read-only file. */
-  constructor(base: File, unsynced: UnsyncedFile | null, host: FileHost) {
+  constructor(base: File, unsynced: UnsyncedFile | null, host: FaultyFileDependencies) {
     this.path = base.path;
     this.#base = base;
     this.#unsynced = unsynced;

@@ -4,18 +4,18 @@
 import type { Clock, Timer } from '../runtime.ts';
 import type { LinkDirection } from './link-direction.ts';
 
-export type FlowSegment =
+export type InFlightSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' | 'reset'; readonly error: Error | null };
 
-type InFlight = { readonly piece: FlowSegment; arrivalMs: number };
+type InFlight = { readonly piece: InFlightSegment; arrivalMs: number };
 
 /** Larger writes are split, so that a slow link delivers them gradually. */
 const pieceBytesMax = 16 * 1024;
 
-export class Flow {
+export class InFlightDataQueue {
   readonly #clock: Clock;
   readonly #line: LinkDirection;
-  readonly #deliver: (piece: FlowSegment) => void;
+  readonly #deliver: (piece: InFlightSegment) => void;
   readonly #endWatch: () => void;
   #inFlight: InFlight[] = [];
   #timer: Timer | null = null;
@@ -23,7 +23,7 @@ export class Flow {
   #isHeld = false;
   #isStopped = false;
 
-  constructor(clock: Clock, line: LinkDirection, deliver: (piece: FlowSegment) => void) {
+  constructor(clock: Clock, line: LinkDirection, deliver: (piece: InFlightSegment) => void) {
     this.#clock = clock;
     this.#line = line;
     this.#deliver = deliver;
@@ -79,7 +79,7 @@ export class Flow {
     this.#schedule();
   }
 
-  #push(piece: FlowSegment, wireBytes: number): void {
+  #push(piece: InFlightSegment, wireBytes: number): void {
     const byteCount = piece.kind === 'data' ? piece.bytes.length : wireBytes;
     const before = this.#inFlight.at(-1)?.arrivalMs ?? 0;
     this.#inFlight.push({ piece, arrivalMs: Math.max(before, this.#line.arrivalMs(byteCount)) });

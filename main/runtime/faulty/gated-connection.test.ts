@@ -5,14 +5,14 @@ import { nodeNetwork } from '../node/node-network.ts';
 import type { Connection, Listener } from '../runtime.ts';
 import type { MessageHold } from './broker-faults.ts';
 import { GatedConnection } from './gated-connection.ts';
-import { MessageGate, type CaughtMessage } from './message-gate.ts';
+import { MessageGate, type InterceptedMessage } from './message-gate.ts';
 
 const host = '127.0.0.1';
 const clock = nodeClock();
 const fetch = 1;
 const metadata = 3;
 let gate: MessageGate;
-let caught: CaughtMessage[];
+let caught: InterceptedMessage[];
 let givenUp: string[];
 let listener: Listener;
 /** The requests that the server received, as `client:correlationId`, and its disconnect events. */

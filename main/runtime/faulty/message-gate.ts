@@ -6,7 +6,7 @@ import { peerIncludes, type LinkEnd } from '../../core/link-conditions.ts';
 import type { MessageHold } from './broker-faults.ts';
 import type { RequestHeaderFields } from './frame-boundaries.ts';
 
-export type CaughtMessage = {
+export type InterceptedMessage = {
   readonly holdId: string;
   readonly from: LinkEnd;
   /** The header of the request, even if the held message is its response. */
@@ -23,7 +23,7 @@ export type MessageGateOptions = {
    * names their client id.
    */
   readonly senderOf: (clientId: string | null) => LinkEnd | null;
-  readonly onCaught: (message: CaughtMessage) => void;
+  readonly onCaught: (message: InterceptedMessage) => void;
   /** Called when the peer closes the connection of a held message. */
   readonly onGivenUp: (holdId: string) => void;
 };
@@ -72,7 +72,11 @@ export class MessageGate {
   catch(
     request: RequestHeaderFields,
     message: MessagePart,
-    { frame, frameBytes, holder }: Pick<CaughtMessage, 'frame' | 'frameBytes'> & { readonly holder: HoldingConnection },
+    {
+      frame,
+      frameBytes,
+      holder,
+    }: Pick<InterceptedMessage, 'frame' | 'frameBytes'> & { readonly holder: HoldingConnection },
   ): string | null {
     const hold = this.#holdFor(request, message);
     if (hold === null) return null;

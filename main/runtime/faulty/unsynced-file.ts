@@ -9,7 +9,7 @@ type Kept = { readonly position: number; readonly bytes: Buffer };
 /** An empty list shared by all files that have no saved ranges. A broker can have tens of thousands of such files. */
 const nothing: readonly Kept[] = [];
 
-export type SyncMark = { readonly size: number; readonly changeCount: number };
+export type FileStateAtSyncStart = { readonly size: number; readonly changeCount: number };
 
 /** The file operations that a rollback needs. */
 export type RollbackTarget = {
@@ -91,11 +91,11 @@ export class UnsyncedFile {
     this.#dataEnd = Math.min(this.#dataEnd, length);
   }
 
-  beginSync(): SyncMark {
+  beginSync(): FileStateAtSyncStart {
     return { size: this.size, changeCount: this.#changeCount };
   }
 
-  finishSync(mark: SyncMark): void {
+  finishSync(mark: FileStateAtSyncStart): void {
     // If the file was overwritten or truncated during the sync, either version may have reached the device. Assume the
     // later one.
     this.#syncedSize = mark.changeCount === this.#changeCount ? Math.max(this.#syncedSize, mark.size) : this.size;

@@ -13,7 +13,7 @@ type NameChange =
 const changesMax = 10_000;
 const keptBytesMax = 16 * 1024 * 1024;
 
-export class UnsyncedNames {
+export class UnsyncedDirectoryChanges {
   #changes: NameChange[] = [];
   #settledCount = 0;
   #keptBytes = 0;

@@ -5,7 +5,7 @@ import type { DiskErrorCode } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
 
 /** Returns the code of a Node system error, such as `ENOENT`, or null for any other value. */
-export function systemCode(error: unknown): string | null {
+export function systemErrorCode(error: unknown): string | null {
   if (typeof error !== 'object' || error === null || !('code' in error)) return null;
   return typeof error.code === 'string' ? error.code : null;
 }
@@ -27,7 +27,7 @@ const meanings: Readonly<Record<string, readonly [DiskErrorCode, string]>> = {
 
 export function toDiskError(error: unknown, path: string, doing: string): DiskError {
   if (error instanceof DiskError) return error;
-  const code = systemCode(error);
+  const code = systemErrorCode(error);
   const known = code === null ? undefined : meanings[code];
   if (known !== undefined) return new DiskError(known[0], path, `${path}: ${known[1]} (${doing})`, error);
   const detail = errorMessage(error);

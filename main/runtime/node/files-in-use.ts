@@ -2,7 +2,7 @@
 // indexers briefly open every new file. Such failures are retried, and are thrown to the caller only if they persist.
 
 import { block } from './block.ts';
-import { systemCode } from './disk-errors.ts';
+import { systemErrorCode } from './disk-errors.ts';
 
 const waitsMs = [1, 2, 5, 10, 20, 50, 100, 200, 300, 300];
 
@@ -11,7 +11,7 @@ const waitsMs = [1, 2, 5, 10, 20, 50, 100, 200, 300, 300];
  * permission errors.
  */
 export function isFileInUse(error: unknown): boolean {
-  const code = systemCode(error);
+  const code = systemErrorCode(error);
   return code === 'EPERM' || code === 'EACCES' || code === 'EBUSY';
 }
 

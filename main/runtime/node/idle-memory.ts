@@ -19,7 +19,7 @@ const shrinkAfterChecks = 2;
  * The memory use below which the supervisor forces no collection. With few topics it stays below this and has nothing
  * to release.
  */
-export const supervisorFloorBytes = 48 * 1024 * 1024;
+export const supervisorIdleGcThresholdBytes = 48 * 1024 * 1024;
 
 /** Starts the periodic check. No collection is forced while the process holds less than `floorBytes`. */
 export function releaseMemoryWhenIdle(floorBytes = 0): void {

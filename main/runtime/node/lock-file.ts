@@ -4,11 +4,17 @@
 import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { DiskError } from '../runtime.ts';
 import { block } from './block.ts';
-import { systemCode, toDiskError } from './disk-errors.ts';
+import { systemErrorCode, toDiskError } from './disk-errors.ts';
 import { retryWhileInUse } from './files-in-use.ts';
-import { systemGuards } from './lock-guard.ts';
-import { guardPath, guardPathIn, livingHolder, ownLockContent, type HolderChecks } from './lock-holder.ts';
-import { cachedStartedMs, startedMs } from './process-table.ts';
+import { systemGuardFileLocks } from './lock-guard.ts';
+import {
+  guardPath,
+  guardPathFromLockContent,
+  liveLockHolderPid,
+  lockContentForThisProcess,
+  type LockHolderChecks,
+} from './lock-holder.ts';
+import { cachedProcessStartMs, processStartMs } from './process-table.ts';
 
 const takeOverTriesMax = 5;
 /**
@@ -21,7 +27,7 @@ function readIfPresent(path: string): string | null {
   try {
     return retryWhileInUse(() => readFileSync(path, 'utf8'));
   } catch (error) {
-    if (systemCode(error) === 'ENOENT') return null;
+    if (systemErrorCode(error) === 'ENOENT') return null;
     throw toDiskError(error, path, 'read lock');
   }
 }
@@ -29,16 +35,23 @@ function readIfPresent(path: string): string | null {
 /** Returns the pid of the live process that holds the lock, or null if there is none. */
 export function lockHolder(path: string): number | null {
   const content = readIfPresent(path);
-  return content === null ? null : livingHolder(content, path, { guards: systemGuards, startedMs: cachedStartedMs });
+  return content === null
+    ? null
+    : liveLockHolderPid(content, path, { guards: systemGuardFileLocks, startedMs: cachedProcessStartMs });
 }
 
 /** The system operations that tests replace. */
-export type LockOperations = HolderChecks & {
+export type LockOperations = LockHolderChecks & {
   readonly link: (from: string, to: string) => void;
   readonly wait: (ms: number) => void;
 };
 
-const systemMeans: LockOperations = { link: linkSync, wait: block, guards: systemGuards, startedMs };
+const systemMeans: LockOperations = {
+  link: linkSync,
+  wait: block,
+  guards: systemGuardFileLocks,
+  startedMs: processStartMs,
+};
 
 export function takeLock(path: string, replaced: Partial<LockOperations> = {}): { release(): void } {
   const means = { ...systemMeans, ...replaced };
@@ -49,7 +62,7 @@ export function takeLock(path: string, replaced: Partial<LockOperations> = {}): 
     // Lock the guard file (see lock-guard.ts) before the lock file refers to it. The guard stays locked until the lock
     // file is removed.
     guard = means.guards.hold(guardPath(path, guardId));
-    const content = ownLockContent(guard === null ? null : guardId);
+    const content = lockContentForThisProcess(guard === null ? null : guardId);
     // Remove any leftover temporary file from a killed process with the same pid. It may be a hard link to that
     // process's stale lock, and writing through it would make the stale lock look like this process's.
     remove(own);
@@ -77,7 +90,7 @@ function linkIfFree(own: string, path: string, means: LockOperations): boolean {
     linkOrCopy(own, path, means);
     return true;
   } catch (error) {
-    if (systemCode(error) === 'EEXIST') return false;
+    if (systemErrorCode(error) === 'EEXIST') return false;
     throw error;
   }
 }
@@ -90,7 +103,7 @@ function linkOrCopy(own: string, path: string, means: LockOperations): void {
   try {
     means.link(own, path);
   } catch (error) {
-    if (systemCode(error) === 'EEXIST') throw error;
+    if (systemErrorCode(error) === 'EEXIST') throw error;
     writeFileSync(path, readFileSync(own), { flag: 'wx', mode: 0o600 });
   }
 }
@@ -106,7 +119,7 @@ function readOnceFilled(path: string, means: LockOperations): string | null {
 function removeIfStale(path: string, means: LockOperations): void {
   const content = readOnceFilled(path, means);
   if (content === null) return;
-  const pid = livingHolder(content, path, means);
+  const pid = liveLockHolderPid(content, path, means);
   if (pid !== null) throw new DiskError('busy', path, `${path}: locked by process ${pid}, which is running`);
   // Another process may take over the stale lock at the same time. Rename the file first, and restore it if it turns
   // out to be that process's new lock.
@@ -114,12 +127,12 @@ function removeIfStale(path: string, means: LockOperations): void {
   try {
     retryWhileInUse(() => renameSync(path, aside));
   } catch (error) {
-    if (systemCode(error) === 'ENOENT') return;
+    if (systemErrorCode(error) === 'ENOENT') return;
     throw error;
   }
   if (readIfPresent(aside) !== content) linkIfFree(aside, path, means);
   remove(aside);
-  const guard = guardPathIn(content, path);
+  const guard = guardPathFromLockContent(content, path);
   if (guard !== null) remove(guard);
 }
 

@@ -3,19 +3,19 @@
 // can take such a lock only through the flags of `open`, on Windows and macOS. Linux identifies processes in /proc.
 
 import { closeSync, constants, openSync, rmSync } from 'node:fs';
-import { systemCode } from './disk-errors.ts';
+import { systemErrorCode } from './disk-errors.ts';
 import { retryWhileInUse } from './files-in-use.ts';
 
 /**
  * Whether a guard file is locked by a live process. `unknown` means that the file is missing or cannot be opened, or
  * that the system has no such locks.
  */
-export type GuardState = 'held' | 'abandoned' | 'unknown';
+export type GuardFileState = 'held' | 'abandoned' | 'unknown';
 
-export type LockGuards = {
+export type GuardFileLocks = {
   /** Creates and locks the file. Returns null where the system or the file system can't lock it. */
   hold(path: string): { release(): void } | null;
-  stateOf(path: string): GuardState;
+  stateOf(path: string): GuardFileState;
 };
 
 /**
@@ -31,7 +31,7 @@ const locking = {
 
 const system = process.platform === 'win32' || process.platform === 'darwin' ? locking[process.platform] : null;
 
-export const systemGuards: LockGuards = { hold, stateOf };
+export const systemGuardFileLocks: GuardFileLocks = { hold, stateOf };
 
 function hold(path: string): { release(): void } | null {
   if (system === null) return null;
@@ -53,12 +53,12 @@ function hold(path: string): { release(): void } | null {
   return null;
 }
 
-function stateOf(path: string): GuardState {
+function stateOf(path: string): GuardFileState {
   if (system === null) return 'unknown';
   try {
     closeSync(openSync(path, constants.O_RDONLY | system.probeFlags));
     return 'abandoned';
   } catch (error) {
-    return systemCode(error) === system.heldCode ? 'held' : 'unknown';
+    return systemErrorCode(error) === system.heldCode ? 'held' : 'unknown';
   }
 }

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { takeLock } from './lock-file.ts';
-import type { LockGuards } from './lock-guard.ts';
+import type { GuardFileLocks } from './lock-guard.ts';
 
 let directory = '';
 let path = '';
@@ -28,7 +28,7 @@ afterEach(async () => {
 /** Windows without PowerShell: files can be locked, but start times are unknown. */
 function windows() {
   const held = new Set<string>();
-  const guards: LockGuards = {
+  const guards: GuardFileLocks = {
     hold: (guard) => {
       writeFileSync(guard, '');
       held.add(guard);

@@ -7,8 +7,8 @@
 
 import { statSync } from 'node:fs';
 import { uptime } from 'node:os';
-import type { LockGuards } from './lock-guard.ts';
-import { bootId, isRunning, processEntry, startTicks } from './process-table.ts';
+import type { GuardFileLocks } from './lock-guard.ts';
+import { bootId, isRunning, processEntry, processStartTicks } from './process-table.ts';
 
 /**
  * A process whose start time is more than this after the one in the lock file is not the holder. The tolerance is
@@ -17,14 +17,14 @@ import { bootId, isRunning, processEntry, startTicks } from './process-table.ts'
 const startToleranceMs = 1000;
 const wallClockPrefix = '@';
 
-export type HolderChecks = {
-  readonly guards: LockGuards;
+export type LockHolderChecks = {
+  readonly guards: GuardFileLocks;
   /** The wall-clock start time of a running process, or null if the system does not report it. */
   readonly startedMs: (pid: number) => number | null;
 };
 
-export function ownLockContent(guardId: string | null): string {
-  const start = startTicks(process.pid) ?? `${wallClockPrefix}${Math.round(performance.timeOrigin)}`;
+export function lockContentForThisProcess(guardId: string | null): string {
+  const start = processStartTicks(process.pid) ?? `${wallClockPrefix}${Math.round(performance.timeOrigin)}`;
   const boot = bootId();
   return `${process.pid} ${start}${guardId === null ? '' : ` guard=${guardId}`}${boot === null ? '' : ` boot=${boot}`}\n`;
 }
@@ -34,7 +34,7 @@ export function guardPath(lockPath: string, guardId: string): string {
 }
 
 /** Returns the path of the guard file that a lock file's content refers to, or null if it has none. */
-export function guardPathIn(content: string, lockPath: string): string | null {
+export function guardPathFromLockContent(content: string, lockPath: string): string | null {
   const guardId = namedField(content, 'guard');
   return guardId === null ? null : guardPath(lockPath, guardId);
 }
@@ -43,12 +43,12 @@ export function guardPathIn(content: string, lockPath: string): string | null {
  * Returns the pid of the process that holds the lock, or null if the lock is stale. If it is unclear whether the holder
  * is alive, it is assumed to be.
  */
-export function livingHolder(content: string, path: string, checks: HolderChecks): number | null {
+export function liveLockHolderPid(content: string, path: string, checks: LockHolderChecks): number | null {
   const [pidText, start = '-'] = content.trim().split(' ');
   const pid = Number(pidText);
   if (!Number.isSafeInteger(pid) || pid <= 0 || !isRunning(pid)) return null;
 
-  const guard = guardPathIn(content, path);
+  const guard = guardPathFromLockContent(content, path);
   const state = guard === null ? 'unknown' : checks.guards.stateOf(guard);
   if (state !== 'unknown') return state === 'held' ? pid : null;
 
@@ -64,9 +64,9 @@ function namedField(content: string, name: 'guard' | 'boot'): string | null {
 }
 
 /** Whether the process that has the pid now started after the one that wrote the lock. */
-function hasStartedLater(pid: number, start: string, path: string, checks: HolderChecks): boolean {
+function hasStartedLater(pid: number, start: string, path: string, checks: LockHolderChecks): boolean {
   const isWallClock = start.startsWith(wallClockPrefix);
-  const ticksNow = start === '-' || isWallClock ? null : startTicks(pid);
+  const ticksNow = start === '-' || isWallClock ? null : processStartTicks(pid);
   if (ticksNow !== null) return ticksNow !== start;
 
   const startNowMs = checks.startedMs(pid);

@@ -3,14 +3,14 @@
 
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { systemCode } from './disk-errors.ts';
+import { systemErrorCode } from './disk-errors.ts';
 
 /** Returns the first directory that it created, or null if all of them existed. Throws Node's system errors. */
 export function makeDirectories(path: string, mode = 0o777): string | null {
   try {
     return makeOne(path, mode);
   } catch (error) {
-    if (systemCode(error) !== 'ENOENT' || dirname(path) === path) throw error;
+    if (systemErrorCode(error) !== 'ENOENT' || dirname(path) === path) throw error;
   }
   const first = makeDirectories(dirname(path), mode);
   const made = makeOne(path, mode);

@@ -23,8 +23,8 @@ import {
 import { open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { DiskError, type Disk, type OpenMode } from '../runtime.ts';
-import { systemCode, toDiskError } from './disk-errors.ts';
-import { systemSyncs } from './sync-batcher.ts';
+import { systemErrorCode, toDiskError } from './disk-errors.ts';
+import { systemSyncBatcher } from './sync-batcher.ts';
 import { isFileInUse, retryWhileInUse } from './files-in-use.ts';
 import { takeLock } from './lock-file.ts';
 import { makeDirectories } from './make-directories.ts';
@@ -131,7 +131,7 @@ async function settleDirectory(path: string): Promise<void> {
   if (process.platform === 'win32') return;
   const directory = await open(path, constants.O_RDONLY);
   try {
-    await systemSyncs.sync(directory.fd, fsync);
+    await systemSyncBatcher.sync(directory.fd, fsync);
   } catch (error) {
     if (!hasNoDirectorySync(error)) throw error;
   } finally {
@@ -141,7 +141,7 @@ async function settleDirectory(path: string): Promise<void> {
 
 /** Some network and container file systems cannot sync a directory. */
 function hasNoDirectorySync(error: unknown): boolean {
-  return systemCode(error) === 'EINVAL';
+  return systemErrorCode(error) === 'EINVAL';
 }
 
 function writeFileAtomic(path: string, bytes: Uint8Array): void {

@@ -13,7 +13,7 @@ import {
 import type { File } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
 import { toDiskError } from './disk-errors.ts';
-import { systemSyncs } from './sync-batcher.ts';
+import { systemSyncBatcher } from './sync-batcher.ts';
 
 /** IOV_MAX on Linux and macOS. */
 const chunkCountMax = 1024;
@@ -93,7 +93,7 @@ export class NodeFile implements File {
   async sync(): Promise<void> {
     const descriptor = this.#open('sync');
     try {
-      await this.#inSync.during(this, () => systemSyncs.sync(descriptor, fdatasync));
+      await this.#inSync.during(this, () => systemSyncBatcher.sync(descriptor, fdatasync));
     } catch (error) {
       if (!this.#isGivenUp) throw toDiskError(error, this.path, 'sync');
     }

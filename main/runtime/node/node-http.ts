@@ -6,7 +6,7 @@ import type { Agent as HttpAgent, ClientRequest, IncomingMessage, RequestOptions
 import { isIP, type LookupFunction } from 'node:net';
 import { isMetadataAddress } from './metadata-address.ts';
 import { NetworkError } from '../runtime.ts';
-import { systemCode } from './disk-errors.ts';
+import { systemErrorCode } from './disk-errors.ts';
 import { loadTls, tlsErrorMessage } from './node-tls-context.ts';
 import { platformAuthorities } from './system-authorities.ts';
 
@@ -105,7 +105,7 @@ function sendOnce({ url, timeoutMs, bytesMax, body, connections, ...rest }: Http
       );
     });
     outgoing.on('error', (error) => {
-      if (outgoing.reusedSocket && systemCode(error) === 'ECONNRESET') resolveResponse(null);
+      if (outgoing.reusedSocket && systemErrorCode(error) === 'ECONNRESET') resolveResponse(null);
       else fail(error);
     });
     outgoing.end(body);
@@ -141,7 +141,7 @@ function networkErrorOf(error: Error, { host }: URL, timeoutMs: number): Network
   if (error.name === 'TimeoutError' || error.name === 'AbortError') {
     return new NetworkError('timeout', `${host} did not answer within ${timeoutMs} ms`, error);
   }
-  const code = systemCode(error);
+  const code = systemErrorCode(error);
   if (code === 'ECONNREFUSED') return new NetworkError('refused', `nothing listens on ${host}`, error);
   if (code === 'ENOTFOUND') return new NetworkError('unreachable', `DNS has no entry for ${host}`, error);
   const isTls = code !== null && /^ERR_(SSL|TLS)_|CERT|SIGNATURE/.test(code);

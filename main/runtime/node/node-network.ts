@@ -6,7 +6,7 @@ import type { Connection, ConnectOptions, Listener, ListenOptions, Network } fro
 import { NetworkError } from '../runtime.ts';
 import type { TlsContext } from '../tls.ts';
 import { addressAttemptOptions } from './address-attempts.ts';
-import { systemCode } from './disk-errors.ts';
+import { systemErrorCode } from './disk-errors.ts';
 import { NodeConnection, writeBufferBytesMax } from './node-connection.ts';
 import { TlsAcceptor } from './node-tls.ts';
 import { connectOverTls } from './node-tls-client.ts';
@@ -138,7 +138,7 @@ function close(server: Server): Promise<void> {
 }
 
 function listenError(error: Error, { host, port }: { host: string; port: number }): NetworkError {
-  const code = systemCode(error);
+  const code = systemErrorCode(error);
   if (code === 'EADDRINUSE') {
     return new NetworkError('address-in-use', `${host}:${port} is in use by another program`, error);
   }
@@ -204,7 +204,7 @@ function connect(options: ConnectOptions, reading: Reading, path: string | null)
 }
 
 function connectError(error: Error, where: string): NetworkError {
-  const code = systemCode(error);
+  const code = systemErrorCode(error);
   if (code === 'ECONNREFUSED') {
     return new NetworkError('refused', `${where} refused the connection: nothing listens there`, error);
   }

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, test } from 'vitest';
 import type { ChildProcess } from '../processes.ts';
 import { nodeProcesses } from './node-processes.ts';
-import { entryByPs, processEntry, startedMsByPs } from './process-table.ts';
+import { processEntryFromPs, processEntry, processStartMsFromPs } from './process-table.ts';
 
 let directory = '';
 let script = '';
@@ -65,10 +65,10 @@ describe.each([
 });
 
 test.skipIf(process.platform === 'win32')('`ps` reports the same process details as /proc', () => {
-  const byPs = entryByPs(process.pid);
+  const byPs = processEntryFromPs(process.pid);
   expect(byPs).toMatchObject({ parent: process.ppid });
   expect(byPs?.commandLine).toBe(processEntry(process.pid)?.commandLine);
-  const startedMs = startedMsByPs(process.pid) ?? 0;
+  const startedMs = processStartMsFromPs(process.pid) ?? 0;
   expect(Math.abs(startedMs - (Date.now() - process.uptime() * 1000))).toBeLessThan(3000);
-  expect([entryByPs(2 ** 22 + 1), startedMsByPs(2 ** 22 + 1)]).toEqual([null, null]);
+  expect([processEntryFromPs(2 ** 22 + 1), processStartMsFromPs(2 ** 22 + 1)]).toEqual([null, null]);
 });

@@ -5,7 +5,7 @@ import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import type { Connection, ConnectOptions } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import { addressAttemptOptions } from './address-attempts.ts';
-import { systemCode } from './disk-errors.ts';
+import { systemErrorCode } from './disk-errors.ts';
 import { connectionLostError, NodeConnection } from './node-connection.ts';
 import { loadTls, tlsErrorMessage, type NodeClientTlsContext } from './node-tls-context.ts';
 
@@ -130,7 +130,7 @@ function refusalOf({ authorizationError }: TLSSocket): string {
 }
 
 function codeOf(error: Error): NetworkError['code'] {
-  const code = systemCode(error);
+  const code = systemErrorCode(error);
   if (code === 'ECONNREFUSED') return 'refused';
   if (code === 'ETIMEDOUT') return 'timeout';
   return code === 'ENOTFOUND' || code === 'EHOSTUNREACH' || code === 'ENETUNREACH' ? 'unreachable' : 'handshake';

@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { systemCode } from './disk-errors.ts';
+import { systemErrorCode } from './disk-errors.ts';
 
 export type ProcessEntry = {
   readonly parent: number;
@@ -17,13 +17,13 @@ export function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);
   } catch (error) {
-    return systemCode(error) === 'EPERM';
+    return systemErrorCode(error) === 'EPERM';
   }
   return statFields(pid)?.[0] !== 'Z';
 }
 
 /** The start time of a process in clock ticks since the boot. Null on systems other than Linux. */
-export function startTicks(pid: number): string | null {
+export function processStartTicks(pid: number): string | null {
   return statFields(pid)?.[19] ?? null;
 }
 
@@ -50,7 +50,7 @@ function readProcFile(name: string): string | null {
 
 /** Returns null if there is no such process or the platform cannot look it up. */
 export function processEntry(pid: number): ProcessEntry | null {
-  return hasFiles ? entryInFiles(pid) : entryByPs(pid);
+  return hasFiles ? entryInFiles(pid) : processEntryFromPs(pid);
 }
 
 function entryInFiles(pid: number): ProcessEntry | null {
@@ -61,16 +61,16 @@ function entryInFiles(pid: number): ProcessEntry | null {
 }
 
 /** Looks up a process with `ps`, which takes about 5 ms. */
-export function entryByPs(pid: number): ProcessEntry | null {
+export function processEntryFromPs(pid: number): ProcessEntry | null {
   const line = ps(pid, 'ppid=,command=');
   const found = /^\s*(\d+)\s+(.*)$/.exec(line ?? '');
   return found === null ? null : { parent: Number(found[1]), commandLine: found[2] ?? '' };
 }
 
 /** The wall-clock start time of a running process, or null if the system does not report it. */
-export function startedMs(pid: number): number | null {
+export function processStartMs(pid: number): number | null {
   if (pid === process.pid) return performance.timeOrigin;
-  return process.platform === 'win32' ? startedMsByPowerShell(pid) : startedMsByPs(pid);
+  return process.platform === 'win32' ? startedMsByPowerShell(pid) : processStartMsFromPs(pid);
 }
 
 const cachedStarts = new Map<number, { readonly startMs: number | null; readonly expiresMs: number }>();
@@ -78,12 +78,12 @@ const cachedStartsMax = 100;
 /** Entries must expire, because the pid may pass to another process. */
 const cachedStartMaxAgeMs = 10_000;
 
-/** A cached version of `startedMs` for callers that poll, because each lookup takes half a second on Windows. */
-export function cachedStartedMs(pid: number): number | null {
+/** A cached version of `processStartMs` for callers that poll, because each lookup takes half a second on Windows. */
+export function cachedProcessStartMs(pid: number): number | null {
   const cached = cachedStarts.get(pid);
   if (cached !== undefined && performance.now() < cached.expiresMs) return cached.startMs;
   if (cachedStarts.size >= cachedStartsMax) cachedStarts.clear();
-  const startMs = startedMs(pid);
+  const startMs = processStartMs(pid);
   cachedStarts.set(pid, { startMs, expiresMs: performance.now() + cachedStartMaxAgeMs });
   return startMs;
 }
@@ -105,9 +105,9 @@ function startedMsByPowerShell(pid: number): number | null {
 }
 
 /** Returns a process's start time from `ps`, with one-second resolution, or null if it is unknown. */
-export function startedMsByPs(pid: number): number | null {
-  const startedMs = Date.parse(ps(pid, 'lstart=') ?? '');
-  return Number.isNaN(startedMs) ? null : startedMs;
+export function processStartMsFromPs(pid: number): number | null {
+  const processStartMs = Date.parse(ps(pid, 'lstart=') ?? '');
+  return Number.isNaN(processStartMs) ? null : processStartMs;
 }
 
 function ps(pid: number, columns: string): string | null {

@@ -6,7 +6,7 @@
 
 import { Socket } from 'node:net';
 import { NetworkError } from '../runtime.ts';
-import { systemCode } from './disk-errors.ts';
+import { systemErrorCode } from './disk-errors.ts';
 
 /** The system checks that tests can replace. */
 export type PortChecks = {
@@ -43,7 +43,7 @@ function isAddressBound(address: string, port: number): Promise<boolean> {
     let isBound = false;
     // Other errors, such as on a machine without IPv6, mean that no program holds the address.
     socket.on('error', (error) => {
-      isBound = 'syscall' in error && error.syscall === 'bind' && systemCode(error) === 'EADDRINUSE';
+      isBound = 'syscall' in error && error.syscall === 'bind' && systemErrorCode(error) === 'EADDRINUSE';
     });
     socket.on('close', () => resolve(isBound));
     socket.connect({

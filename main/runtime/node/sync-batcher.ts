@@ -12,7 +12,7 @@ type SyncAlone = (descriptor: number, done: (error: Error | null) => void) => vo
 
 type Waiting = { readonly descriptor: number; readonly alone: SyncAlone; resolve(): void; reject(error: Error): void };
 
-export type FileSystems = {
+export type FileSystemSyncOperations = {
   /** Syncs the whole file system that contains the file. Resolves to false if that is unsupported or a write failed. */
   syncFileSystem(descriptor: number): Promise<boolean>;
   /** Returns an id that is equal for all files on the same file system. */
@@ -28,13 +28,13 @@ const atOnceMax = 4;
 const manyMin = 200;
 
 export class SyncBatcher {
-  readonly #fileSystems: FileSystems;
+  readonly #fileSystems: FileSystemSyncOperations;
   #waiting: Waiting[] = [];
   #runningCount = 0;
   #isGathering = false;
   #mayGather = true;
 
-  constructor(fileSystems: FileSystems) {
+  constructor(fileSystems: FileSystemSyncOperations) {
     this.#fileSystems = fileSystems;
   }
 
@@ -112,7 +112,7 @@ function reportsSyncFailures(): boolean {
   return process.platform === 'linux' && (major > 5 || (major === 5 && minor >= 8));
 }
 
-export const systemSyncs = new SyncBatcher({
+export const systemSyncBatcher = new SyncBatcher({
   deviceOf: (descriptor) => fstatSync(descriptor).dev,
   syncFileSystem: (descriptor) => {
     // On other systems, or without the `sync` program, fall back to individual syncs.

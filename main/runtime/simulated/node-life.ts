@@ -15,7 +15,7 @@ const roundingMs = 1e-6;
 
 export type VirtualTime = { readonly nowMs: number; readonly wallStartMs: number };
 
-export class NodeLife implements EventOwner {
+export class NodeIncarnation implements EventOwner {
   readonly nodeId: number;
   readonly #queue: EventQueue;
   readonly #time: VirtualTime;

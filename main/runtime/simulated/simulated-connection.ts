@@ -3,7 +3,7 @@
 
 import type { Connection } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
-import type { NodeLife } from './node-life.ts';
+import type { NodeIncarnation } from './node-life.ts';
 
 /** The number of in-flight bytes that fit in the kernel socket buffers of both ends. */
 const socketBufferBytes = 128 * 1024;
@@ -16,7 +16,7 @@ export type Segment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
 
 /** The interface through which a connection sends segments to its other end. The simulated network implements it. */
-export type Wire = {
+export type SegmentTransport = {
   send(from: SimulatedConnection, segment: Segment): void;
   /** Returns a position at which to split an arriving chunk, or 0 to deliver it whole. */
   splitAt(bytes: Buffer): number;
@@ -27,8 +27,8 @@ export class SimulatedConnection implements Connection {
   readonly remoteAddress = '127.0.0.1';
   readonly localPort: number;
   readonly remotePort: number;
-  readonly life: NodeLife;
-  readonly #wire: Wire;
+  readonly life: NodeIncarnation;
+  readonly #wire: SegmentTransport;
   #peer: SimulatedConnection | null = null;
   #receivers: Receivers | null = null;
   #isPaused = false;
@@ -42,7 +42,7 @@ export class SimulatedConnection implements Connection {
   /** Segments held back by a cut link. */
   readonly heldSegments: Segment[] = [];
 
-  constructor(life: NodeLife, localPort: number, remotePort: number, wire: Wire) {
+  constructor(life: NodeIncarnation, localPort: number, remotePort: number, wire: SegmentTransport) {
     this.life = life;
     this.localPort = localPort;
     this.remotePort = remotePort;

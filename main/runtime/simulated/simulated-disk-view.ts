@@ -9,15 +9,15 @@ import { SimulatedDirectory, directorySize } from './simulated-disk.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
 /** The node incarnation that uses the disk, reduced to its clock and its liveness check. */
-export type DiskUser = { requireAlive(): void; readonly clock: Clock };
+export type DiskOwnerNode = { requireAlive(): void; readonly clock: Clock };
 
 type Operation = 'read' | 'write' | 'sync';
 
 export class SimulatedDiskView implements Disk {
   readonly #disk: SimulatedDisk;
-  readonly #user: DiskUser;
+  readonly #user: DiskOwnerNode;
 
-  constructor(disk: SimulatedDisk, user: DiskUser) {
+  constructor(disk: SimulatedDisk, user: DiskOwnerNode) {
     this.#disk = disk;
     this.#user = user;
   }

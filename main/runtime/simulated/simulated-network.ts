@@ -4,13 +4,13 @@
 import type { Connection, ConnectOptions, Listener, Network, Random } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import { TlsError } from '../tls.ts';
-import type { NodeLife } from './node-life.ts';
-import type { Segment, Wire } from './simulated-connection.ts';
+import type { NodeIncarnation } from './node-life.ts';
+import type { Segment, SegmentTransport } from './simulated-connection.ts';
 import { SimulatedConnection } from './simulated-connection.ts';
 
 export type LinkDelay = { readonly minMs: number; readonly maxMs: number };
 
-type BoundPort = { readonly life: NodeLife; readonly onConnection: (connection: Connection) => void };
+type BoundPort = { readonly life: NodeIncarnation; readonly onConnection: (connection: Connection) => void };
 
 const ephemeralPortFirst = 49152;
 const portMax = 65535;
@@ -25,7 +25,7 @@ function linkName(from: number, to: number): string {
   return `${from}>${to}`;
 }
 
-export class SimulatedNetwork implements Wire {
+export class SimulatedNetwork implements SegmentTransport {
   readonly #random: Random;
   readonly #nowMs: () => number;
   readonly #ports = new Map<number, BoundPort>();
@@ -45,7 +45,7 @@ export class SimulatedNetwork implements Wire {
     this.defaultDelay = defaultDelay;
   }
 
-  networkFor(life: NodeLife): Network {
+  networkFor(life: NodeIncarnation): Network {
     return {
       listen: (options, onConnection) => this.#listen(life, options, onConnection),
       connect: (options) => this.#connect(life, options),
@@ -98,7 +98,7 @@ export class SimulatedNetwork implements Wire {
    * Closes the listeners and connections of a node incarnation that has ended. With `silently` (a power loss), peers
    * are not notified until the node restarts.
    */
-  endLife(life: NodeLife, silently: boolean): void {
+  endLife(life: NodeIncarnation, silently: boolean): void {
     for (const [port, bound] of [...this.#ports]) {
       if (bound.life === life) this.#ports.delete(port);
     }
@@ -158,7 +158,7 @@ export class SimulatedNetwork implements Wire {
   }
 
   async #listen(
-    life: NodeLife,
+    life: NodeIncarnation,
     options: { host: string; port: number },
     onConnection: (connection: Connection) => void,
   ): Promise<Listener> {
@@ -175,7 +175,7 @@ export class SimulatedNetwork implements Wire {
     return { port, close };
   }
 
-  #connect(life: NodeLife, options: ConnectOptions): Promise<Connection> {
+  #connect(life: NodeIncarnation, options: ConnectOptions): Promise<Connection> {
     return new Promise((resolve, reject) => {
       life.requireAliveNetwork();
       let isSettled = false;

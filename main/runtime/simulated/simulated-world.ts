@@ -1,7 +1,7 @@
 // A deterministic simulation of many nodes in one process, driven by a seed and a virtual clock. Only the scheduler
 // starts work: it runs one event, lets all microtasks finish, and then takes the next.
 
-import { NodeLife, NodeStopped } from './node-life.ts';
+import { NodeIncarnation, NodeStopped } from './node-life.ts';
 import { EventQueue } from './event-queue.ts';
 import type { LinkDelay } from './simulated-network.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
@@ -29,7 +29,7 @@ export type SimulatedWorldOptions = {
   readonly afterEvent?: () => void;
 };
 
-type NodeState = { life: NodeLife; runtime: Runtime; lifeCount: number; diedSilently: boolean };
+type NodeState = { life: NodeIncarnation; runtime: Runtime; lifeCount: number; diedSilently: boolean };
 
 const defaultWallStartMs = Date.UTC(2026, 0, 1);
 
@@ -80,7 +80,7 @@ export class SimulatedWorld {
     const known = this.#nodes.get(nodeId);
     if (known?.life.isAlive === true) return known.runtime;
     const lifeCount = (known?.lifeCount ?? 0) + 1;
-    const life = new NodeLife(nodeId, this.#queue, this.#time, this.#clockRates.get(nodeId) ?? 1);
+    const life = new NodeIncarnation(nodeId, this.#queue, this.#time, this.#clockRates.get(nodeId) ?? 1);
     life.wallSkewMs = this.#wallSkews.get(nodeId) ?? 0;
     const disk = this.disk(nodeId);
     disk.locks.clear();
@@ -264,7 +264,7 @@ export class SimulatedWorld {
       action();
     } catch (error) {
       if (error instanceof NodeStopped) return;
-      if (!(owner instanceof NodeLife)) throw error;
+      if (!(owner instanceof NodeIncarnation)) throw error;
       this.#fail(owner, error);
     }
   }
@@ -274,7 +274,7 @@ export class SimulatedWorld {
     if (failure !== undefined && this.#options.onFailure === undefined) throw failure.error;
   }
 
-  #fail(life: NodeLife, error: unknown): void {
+  #fail(life: NodeIncarnation, error: unknown): void {
     if (!life.isAlive) return;
     const failure: NodeFailure = { nodeId: life.nodeId, atMs: this.nowMs, error };
     this.#failures.push(failure);

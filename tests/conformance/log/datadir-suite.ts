@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { toOffset, toPartitionId } from '../../../main/core/ids.ts';
 import { LogDirectory } from '../../../main/broker/log/log-directory.ts';
-import { logConfigFrom } from '../../../main/broker/log/log-config.ts';
+import { logConfigFromSettings } from '../../../main/broker/log/log-config.ts';
 import { PartitionLog } from '../../../main/broker/log/partition-log.ts';
 import type { Disk } from '../../../main/runtime/runtime.ts';
 import { forEachBatch } from '../../../main/wire/records/record-batch.ts';
@@ -17,7 +17,7 @@ import { readTarGz } from './tar.ts';
 
 /** A time shortly after the vectors were generated, so that no producer state has expired. */
 const nowMs = 1_795_360_000_000;
-const config = logConfigFrom({ 'segment.index.bytes': '65536' });
+const config = logConfigFromSettings({ 'segment.index.bytes': '65536' });
 
 export const datadirSuite = (makeDisk: () => TestDisk = simulatedDisk): Suite => ({
   name: 'data directories of a live cluster',

@@ -2,7 +2,7 @@
 
 import { toOffset, toPartitionId, toTopicId } from '../../../main/core/ids.ts';
 import { FilePool } from '../../../main/broker/log/file-pool.ts';
-import { logConfigFrom } from '../../../main/broker/log/log-config.ts';
+import { logConfigFromSettings } from '../../../main/broker/log/log-config.ts';
 import type { LogEnvironment } from '../../../main/broker/log/log-environment.ts';
 import { PartitionLog } from '../../../main/broker/log/partition-log.ts';
 import { DeferredWrites } from '../../../main/broker/log/deferred-writes.ts';
@@ -51,7 +51,7 @@ export function openLog(options: OpenLogOptions): PartitionLog {
     topic: 't',
     partition: toPartitionId(0),
     topicId: toTopicId('AAAAAAAAAAAAAAAAAAAAAQ'),
-    config: logConfigFrom(options.topicConfig),
+    config: logConfigFromSettings(options.topicConfig),
     recoveryPoint: toOffset(options.recoveryPoint ?? 0),
     logStartOffset: toOffset(options.startOffset ?? 0),
     hadCleanShutdown: options.hadCleanShutdown ?? true,

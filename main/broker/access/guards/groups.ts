@@ -20,7 +20,7 @@ import {
   mapResponse,
   guard,
   authorizationErrors,
-  partitionByAccess,
+  splitByAuthorization,
   type GuardContext,
   type GuardEntry,
   type AuthorizationError,
@@ -68,7 +68,7 @@ const findCoordinatorGuard = guard(findCoordinatorApi, (access, context, request
     return refusal === null ? serve(request) : { ...refusal, ...noCoordinator };
   }
   const refusalOf = (key: string): AuthorizationError | null => coordinatorRefusal(access, context, keyType, key);
-  const { allowed, refused } = partitionByAccess(request.coordinatorKeys, (key) => refusalOf(key) === null);
+  const { allowed, refused } = splitByAuthorization(request.coordinatorKeys, (key) => refusalOf(key) === null);
   if (refused.length === 0) return serve(request);
   const failed = refused.map((key) => ({
     key,
@@ -109,7 +109,7 @@ const classicGuards: readonly GuardEntry[] = [
     }));
   }),
   guard(describeGroupsApi, (access, context, request, serve) => {
-    const { allowed, refused } = partitionByAccess(request.groups, (groupId) =>
+    const { allowed, refused } = splitByAuthorization(request.groups, (groupId) =>
       access.group(context, AclOperation.DESCRIBE, groupId),
     );
     return mapResponse(serve({ ...request, groups: allowed }), (response) => ({
@@ -123,7 +123,7 @@ const classicGuards: readonly GuardEntry[] = [
     }));
   }),
   guard(deleteGroupsApi, (access, context, request, serve) => {
-    const { allowed, refused } = partitionByAccess(request.groupsNames, (groupId) =>
+    const { allowed, refused } = splitByAuthorization(request.groupsNames, (groupId) =>
       access.group(context, AclOperation.DELETE, groupId),
     );
     if (refused.length === 0) return serve(request);
@@ -185,7 +185,7 @@ export function authorizeGroupDescribe<Group extends DescribedGroup>(
   readonly allowed: readonly string[];
   readonly merge: (described: readonly Group[]) => (Group | RefusedGroup)[];
 } {
-  const { allowed, refused } = partitionByAccess(request.groupIds, (groupId) =>
+  const { allowed, refused } = splitByAuthorization(request.groupIds, (groupId) =>
     access.group(context, AclOperation.DESCRIBE, groupId),
   );
   const shown = (group: Group): Group | RefusedGroup =>

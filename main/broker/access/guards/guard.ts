@@ -65,7 +65,7 @@ export function mapResponse<Response>(
  * Splits a list into allowed and refused items, preserving order. If nothing is refused, `allowed` is the input array
  * itself.
  */
-export function partitionByAccess<T>(
+export function splitByAuthorization<T>(
   all: readonly T[],
   isAllowed: (each: T) => boolean,
 ): { readonly allowed: readonly T[]; readonly refused: readonly T[] } {

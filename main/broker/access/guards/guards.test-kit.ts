@@ -3,7 +3,7 @@
 import type { ListenerKind } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Api, Writable } from '../../../wire/protocol/schema.ts';
-import { testAccess, type TestAccess } from '../access.test-kit.ts';
+import { testAccess, type TestAccessOptions } from '../access.test-kit.ts';
 import { AclOperation } from '../acl.ts';
 import { serveAuthorized } from '../guarded-routes.ts';
 
@@ -16,7 +16,7 @@ export const operationBitsOf = (...operations: (keyof typeof AclOperation)[]): n
 type Outcome<Q, P> = { readonly served: Q | null; readonly answer: P };
 
 export async function sendAsAlice<Q, P>(
-  given: TestAccess,
+  given: TestAccessOptions,
   api: Api<Q, P>,
   apiVersion: number,
   request: Writable<Q>,

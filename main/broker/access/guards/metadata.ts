@@ -14,13 +14,13 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { ConfigResourceType } from '../../metadata/settings-image.ts';
 import type { Access } from '../access.ts';
-import { AclOperation, clusterName, ResourceType } from '../acl.ts';
+import { AclOperation, clusterResourceName, ResourceType } from '../acl.ts';
 import {
   mapResponse,
   clusterGuard,
   guard,
   authorizationErrors,
-  partitionByAccess,
+  splitByAuthorization,
   type GuardContext,
   type GuardEntry,
   type AuthorizationError,
@@ -98,7 +98,7 @@ function withOperations<
 /** Returns no operations if the client cannot describe the cluster. */
 function clusterOperations(access: Access, context: GuardContext): number {
   if (!access.cluster(context, AclOperation.DESCRIBE)) return 0;
-  return access.operations(context, ResourceType.CLUSTER, clusterName);
+  return access.operations(context, ResourceType.CLUSTER, clusterResourceName);
 }
 
 /**
@@ -137,7 +137,7 @@ export const sharedDescribeGuards: readonly GuardEntry[] = [
   guard(describeConfigsApi, (access, context, request, serve) => {
     const refusalOf = (resource: (typeof request.resources)[number]): AuthorizationError | null =>
       configAuthorizationError(access, context, AclOperation.DESCRIBE_CONFIGS, resource);
-    const { allowed, refused } = partitionByAccess(request.resources, (resource) => refusalOf(resource) === null);
+    const { allowed, refused } = splitByAuthorization(request.resources, (resource) => refusalOf(resource) === null);
     if (refused.length === 0) return serve(request);
     const failed = refused.map((resource) => ({
       ...(refusalOf(resource) ?? authorizationErrors.cluster),
@@ -164,7 +164,7 @@ export const metadataGuards: readonly GuardEntry[] = [
   guard(describeTopicPartitionsApi, (access, context, request, serve) => {
     const wantsAllTopics = request.topics.length === 0;
     const requested = wantsAllTopics ? access.topicNames().map((name) => ({ name })) : request.topics;
-    const { allowed, refused } = partitionByAccess(requested, ({ name }) =>
+    const { allowed, refused } = splitByAuthorization(requested, ({ name }) =>
       access.topic(context, AclOperation.DESCRIBE, name),
     );
     const failed = wantsAllTopics ? [] : refused.map(({ name }) => ({ errorCode, name }));

@@ -17,7 +17,7 @@ import {
   mapResponse,
   guard,
   authorizationErrors,
-  partitionByAccess,
+  splitByAuthorization,
   type GuardContext,
   type GuardEntry,
 } from './guard.ts';
@@ -52,7 +52,7 @@ export const offsetGuards: readonly GuardEntry[] = [
         topics: request.topics.map((topic) => ({ ...nameOf(topic), partitions: failed(topic.partitions, code) })),
       };
     }
-    const { allowed, refused } = partitionByAccess(request.topics, (topic) =>
+    const { allowed, refused } = splitByAuthorization(request.topics, (topic) =>
       mayUse(access, context, AclOperation.READ, topic),
     );
     if (refused.length === 0) return serve(request);
@@ -91,7 +91,7 @@ export const offsetGuards: readonly GuardEntry[] = [
   guard(offsetDeleteApi, (access, context, request, serve) => {
     if (!access.group(context, AclOperation.DELETE, request.groupId))
       return { errorCode: authorizationErrors.group.errorCode };
-    const { allowed, refused } = partitionByAccess(request.topics, ({ name }) =>
+    const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
       access.topic(context, AclOperation.READ, name),
     );
     if (refused.length === 0) return serve(request);
@@ -108,7 +108,7 @@ export const offsetGuards: readonly GuardEntry[] = [
       : !mayReadGroup(access, context, request.groupId)
         ? authorizationErrors.group
         : null;
-    const { allowed, refused } = partitionByAccess(
+    const { allowed, refused } = splitByAuthorization(
       request.topics,
       ({ name }) => refusal === null && access.topic(context, AclOperation.READ, name),
     );
@@ -161,7 +161,7 @@ function filterOf(access: Access, context: GuardContext, group: RequestedGroup):
     });
     return { groupId, allowed: group, merge };
   }
-  const { allowed, refused } = partitionByAccess(topics, (topic) =>
+  const { allowed, refused } = splitByAuthorization(topics, (topic) =>
     mayUse(access, context, AclOperation.DESCRIBE, topic),
   );
   if (refused.length === 0) return { groupId, allowed: group, merge: same };

@@ -20,7 +20,7 @@ import {
   clusterGuard,
   guard,
   authorizationErrors,
-  partitionByAccess,
+  splitByAuthorization,
   type GuardContext,
   type GuardEntry,
 } from './guard.ts';
@@ -39,7 +39,7 @@ export const recordGuards: readonly GuardEntry[] = [
     if (!mayBeTransactional) {
       return respondOrClose(request, failedTopics(topicData, authorizationErrors.transactionalId.errorCode));
     }
-    const { allowed, refused } = partitionByAccess(topicData, ({ name, topicId }) => {
+    const { allowed, refused } = splitByAuthorization(topicData, ({ name, topicId }) => {
       const topic = context.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
       // An unknown topic id passes the guard, so that the handler can report it.
       return topic === null || access.topic(context, AclOperation.WRITE, topic);
@@ -57,7 +57,7 @@ export const recordGuards: readonly GuardEntry[] = [
     return mapResponse(result, (response) => ({ ...response, responses: [...(response.responses ?? []), ...failed] }));
   }),
   guard(listOffsetsApi, (access, context, request, serve) => {
-    const { allowed, refused } = partitionByAccess(request.topics, ({ name }) =>
+    const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
       access.topic(context, AclOperation.DESCRIBE, name),
     );
     if (refused.length === 0) return serve(request);
@@ -73,7 +73,7 @@ export const recordGuards: readonly GuardEntry[] = [
   guard(offsetForLeaderEpochApi, (access, context, request, serve) => {
     // Followers are authorized by CLUSTER_ACTION, and consumers by DESCRIBE on the topic (KIP-320).
     if (access.cluster(context, AclOperation.CLUSTER_ACTION)) return serve(request);
-    const { allowed, refused } = partitionByAccess(request.topics, ({ topic }) =>
+    const { allowed, refused } = splitByAuthorization(request.topics, ({ topic }) =>
       access.topic(context, AclOperation.DESCRIBE, topic),
     );
     if (refused.length === 0) return serve(request);
@@ -87,7 +87,7 @@ export const recordGuards: readonly GuardEntry[] = [
     }));
   }),
   guard(deleteRecordsApi, (access, context, request, serve) => {
-    const { allowed, refused } = partitionByAccess(request.topics, ({ name }) =>
+    const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
       access.topic(context, AclOperation.DELETE, name),
     );
     if (refused.length === 0) return serve(request);
@@ -101,7 +101,7 @@ export const recordGuards: readonly GuardEntry[] = [
     }));
   }),
   guard(describeProducersApi, (access, context, request, serve) => {
-    const { allowed, refused } = partitionByAccess(request.topics, ({ name }) =>
+    const { allowed, refused } = splitByAuthorization(request.topics, ({ name }) =>
       access.topic(context, AclOperation.READ, name),
     );
     if (refused.length === 0) return serve(request);

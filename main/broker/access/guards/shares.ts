@@ -25,7 +25,7 @@ import {
   clusterGuard,
   guard,
   authorizationErrors,
-  partitionByAccess,
+  splitByAuthorization,
   type GuardEntry,
   type AuthorizationError,
 } from './guard.ts';
@@ -78,13 +78,13 @@ const memberGuards: readonly GuardEntry[] = [
 
 const offsetGuards: readonly GuardEntry[] = [
   guard(describeShareGroupOffsetsApi, (access, context, request, serve) => {
-    const { allowed, refused } = partitionByAccess(request.groups, ({ groupId }) =>
+    const { allowed, refused } = splitByAuthorization(request.groups, ({ groupId }) =>
       access.group(context, AclOperation.DESCRIBE, groupId),
     );
     const mayDescribe = (name: string): boolean => access.topic(context, AclOperation.DESCRIBE, name);
     const requested = allowed.map((group) => ({
       group,
-      ...partitionByAccess(group.topics ?? [], ({ topicName }) => mayDescribe(topicName)),
+      ...splitByAuthorization(group.topics ?? [], ({ topicName }) => mayDescribe(topicName)),
     }));
     const groups = requested.map((each) =>
       each.group.topics === null ? each.group : { ...each.group, topics: each.allowed },
@@ -113,7 +113,7 @@ const offsetGuards: readonly GuardEntry[] = [
   }),
   guard(alterShareGroupOffsetsApi, (access, context, request, serve) => {
     if (!mayReadGroup(access, context, request.groupId)) return authorizationErrors.group;
-    const { allowed, refused } = partitionByAccess(request.topics, ({ topicName }) =>
+    const { allowed, refused } = splitByAuthorization(request.topics, ({ topicName }) =>
       access.topic(context, AclOperation.READ, topicName),
     );
     if (refused.length === 0) return serve(request);
@@ -129,7 +129,7 @@ const offsetGuards: readonly GuardEntry[] = [
   }),
   guard(deleteShareGroupOffsetsApi, (access, context, request, serve) => {
     if (!access.group(context, AclOperation.DELETE, request.groupId)) return authorizationErrors.group;
-    const { allowed, refused } = partitionByAccess(request.topics, ({ topicName }) =>
+    const { allowed, refused } = splitByAuthorization(request.topics, ({ topicName }) =>
       access.topic(context, AclOperation.READ, topicName),
     );
     if (refused.length === 0) return serve(request);

@@ -13,7 +13,7 @@ import {
   mapResponse,
   guard,
   authorizationErrors,
-  partitionByAccess,
+  splitByAuthorization,
   type GuardContext,
   type GuardEntry,
   type AuthorizationError,
@@ -38,7 +38,7 @@ export const topicGuards: readonly GuardEntry[] = [
   guard(createTopicsApi, (access, context, request, serve) => {
     const mayCreateAll = access.cluster(context, AclOperation.CREATE);
     const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
-    const { allowed, refused } = partitionByAccess(
+    const { allowed, refused } = splitByAuthorization(
       request.topics,
       ({ name }) =>
         mayCreateAll ||
@@ -59,8 +59,8 @@ export const topicGuards: readonly GuardEntry[] = [
       (access.hasTopic(name) && !access.topic(context, AclOperation.DELETE, name));
     const isNamedOnce = namedOnce([...request.topicNames, ...request.topics.map(({ name }) => name)]);
     const isIdOnce = namedOnce(request.topics.map(({ topicId }) => topicId));
-    const names = partitionByAccess(request.topicNames, (name) => !isNamedOnce(name) || !refusedByName(name));
-    const topics = partitionByAccess(request.topics, ({ name, topicId }) => {
+    const names = splitByAuthorization(request.topicNames, (name) => !isNamedOnce(name) || !refusedByName(name));
+    const topics = splitByAuthorization(request.topics, ({ name, topicId }) => {
       if (name !== null) return topicId !== zeroUuid || !isNamedOnce(name) || !refusedByName(name);
       const known = access.topicName(topicId);
       return known === null || !isIdOnce(topicId) || access.topic(context, AclOperation.DELETE, known);
@@ -82,7 +82,7 @@ export const topicGuards: readonly GuardEntry[] = [
   }),
   guard(createPartitionsApi, (access, context, request, serve) => {
     const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
-    const { allowed, refused } = partitionByAccess(
+    const { allowed, refused } = splitByAuthorization(
       request.topics,
       ({ name }) => !isNamedOnce(name) || access.topic(context, AclOperation.ALTER, name),
     );
@@ -120,7 +120,7 @@ function alterable<Resource extends ConfigResource>(
 ) {
   const refusalOf = (resource: Resource): AuthorizationError | null =>
     configAuthorizationError(access, context, AclOperation.ALTER_CONFIGS, resource);
-  const { allowed, refused } = partitionByAccess(resources, (resource) => refusalOf(resource) === null);
+  const { allowed, refused } = splitByAuthorization(resources, (resource) => refusalOf(resource) === null);
   const failed = refused.map((resource) => ({
     ...(refusalOf(resource) ?? authorizationErrors.cluster),
     resourceType: resource.resourceType,

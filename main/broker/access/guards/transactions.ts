@@ -12,10 +12,10 @@ import { listTransactionsApi } from '../../../wire/protocol/messages/list-transa
 import { writeTxnMarkersApi } from '../../../wire/protocol/messages/write-txn-markers.ts';
 import { AclOperation } from '../acl.ts';
 import { mayReadGroup } from './groups.ts';
-import { mapResponse, guard, authorizationErrors, partitionByAccess, type GuardEntry } from './guard.ts';
+import { mapResponse, guard, authorizationErrors, splitByAuthorization, type GuardEntry } from './guard.ts';
 
 /** From this version on, AddPartitionsToTxn is sent only by brokers. */
-const brokersFrom = 4;
+const interBrokerVersionMin = 4;
 const { errorCode: transactionalIdCode } = authorizationErrors.transactionalId;
 
 export const transactionGuards: readonly GuardEntry[] = [
@@ -32,7 +32,7 @@ export const transactionGuards: readonly GuardEntry[] = [
     return isAllowed ? serve(request) : { errorCode: authorizationErrors.cluster.errorCode, producerEpoch: -1 };
   }),
   guard(addPartitionsToTxnApi, (access, context, request, serve) => {
-    if (context.apiVersion >= brokersFrom) {
+    if (context.apiVersion >= interBrokerVersionMin) {
       if (access.cluster(context, AclOperation.CLUSTER_ACTION)) return serve(request);
       return { errorCode: authorizationErrors.cluster.errorCode };
     }
@@ -49,7 +49,7 @@ export const transactionGuards: readonly GuardEntry[] = [
     // Clients may never add an internal topic to a transaction. As in Kafka, the authorizer is not consulted.
     const mayWrite = (name: string): boolean =>
       !isInternalTopic(name) && access.topic(context, AclOperation.WRITE, name);
-    const { refused } = partitionByAccess(topics, ({ name }) => mayWrite(name));
+    const { refused } = splitByAuthorization(topics, ({ name }) => mayWrite(name));
     if (refused.length === 0) return serve(request);
     // If one topic is denied, the whole request fails.
     return results((name) => {
@@ -88,7 +88,7 @@ export const transactionGuards: readonly GuardEntry[] = [
     };
   }),
   guard(describeTransactionsApi, (access, context, request, serve) => {
-    const { allowed, refused } = partitionByAccess(request.transactionalIds, (transactionalId) =>
+    const { allowed, refused } = splitByAuthorization(request.transactionalIds, (transactionalId) =>
       access.transactionalId(context, AclOperation.DESCRIBE, transactionalId),
     );
     return mapResponse(serve({ ...request, transactionalIds: allowed }), (response) => ({

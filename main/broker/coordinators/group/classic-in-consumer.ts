@@ -16,7 +16,7 @@ import type { ConsumerGroup } from './consumer-group.ts';
 import { type ConsumerGroupMember, sortedNames } from './consumer-group-member.ts';
 import type { ConsumerHeartbeat } from './consumer-heartbeat.ts';
 import type { MemberUpdate } from './consumer-member-update.ts';
-import { type ConsumerMembership, requireStaticMember, refuseFencedInstance } from './consumer-membership.ts';
+import { type ConsumerMembership, requireStaticMember, throwIfInstanceFenced } from './consumer-membership.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import { type GroupMigration, readSubscription, embeddedProtocolVersion } from './group-migration.ts';
 import { type GroupDecision, noOpDecision } from './group-records.ts';
@@ -178,7 +178,7 @@ export class ClassicMemberAdapter {
     if (instanceId === null) member = group.member(memberId);
     else {
       member = requireStaticMember(group.staticMember(instanceId), instanceId);
-      refuseFencedInstance(member, memberId, instanceId);
+      throwIfInstanceFenced(member, memberId, instanceId);
     }
     const { classic } = member;
     if (classic === null) throw new CoordinatorError(ErrorCode.UNKNOWN_MEMBER_ID);
@@ -232,7 +232,7 @@ export class ClassicMemberAdapter {
 function findLeavingMember(group: ConsumerGroup, memberId: string, instanceId: string | null): ConsumerGroupMember {
   if (instanceId === null) return group.member(memberId);
   const member = requireStaticMember(group.staticMember(instanceId), instanceId);
-  if (memberId !== '') refuseFencedInstance(member, memberId, instanceId);
+  if (memberId !== '') throwIfInstanceFenced(member, memberId, instanceId);
   return member;
 }
 

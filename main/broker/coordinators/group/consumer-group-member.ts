@@ -51,7 +51,7 @@ export const leaveEpoch = -1;
 export const leaveStaticEpoch = -2;
 
 export const noPartitions: OwnedPartitions = new Map();
-export const emptyTarget: TopicPartitions = new Map();
+export const emptyTargetAssignment: TopicPartitions = new Map();
 
 const stateCodes: Readonly<Record<ConsumerMemberState, number>> = {
   stable: 0,
@@ -92,7 +92,7 @@ export function isReconciledTo(member: ConsumerGroupMember, epoch: number): bool
  * Returns a copy of the member at a new epoch. The old epoch is kept as `previousMemberEpoch`, because the response
  * that announces the new one may be lost.
  */
-export function withMemberEpoch(member: ConsumerGroupMember, memberEpoch: number): ConsumerGroupMember {
+export function advanceMemberEpoch(member: ConsumerGroupMember, memberEpoch: number): ConsumerGroupMember {
   return { ...member, memberEpoch, previousMemberEpoch: member.memberEpoch };
 }
 
@@ -141,7 +141,7 @@ export function sameOwnedPartitions(a: OwnedPartitions, b: OwnedPartitions): boo
   return true;
 }
 
-export function sameTarget(a: TopicPartitions, b: TopicPartitions): boolean {
+export function isSameTargetAssignment(a: TopicPartitions, b: TopicPartitions): boolean {
   if (a === b) return true;
   if (a.size !== b.size) return false;
   for (const [topicId, partitions] of a) {
@@ -156,7 +156,7 @@ export function sameTarget(a: TopicPartitions, b: TopicPartitions): boolean {
 
 type StoredPartitions = ConsumerGroupCurrentMemberAssignmentValue['assignedPartitions'];
 
-export function withMetadata(
+export function applyMemberMetadataRecord(
   member: ConsumerGroupMember,
   value: ConsumerGroupMemberMetadataValue,
 ): ConsumerGroupMember {
@@ -182,7 +182,7 @@ function copyClassicMetadata({ sessionTimeoutMs, supportedProtocols }: ClassicMe
   };
 }
 
-export function withCurrentAssignment(
+export function applyCurrentAssignmentRecord(
   member: ConsumerGroupMember,
   value: ConsumerGroupCurrentMemberAssignmentValue,
 ): ConsumerGroupMember {
@@ -207,6 +207,6 @@ function ownedFrom(stored: StoredPartitions, memberEpoch: number): OwnedPartitio
   );
 }
 
-export function storedState(state: ConsumerMemberState): number {
+export function consumerMemberStateCode(state: ConsumerMemberState): number {
   return stateCodes[state];
 }

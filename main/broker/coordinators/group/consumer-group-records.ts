@@ -4,7 +4,7 @@ import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/gro
 import {
   type ConsumerGroupMember,
   type OwnedPartitions,
-  storedState,
+  consumerMemberStateCode,
   type TopicPartitions,
 } from './consumer-group-member.ts';
 
@@ -82,7 +82,7 @@ export function currentAssignmentRecord(groupId: string, member: ConsumerGroupMe
     value: {
       memberEpoch: member.memberEpoch,
       previousMemberEpoch: member.previousMemberEpoch,
-      state: storedState(member.state),
+      state: consumerMemberStateCode(member.state),
       assignedPartitions: stored(member.assigned),
       partitionsPendingRevocation: stored(member.pendingRevocation),
     },

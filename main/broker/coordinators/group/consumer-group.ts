@@ -12,19 +12,19 @@ import type { OffsetCommitRequest } from '../../../wire/protocol/messages/offset
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import {
   type ConsumerGroupMember,
-  emptyTarget,
+  emptyTargetAssignment,
   isReconciledTo,
   newConsumerGroupMember,
   noPartitions,
   type TopicPartitions,
-  withCurrentAssignment,
-  withMetadata,
+  applyCurrentAssignmentRecord,
+  applyMemberMetadataRecord,
 } from './consumer-group-member.ts';
 import { consumerGroupTombstones, type ResolvedRegex } from './consumer-group-records.ts';
 
 export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable';
 
-export type ConsumerRecord = Extract<GroupCoordinatorRecord, { name: `ConsumerGroup${string}` }>;
+export type ConsumerGroupRecord = Extract<GroupCoordinatorRecord, { name: `ConsumerGroup${string}` }>;
 
 export type Undo = () => void;
 
@@ -127,7 +127,7 @@ export class ConsumerGroup {
   /** Returns the target assignment of a member, or of the static member that it replaces. */
   targetFor({ memberId, instanceId }: ConsumerGroupMember): TopicPartitions {
     const holder = instanceId === null ? memberId : (this.#staticMembers.get(instanceId) ?? memberId);
-    return this.#targets.get(holder) ?? emptyTarget;
+    return this.#targets.get(holder) ?? emptyTargetAssignment;
   }
 
   isOwned(topicId: string, partition: number): boolean {
@@ -214,7 +214,7 @@ export class ConsumerGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: ConsumerRecord): Undo {
+  apply(record: ConsumerGroupRecord): Undo {
     switch (record.name) {
       case 'ConsumerGroupMetadata': {
         const { epoch, metadataHash } = record.value ?? { epoch: firstEpoch, metadataHash: 0n };
@@ -229,7 +229,7 @@ export class ConsumerGroup {
         const { memberId } = record.key;
         if (record.value === null) return this.setMember(memberId, null);
         const member = this.#members.get(memberId) ?? newConsumerGroupMember(memberId);
-        return this.setMember(memberId, withMetadata(member, record.value));
+        return this.setMember(memberId, applyMemberMetadataRecord(member, record.value));
       }
       case 'ConsumerGroupCurrentMemberAssignment':
         return this.#applyCurrent(record);
@@ -255,11 +255,11 @@ export class ConsumerGroup {
     }
   }
 
-  #applyCurrent({ key, value }: Extract<ConsumerRecord, { name: 'ConsumerGroupCurrentMemberAssignment' }>): Undo {
+  #applyCurrent({ key, value }: Extract<ConsumerGroupRecord, { name: 'ConsumerGroupCurrentMemberAssignment' }>): Undo {
     const { memberId } = key;
     const known = this.#members.get(memberId);
     if (value !== null) {
-      return this.setMember(memberId, withCurrentAssignment(known ?? newConsumerGroupMember(memberId), value));
+      return this.setMember(memberId, applyCurrentAssignmentRecord(known ?? newConsumerGroupMember(memberId), value));
     }
     // This tombstone only releases the member's partitions. The member itself is removed by its metadata tombstone.
     if (known === undefined) return () => {};

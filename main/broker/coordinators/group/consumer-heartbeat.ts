@@ -16,7 +16,7 @@ import { ClassicGroup } from './classic-group.ts';
 import { ConsumerGroup } from './consumer-group.ts';
 import {
   type ConsumerGroupMember,
-  emptyTarget,
+  emptyTargetAssignment,
   isReconciledTo,
   isSameMemberMetadata,
   type OwnedPartitions,
@@ -36,10 +36,16 @@ import { consumerGroupSettings } from './group-config.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import type { GroupMigration } from './group-migration.ts';
 import { type GroupDecision, groupTombstone } from './group-records.ts';
-import { membersAfter, type MetadataHashes, subscriptionOf, topicIdsOf, topicNamesOf } from './group-subscription.ts';
+import {
+  membersAfterChanges,
+  type MetadataHashes,
+  computeGroupSubscription,
+  resolveTopicIds,
+  memberSubscribedTopics,
+} from './group-subscription.ts';
 import { reconcile, type ReportedPartitions } from './reconciliation.ts';
 import type { RegexSubscriptions } from './regex-subscriptions.ts';
-import { computeTarget, preferredAssignor } from './target-assignment.ts';
+import { computeTargetAssignment, preferredAssignor } from './target-assignment.ts';
 
 type Response = Writable<ConsumerGroupHeartbeatResponse>;
 
@@ -163,7 +169,7 @@ export class ConsumerHeartbeat {
   newEpochIfDue({ group, before, after, records }: MemberUpdate, isDue: boolean): number {
     const { clock } = this.#context;
     if (!isDue && clock.wallMs() < group.metadataRefreshAtMs) return group.epoch;
-    const subscription = subscriptionOf(membersAfter(group, [{ before, after }]), group.regexes);
+    const subscription = computeGroupSubscription(membersAfterChanges(group, [{ before, after }]), group.regexes);
     const hash = this.#hashes.of(subscription.topicNames, this.#context.image());
     const hasNewEpoch = isDue || hash !== group.metadataHash;
     if (hasNewEpoch) {
@@ -195,14 +201,14 @@ export class ConsumerHeartbeat {
     const { config, clock } = this.#context;
     const image: MetadataImage = this.#context.image();
     const nowMs = clock.wallMs();
-    const members = membersAfter(group, [{ before, after }]);
-    const { isHomogeneous } = subscriptionOf(members, group.regexes);
+    const members = membersAfterChanges(group, [{ before, after }]);
+    const { isHomogeneous } = computeGroupSubscription(members, group.regexes);
     const [fallback] = config.groupConsumerAssignors;
     assert(fallback !== undefined, 'there is an assignor');
     const assignorName = preferredAssignor(members, fallback);
-    const computed = computeTarget({ group, members, isHomogeneous, epoch, assignorName, image, nowMs });
+    const computed = computeTargetAssignment({ group, members, isHomogeneous, epoch, assignorName, image, nowMs });
     records.push(...computed.records);
-    return { epoch, partitions: computed.targets.get(after.memberId) ?? emptyTarget };
+    return { epoch, partitions: computed.targets.get(after.memberId) ?? emptyTargetAssignment };
   }
 
   /** Moves the member one step towards its target assignment and returns the updated member. */
@@ -218,7 +224,7 @@ export class ConsumerHeartbeat {
       member: after,
       targetEpoch: target.epoch,
       target: target.partitions,
-      subscribedTopicIds: topicIdsOf(topicNamesOf(after, group.regexes), this.#context.image()),
+      subscribedTopicIds: resolveTopicIds(memberSubscribedTopics(after, group.regexes), this.#context.image()),
       hasSubscriptionChanged,
       isOwned: (topicId, partition) => group.isOwned(topicId, partition),
       reported,

@@ -23,14 +23,19 @@ import {
 import { consumerTimers } from './consumer-timers.ts';
 import type { GroupContext } from './group-context.ts';
 import { type GroupDecision, noOpDecision } from './group-records.ts';
-import { type MemberChange, membersAfter, type MetadataHashes, subscriptionOf } from './group-subscription.ts';
+import {
+  type MemberChange,
+  membersAfterChanges,
+  type MetadataHashes,
+  computeGroupSubscription,
+} from './group-subscription.ts';
 import type { GroupMigration } from './group-migration.ts';
 import type { ReportedPartitions } from './reconciliation.ts';
 
 /** Delay before retrying a member removal that could not be written. */
 const fenceRetryMs = 500;
 
-export type MemberLookup = {
+export type MemberLookupRequest = {
   readonly memberId: string;
   readonly memberEpoch: number;
   readonly instanceId: string | null;
@@ -64,7 +69,11 @@ export class ConsumerMembership {
   /**
    * Returns the existing member, a new one, or a rejoining static member with the state of its previous incarnation.
    */
-  memberFor(group: ConsumerGroup, joining: MemberLookup, records: GroupCoordinatorRecord[]): ConsumerGroupMember {
+  memberFor(
+    group: ConsumerGroup,
+    joining: MemberLookupRequest,
+    records: GroupCoordinatorRecord[],
+  ): ConsumerGroupMember {
     const { memberId, memberEpoch, instanceId, reported, isNew, isClassic } = joining;
     if (instanceId === null) {
       const known = isNew ? group.members.get(memberId) : group.member(memberId);
@@ -75,7 +84,7 @@ export class ConsumerMembership {
     const holder = group.staticMember(instanceId);
     if (!isNew) {
       const member = requireStaticMember(holder, instanceId);
-      refuseFencedInstance(member, memberId, instanceId);
+      throwIfInstanceFenced(member, memberId, instanceId);
       if (!isClassic) refuseWrongEpoch(member, memberEpoch, reported);
       return member;
     }
@@ -100,11 +109,11 @@ export class ConsumerMembership {
 
   leave(
     group: ConsumerGroup,
-    { memberId, memberEpoch, instanceId }: Pick<MemberLookup, 'memberId' | 'memberEpoch' | 'instanceId'>,
+    { memberId, memberEpoch, instanceId }: Pick<MemberLookupRequest, 'memberId' | 'memberEpoch' | 'instanceId'>,
   ): GroupDecision<null> {
     if (instanceId === null) return this.fence(group, [group.member(memberId)], 'the member left');
     const member = requireStaticMember(group.staticMember(instanceId), instanceId);
-    refuseFencedInstance(member, memberId, instanceId);
+    throwIfInstanceFenced(member, memberId, instanceId);
     if (memberEpoch !== leaveStaticEpoch) return this.fence(group, [member], 'the member left');
     // A static member that leaves temporarily stays in the group, with its target assignment, until its session
     // expires.
@@ -135,7 +144,7 @@ export class ConsumerMembership {
     const { groupId } = group;
     const records = members.flatMap(({ memberId }) => memberTombstones(groupId, memberId));
     const changes = members.map((before): MemberChange => ({ before, after: null }));
-    const subscription = subscriptionOf(membersAfter(group, changes), group.regexes);
+    const subscription = computeGroupSubscription(membersAfterChanges(group, changes), group.regexes);
     for (const regex of new Set(members.map(({ subscribedTopicRegex }) => subscribedTopicRegex))) {
       if (regex !== '' && !subscription.regexCounts.has(regex) && group.regexes.has(regex)) {
         records.push(regexTombstone(groupId, regex));
@@ -247,7 +256,7 @@ export function requireStaticMember(member: ConsumerGroupMember | null, instance
   throw new CoordinatorError(ErrorCode.UNKNOWN_MEMBER_ID, `Instance id ${instanceId} is unknown.`);
 }
 
-export function refuseFencedInstance(member: ConsumerGroupMember, memberId: string, instanceId: string): void {
+export function throwIfInstanceFenced(member: ConsumerGroupMember, memberId: string, instanceId: string): void {
   if (member.memberId === memberId) return;
   throw new CoordinatorError(
     ErrorCode.FENCED_INSTANCE_ID,

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { MetadataDelta } from '../../metadata/metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../../metadata/metadata-image.ts';
-import type { AssignedMember, AssignmentSpec } from './assignors/assignor.ts';
+import type { AssignorMember, AssignmentSpec } from './assignors/assignor.ts';
 import { assignRange } from './assignors/range.ts';
 import { assignUniform } from './assignors/uniform.ts';
 import type { TopicPartitions } from './consumer-group-member.ts';
@@ -12,12 +12,12 @@ import { MetadataHashes } from './group-subscription.ts';
 import { compileTopicRegex, InvalidRegex } from '../../../wire/protocol/topic-regex.ts';
 import { xxh3 } from './xxh3.ts';
 
-function member(memberId: string, topics: string, target: Record<string, number[]> = {}): AssignedMember {
+function member(memberId: string, topics: string, target: Record<string, number[]> = {}): AssignorMember {
   const entries = Object.entries(target).map(([topic, partitions]) => [topic, new Set(partitions)] as const);
   return { memberId, instanceId: null, subscribedTopicIds: new Set(topics), target: new Map(entries) };
 }
 
-function spec(counts: Record<string, number>, members: AssignedMember[]): AssignmentSpec {
+function spec(counts: Record<string, number>, members: AssignorMember[]): AssignmentSpec {
   const [first] = members;
   const isHomogeneous = members.every(
     ({ subscribedTopicIds }) => subscribedTopicIds.size === first?.subscribedTopicIds.size,

@@ -6,7 +6,7 @@ import { configValues, ConfigResourceType } from '../../metadata/settings-image.
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
 import { shareGroupConfig, type ShareGroupConfig } from './share/share-group-config.ts';
 import { streamsGroupConfig, type StreamsGroupConfig } from './streams/streams-group-config.ts';
-import { knownAssignors } from './target-assignment.ts';
+import { resolveAssignorNames } from './target-assignment.ts';
 
 export type GroupCoordinatorConfig = {
   readonly offsetsTopicPartitions: number;
@@ -73,7 +73,7 @@ export function groupCoordinatorConfig(settings: BrokerSettings, image?: Metadat
     groupConsumerMaxAssignmentIntervalMs: number('group.consumer.max.assignment.interval.ms'),
     groupConsumerRegexRefreshIntervalMs: number('group.consumer.regex.refresh.interval.ms'),
     groupConsumerMaxSize: number('group.consumer.max.size'),
-    groupConsumerAssignors: knownAssignors(settings.list('group.consumer.assignors', image)),
+    groupConsumerAssignors: resolveAssignorNames(settings.list('group.consumer.assignors', image)),
     groupConsumerMigrationPolicy: migrationPolicy(settings.text('group.consumer.migration.policy', image) ?? ''),
     share: shareGroupConfig(settings, image),
     streams: streamsGroupConfig(settings, image),

@@ -31,9 +31,9 @@ import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { PartitionHost } from '../../replication/contract.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
-import { settledResponse, firstReply, type MaybePromise } from '../runtime/responses.ts';
+import { responseFromSettleCallback, responseFromReplyCallback, type MaybePromise } from '../runtime/responses.ts';
 import { responseErrorCode } from '../runtime/coordinator-error.ts';
-import type { EndTransaction } from '../runtime/coordinator-partition.ts';
+import type { TransactionMarker } from '../runtime/coordinator-partition.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
 import type { JoinReply, SyncReply } from './classic-group-member.ts';
 import type { DescribedConsumerGroup } from './consumer-group-description.ts';
@@ -44,7 +44,7 @@ import type { ClientIdentity } from './group-context.ts';
 import { type DescribedGroup, GroupMachine, type ListedGroup } from './group-machine.ts';
 import { ShareGroups, type ShareGroupsOptions } from './share/share-groups.ts';
 import { StreamsGroups } from './streams/streams-groups.ts';
-import type { CommitTopics, FetchedTopic, OffsetQuery } from './group-offsets.ts';
+import type { OffsetCommitTopics, FetchedTopic, OffsetQuery } from './group-offsets.ts';
 import { type GroupDecision, leadershipCheckRecord } from './group-records.ts';
 import { type GroupChanges, GroupReports } from './group-reports.ts';
 import type { OffsetLayer } from './offset-store.ts';
@@ -210,7 +210,7 @@ export class GroupCoordinator {
     if (sessionTimeoutMs < groupMinSessionTimeoutMs || sessionTimeoutMs > groupMaxSessionTimeoutMs) {
       return { memberId, errorCode: ErrorCode.INVALID_SESSION_TIMEOUT };
     }
-    return firstReply((reply: JoinReply) =>
+    return responseFromReplyCallback((reply: JoinReply) =>
       this.#runtime.write(
         this.partitionFor(groupId),
         (machine) => machine.classicJoin.join(client, request, reply),
@@ -224,7 +224,7 @@ export class GroupCoordinator {
   syncGroup(request: SyncGroupRequest): MaybePromise<Writable<SyncGroupResponse>> {
     const errorCode = this.#refusal(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode };
-    return firstReply((reply: SyncReply) =>
+    return responseFromReplyCallback((reply: SyncReply) =>
       this.#runtime.write(
         this.partitionFor(request.groupId),
         (machine) => machine.membership.sync(request, reply),
@@ -284,7 +284,7 @@ export class GroupCoordinator {
   /** Handles OffsetCommit. `topics` lists the requested topics that exist, each with its name and id. */
   commitOffsets(
     request: OffsetCommitRequest,
-    topics: CommitTopics,
+    topics: OffsetCommitTopics,
     apiVersion: number,
   ): MaybePromise<Writable<OffsetCommitResponse>> {
     const failed = (errorCode: number): Writable<OffsetCommitResponse> => ({
@@ -313,7 +313,10 @@ export class GroupCoordinator {
     });
     if (!requireStable && isCertain) {
       const look = (machine: GroupMachine): FetchedOffsets => fetch(machine, 'committed');
-      return settledResponse<FetchedOffsets>((settle) => this.#runtime.read(partition, look, settle), failed);
+      return responseFromSettleCallback<FetchedOffsets>(
+        (settle) => this.#runtime.read(partition, look, settle),
+        failed,
+      );
     }
     // Run the fetch as a write operation, so that it waits for in-flight offset commits and includes them. If
     // leadership is uncertain, also write a record, which only the real leader can commit. Otherwise a coordinator that
@@ -323,7 +326,10 @@ export class GroupCoordinator {
       isReplayed: false,
       response: fetch(machine, 'newest'),
     });
-    return settledResponse<FetchedOffsets>((settle) => this.#runtime.write(partition, operation, settle), failed);
+    return responseFromSettleCallback<FetchedOffsets>(
+      (settle) => this.#runtime.write(partition, operation, settle),
+      failed,
+    );
   }
 
   /**
@@ -339,7 +345,7 @@ export class GroupCoordinator {
       failedTxnOffsetCommit(request, responseErrorCode(code));
     const errorCode = this.#refusal(groupId);
     if (errorCode !== ErrorCode.NONE) return failed(errorCode);
-    return settledResponse<Writable<TxnOffsetCommitResponse>>(
+    return responseFromSettleCallback<Writable<TxnOffsetCommitResponse>>(
       (settle) =>
         this.#runtime.writeInTransaction(
           this.partitionFor(groupId),
@@ -352,7 +358,7 @@ export class GroupCoordinator {
   }
 
   /** Writes a transaction marker to one partition of the offsets topic. Resolves to the error code of the append. */
-  endTransaction(partition: number, marker: EndTransaction): Promise<number> {
+  endTransaction(partition: number, marker: TransactionMarker): Promise<number> {
     return new Promise((resolve) => this.#runtime.endTransaction(partition, marker, resolve));
   }
 
@@ -389,7 +395,7 @@ export class GroupCoordinator {
 
   describeGroup(groupId: string, apiVersion: number): MaybePromise<DescribedGroup> {
     if (!this.#isActive) return { groupId, errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
-    return settledResponse<DescribedGroup>(
+    return responseFromSettleCallback<DescribedGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describe(groupId, apiVersion), settle),
       (code) => ({ groupId, errorCode: responseErrorCode(code) }),
@@ -399,7 +405,7 @@ export class GroupCoordinator {
   describeConsumerGroup(groupId: string): MaybePromise<DescribedConsumerGroup> {
     if (!this.#isActive) return { groupId, errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
     if (groupId === '') return { groupId, errorCode: ErrorCode.INVALID_GROUP_ID };
-    return settledResponse<DescribedConsumerGroup>(
+    return responseFromSettleCallback<DescribedConsumerGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describeConsumerGroup(groupId), settle),
       (code) => ({ groupId, errorCode: responseErrorCode(code) }),
@@ -441,7 +447,7 @@ export class GroupCoordinator {
     operation: (machine: GroupMachine) => GroupDecision<Response>,
     failed: (errorCode: number) => Response,
   ): MaybePromise<Response> {
-    return settledResponse<Response>(
+    return responseFromSettleCallback<Response>(
       (settle) => this.#runtime.write(partition, operation, settle),
       (code) => failed(responseErrorCode(code)),
     );

@@ -15,7 +15,7 @@ import { ClassicGroupMember } from './classic-group-member.ts';
 import { ClassicJoin } from './classic-join.ts';
 import { ClassicMemberAdapter } from './classic-in-consumer.ts';
 import { ClassicMembership } from './classic-membership.ts';
-import { ConsumerGroup, type ConsumerRecord } from './consumer-group.ts';
+import { ConsumerGroup, type ConsumerGroupRecord } from './consumer-group.ts';
 import { describeConsumerGroup, type DescribedConsumerGroup } from './consumer-group-description.ts';
 import { ConsumerHeartbeat } from './consumer-heartbeat.ts';
 import { ConsumerMembership } from './consumer-membership.ts';
@@ -29,11 +29,11 @@ import { type Group, GroupRegistry } from './group-registry.ts';
 import { MetadataHashes } from './group-subscription.ts';
 import { OffsetStore } from './offset-store.ts';
 import { RegexSubscriptions } from './regex-subscriptions.ts';
-import { ShareGroup, type ShareRecord } from './share/share-group.ts';
+import { ShareGroup, type ShareGroupRecord } from './share/share-group.ts';
 import { ShareHeartbeat } from './share/share-heartbeat.ts';
 import { ShareMembership } from './share/share-membership.ts';
 import { ShareOffsets } from './share/share-offsets.ts';
-import { type SharePartitions, toPartitions } from './share/share-topics.ts';
+import { type SharePartitions, toSharePartitions } from './share/share-topics.ts';
 import { StreamsGroup, type StreamsRecord } from './streams/streams-group.ts';
 import { StreamsHeartbeat } from './streams/streams-heartbeat.ts';
 import { StreamsMembership } from './streams/streams-membership.ts';
@@ -172,7 +172,7 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
    * group or is a tombstone for a group that does not exist.
    */
   #groupForRecord<G extends ConsumerGroup | ShareGroup | StreamsGroup>(
-    record: ConsumerRecord | ShareRecord | StreamsRecord,
+    record: ConsumerGroupRecord | ShareGroupRecord | StreamsRecord,
     offset: number,
     Kind: new (groupId: string) => G,
   ): G | null {
@@ -218,7 +218,7 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
   /** Returns the partitions with initialized share state. The result is empty if the group is not a share group. */
   initializedSharePartitions(groupId: string): SharePartitions {
     const group = this.groups.get(groupId);
-    return group instanceof ShareGroup ? toPartitions(group.topics.initialized) : new Map();
+    return group instanceof ShareGroup ? toSharePartitions(group.topics.initialized) : new Map();
   }
 
   /** Called when topics were created, changed or deleted. */

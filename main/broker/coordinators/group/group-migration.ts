@@ -30,7 +30,7 @@ import type { GroupContext } from './group-context.ts';
 import { type GroupDecision, groupMetadataRecord, groupTombstone } from './group-records.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
 import type { MetadataHashes } from './group-subscription.ts';
-import { subscriptionOf } from './group-subscription.ts';
+import { computeGroupSubscription } from './group-subscription.ts';
 
 /** Size of the version prefix of a serialized subscription or assignment. */
 const versionBytes = 2;
@@ -79,7 +79,7 @@ export class GroupMigration {
     const group = new ConsumerGroup(groupId);
     group.lastEvent = classic.lastEvent;
     const image = this.#context.image();
-    const hash = this.#hashes.of(subscriptionOf(members, new Map()).topicNames, image);
+    const hash = this.#hashes.of(computeGroupSubscription(members, new Map()).topicNames, image);
     group.setEpoch(classic.generationId, hash);
     group.setAssignmentEpoch(classic.generationId, 0);
     for (const member of members) {

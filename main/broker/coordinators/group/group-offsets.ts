@@ -40,7 +40,7 @@ export type FetchedTopic = {
   readonly partitions: readonly FetchedPartition[];
 };
 
-export type CommitTopics = OffsetCommitRequest['topics'];
+export type OffsetCommitTopics = OffsetCommitRequest['topics'];
 
 /** The first OffsetCommit version that returns GROUP_ID_NOT_FOUND for a missing group. */
 const groupNotFoundFrom = 9;
@@ -66,7 +66,7 @@ export class GroupOffsets {
 
   commit(
     request: OffsetCommitRequest,
-    topics: CommitTopics,
+    topics: OffsetCommitTopics,
     apiVersion: number,
   ): GroupDecision<Writable<OffsetCommitResponse>> {
     const { groupId, memberId } = request;

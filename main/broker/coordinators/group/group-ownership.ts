@@ -10,7 +10,7 @@ import type { ClassicGroup } from './classic-group.ts';
 import type { ClassicGroupMember } from './classic-group-member.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
-import { namedPartitions, parseAssignedPartitions } from './group-reports.ts';
+import { resolvePartitionTopicNames, parseAssignedPartitions } from './group-reports.ts';
 import type { Group } from './group-registry.ts';
 import { ShareGroup } from './share/share-group.ts';
 import { StreamsGroup } from './streams/streams-group.ts';
@@ -93,13 +93,13 @@ export class GroupOwnership {
     }
     if (group instanceof ShareGroup) {
       const member = group.members.get(memberId);
-      return member === undefined ? [] : namedPartitions(member.assigned, this.#image());
+      return member === undefined ? [] : resolvePartitionTopicNames(member.assigned, this.#image());
     }
     const member = group.members.get(memberId);
     if (member === undefined) return [];
     // The member still owns partitions pending revocation until it reports that it has revoked them.
-    const pending = namedPartitions(member.pendingRevocation, this.#image());
-    return [...namedPartitions(member.assigned, this.#image()), ...pending];
+    const pending = resolvePartitionTopicNames(member.pendingRevocation, this.#image());
+    return [...resolvePartitionTopicNames(member.assigned, this.#image()), ...pending];
   }
 
   #journalOwnership(group: Group, member: Member, epoch: number, told: Told, held: readonly Partition[]): void {

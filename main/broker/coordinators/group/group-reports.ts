@@ -62,7 +62,7 @@ function reportOf(group: Group, { store }: { readonly store: OffsetStore }, imag
       memberId,
       clientId,
       host: hostOf(clientHost),
-      partitions: namedPartitions(assigned, image),
+      partitions: resolvePartitionTopicNames(assigned, image),
     }));
     return { groupId, protocolType: group.protocolType, state, generation: group.epoch, members, offsets };
   }
@@ -85,7 +85,7 @@ function reportOf(group: Group, { store }: { readonly store: OffsetStore }, imag
   return { groupId, protocolType: group.protocolType ?? '', state, generation, members, offsets };
 }
 
-export function namedPartitions(
+export function resolvePartitionTopicNames(
   owned: OwnedPartitions | TopicPartitions,
   { topics }: MetadataImage,
 ): { topic: string; partition: number }[] {

@@ -19,7 +19,7 @@ export type Subscription = {
   readonly isHomogeneous: boolean;
 };
 
-export function membersAfter(group: ConsumerGroup, changes: readonly MemberChange[]): ConsumerGroupMember[] {
+export function membersAfterChanges(group: ConsumerGroup, changes: readonly MemberChange[]): ConsumerGroupMember[] {
   const members = new Map(group.members);
   for (const { before, after } of changes) {
     if (before !== null) members.delete(before.memberId);
@@ -33,7 +33,7 @@ export function membersAfter(group: ConsumerGroup, changes: readonly MemberChang
   return [...members.values()];
 }
 
-export function subscriptionOf(
+export function computeGroupSubscription(
   members: readonly Pick<ConsumerGroupMember, 'subscribedTopicNames' | 'subscribedTopicRegex'>[],
   regexes: ReadonlyMap<string, ResolvedRegex>,
 ): Subscription {
@@ -55,14 +55,17 @@ export function subscriptionOf(
   return { topicNames, regexCounts, isHomogeneous };
 }
 
-export function topicNamesOf(member: ConsumerGroupMember, regexes: ReadonlyMap<string, ResolvedRegex>): Set<string> {
+export function memberSubscribedTopics(
+  member: ConsumerGroupMember,
+  regexes: ReadonlyMap<string, ResolvedRegex>,
+): Set<string> {
   const names = new Set(member.subscribedTopicNames);
   for (const topic of regexes.get(member.subscribedTopicRegex)?.topics ?? []) names.add(topic);
   return names;
 }
 
 /** Returns the ids of the named topics, skipping topics that do not exist. */
-export function topicIdsOf(names: Iterable<string>, image: MetadataImage): Set<string> {
+export function resolveTopicIds(names: Iterable<string>, image: MetadataImage): Set<string> {
   const ids = new Set<string>();
   for (const name of names) {
     const topic = image.topics.byName.get(name);

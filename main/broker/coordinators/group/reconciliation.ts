@@ -7,7 +7,7 @@
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import {
-  withMemberEpoch,
+  advanceMemberEpoch,
   type ConsumerGroupMember,
   noPartitions,
   type OwnedPartitions,
@@ -73,7 +73,7 @@ function dropUnsubscribed({ member, subscribedTopicIds, reported }: ReconcileInp
   for (const [topicId, partitions] of gone) {
     pendingRevocation.set(topicId, new Map([...(pendingRevocation.get(topicId) ?? []), ...partitions]));
   }
-  const moved = withMemberEpoch(member, member.memberEpoch);
+  const moved = advanceMemberEpoch(member, member.memberEpoch);
   return stillHolds(reported, pendingRevocation)
     ? { ...moved, state: 'unrevoked', assigned, pendingRevocation }
     : { ...moved, assigned };
@@ -102,7 +102,12 @@ function advance(input: ReconcileInput, memberEpoch: number): ConsumerGroupMembe
     if (free.length > 0) toAssign.push([topicId, free]);
   }
   if (toRevoke.size > 0 && stillHolds(reported, toRevoke)) {
-    return { ...withMemberEpoch(member, memberEpoch), state: 'unrevoked', assigned: kept, pendingRevocation: toRevoke };
+    return {
+      ...advanceMemberEpoch(member, memberEpoch),
+      state: 'unrevoked',
+      assigned: kept,
+      pendingRevocation: toRevoke,
+    };
   }
   for (const [topicId, partitions] of toAssign) {
     const epochs = kept.get(topicId) ?? new Map<number, number>();
@@ -110,5 +115,5 @@ function advance(input: ReconcileInput, memberEpoch: number): ConsumerGroupMembe
     kept.set(topicId, epochs);
   }
   const state = isWaiting ? 'unreleased' : 'stable';
-  return { ...withMemberEpoch(member, targetEpoch), state, assigned: kept, pendingRevocation: noPartitions };
+  return { ...advanceMemberEpoch(member, targetEpoch), state, assigned: kept, pendingRevocation: noPartitions };
 }

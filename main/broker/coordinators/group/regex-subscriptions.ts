@@ -12,7 +12,7 @@ import type { ConsumerMembership } from './consumer-membership.ts';
 import type { MemberUpdate } from './consumer-member-update.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import { type GroupDecision, noOpDecision } from './group-records.ts';
-import { membersAfter, type MetadataHashes, subscriptionOf } from './group-subscription.ts';
+import { membersAfterChanges, type MetadataHashes, computeGroupSubscription } from './group-subscription.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/protocol/topic-regex.ts';
 
 /**
@@ -89,7 +89,7 @@ export class RegexSubscriptions {
     mayDescribe: ClientIdentity['mayDescribe'],
   ): void {
     const { clock, config, timers } = this.#context;
-    const members = membersAfter(group, [{ before, after }]);
+    const members = membersAfterChanges(group, [{ before, after }]);
     const wanted = new Set(members.map(({ subscribedTopicRegex }) => subscribedTopicRegex));
     wanted.delete('');
     const timerKey = `regex\0${group.groupId}`;
@@ -157,7 +157,7 @@ export class RegexSubscriptions {
       resolved.set(regex, entry);
       records.push(regexRecord(groupId, regex, entry));
     }
-    const { topicNames } = subscriptionOf([...group.members.values()], resolved);
+    const { topicNames } = computeGroupSubscription([...group.members.values()], resolved);
     const hash = this.#hashes.of(topicNames, image);
     if (hasChanged || hash !== group.metadataHash) {
       records.push(this.#membership.newEpoch(group, hash, 'a subscribed regular expression matches other topics'));

@@ -8,9 +8,14 @@ import type { Assignor } from './assignors/assignor.ts';
 import { assignRange } from './assignors/range.ts';
 import { assignUniform } from './assignors/uniform.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
-import { type ConsumerGroupMember, emptyTarget, sameTarget, type TopicPartitions } from './consumer-group-member.ts';
+import {
+  type ConsumerGroupMember,
+  emptyTargetAssignment,
+  isSameTargetAssignment,
+  type TopicPartitions,
+} from './consumer-group-member.ts';
 import { targetAssignmentRecord, targetEpochRecord } from './consumer-group-records.ts';
-import { topicIdsOf, topicNamesOf } from './group-subscription.ts';
+import { resolveTopicIds, memberSubscribedTopics } from './group-subscription.ts';
 
 const assignors: ReadonlyMap<string, Assignor> = new Map([
   ['uniform', assignUniform],
@@ -22,7 +27,7 @@ const assignorClasses: ReadonlyMap<string, string> = new Map([
   ['org.apache.kafka.coordinator.group.assignor.RangeAssignor', 'range'],
 ]);
 
-export type TargetInput = {
+export type TargetAssignmentInput = {
   readonly group: ConsumerGroup;
   /** The members, including the change made by the current request. */
   readonly members: readonly ConsumerGroupMember[];
@@ -33,7 +38,7 @@ export type TargetInput = {
   readonly nowMs: number;
 };
 
-export type NewTarget = {
+export type TargetAssignmentResult = {
   readonly records: GroupCoordinatorRecord[];
   readonly targets: ReadonlyMap<string, TopicPartitions>;
 };
@@ -42,7 +47,7 @@ export type NewTarget = {
  * Resolves `group.consumer.assignors` to the assignor names that members may request. Throws InvalidSettingsError for a
  * custom Java class.
  */
-export function knownAssignors(configured: readonly string[]): string[] {
+export function resolveAssignorNames(configured: readonly string[]): string[] {
   const names = configured.map((entry) => assignorClasses.get(entry) ?? entry);
   const unknown = names.find((name) => !assignors.has(name));
   if (unknown !== undefined) {
@@ -64,7 +69,7 @@ export function preferredAssignor(members: Iterable<ConsumerGroupMember>, fallba
   return winner ?? fallback;
 }
 
-export function computeTarget(input: TargetInput): NewTarget {
+export function computeTargetAssignment(input: TargetAssignmentInput): TargetAssignmentResult {
   const { group, members, isHomogeneous, epoch, assignorName, image, nowMs } = input;
   const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
   const assign = assignors.get(assignorName) ?? assignUniform;
@@ -72,7 +77,7 @@ export function computeTarget(input: TargetInput): NewTarget {
     members: sorted.map((member) => ({
       memberId: member.memberId,
       instanceId: member.instanceId,
-      subscribedTopicIds: topicIdsOf(topicNamesOf(member, group.regexes), image),
+      subscribedTopicIds: resolveTopicIds(memberSubscribedTopics(member, group.regexes), image),
       target: group.targetFor(member),
     })),
     isHomogeneous,
@@ -81,8 +86,8 @@ export function computeTarget(input: TargetInput): NewTarget {
   const records: GroupCoordinatorRecord[] = [];
   for (const { memberId } of sorted) {
     const before = group.targets.get(memberId);
-    const after = targets.get(memberId) ?? emptyTarget;
-    if (before === undefined || !sameTarget(before, after)) {
+    const after = targets.get(memberId) ?? emptyTargetAssignment;
+    if (before === undefined || !isSameTargetAssignment(before, after)) {
       records.push(targetAssignmentRecord(group.groupId, memberId, after));
     }
   }

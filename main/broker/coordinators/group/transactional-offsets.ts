@@ -12,12 +12,12 @@ import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { ClassicGroup } from './classic-group.ts';
 import type { GroupContext } from './group-context.ts';
-import type { CommitTopics } from './group-offsets.ts';
+import type { OffsetCommitTopics } from './group-offsets.ts';
 import { type GroupDecision, offsetCommitRecord } from './group-records.ts';
 import type { Group } from './group-registry.ts';
 
 /** Validate as OffsetCommit version 9, which consumer and streams groups require. */
-const newestErrors = 9;
+const offsetCommitValidationVersion = 9;
 
 export class TransactionalOffsets {
   readonly #context: GroupContext;
@@ -56,7 +56,7 @@ export class TransactionalOffsets {
   }
 }
 
-function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: CommitTopics): void {
+function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: OffsetCommitTopics): void {
   const { memberId, groupInstanceId, generationId } = request;
   if (group === null) {
     // The group does not exist. That is an error only if the commit has a generation. Otherwise, replaying the commit
@@ -75,7 +75,7 @@ function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: 
   }
   if (saysNothing) return;
   try {
-    group.validateOffsetCommit(memberId, generationId, newestErrors, topics);
+    group.validateOffsetCommit(memberId, generationId, offsetCommitValidationVersion, topics);
   } catch (error) {
     if (!(error instanceof CoordinatorError) || error.code !== ErrorCode.STALE_MEMBER_EPOCH) throw error;
     // Return ILLEGAL_GENERATION instead, because TxnOffsetCommit does not define STALE_MEMBER_EPOCH.

@@ -57,7 +57,7 @@ export type TransactionContext = {
   readonly verificationGuard: VerificationGuard | null;
 };
 
-export type EndTransaction = {
+export type TransactionMarker = {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly type: 'COMMIT' | 'ABORT';
@@ -266,7 +266,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /** Appends the marker that ends a producer's transaction in this partition, and applies it. */
-  endTransaction(marker: EndTransaction, settle: (errorCode: number) => void): void {
+  endTransaction(marker: TransactionMarker, settle: (errorCode: number) => void): void {
     this.#flush();
     const machine = this.machine;
     if (machine === null) return settle(this.#inactiveCode());

@@ -7,7 +7,7 @@ import type { CoordinatorRecordShape } from '../../../wire/protocol/coordinator-
 import {
   CoordinatorPartition,
   type CoordinatorPartitionOptions,
-  type EndTransaction,
+  type TransactionMarker,
   type SettleCallback,
   type TransactionContext,
 } from './coordinator-partition.ts';
@@ -93,7 +93,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
   }
 
   /** Ends a client's transaction in this partition. */
-  endTransaction(partition: number, marker: EndTransaction, settle: (errorCode: number) => void): void {
+  endTransaction(partition: number, marker: TransactionMarker, settle: (errorCode: number) => void): void {
     const known = this.#partitions.get(partition);
     if (known === undefined) settle(ErrorCode.NOT_COORDINATOR);
     else known.endTransaction(marker, settle);

@@ -7,11 +7,11 @@ import type { SettleCallback } from './coordinator-partition.ts';
 export type MaybePromise<T> = T | Promise<T>;
 
 /** Runs `start` and returns the response that it settles with, or `failed(errorCode)` on an error. */
-export function settledResponse<Response>(
+export function responseFromSettleCallback<Response>(
   start: (settle: SettleCallback<Response>) => void,
   failed: (errorCode: number) => Response,
 ): MaybePromise<Response> {
-  return firstReply<Response>((reply) =>
+  return responseFromReplyCallback<Response>((reply) =>
     start((errorCode, response) => {
       const isFine = errorCode === ErrorCode.NONE && response !== null;
       reply(isFine ? response : failed(errorCode === ErrorCode.NONE ? ErrorCode.UNKNOWN_SERVER_ERROR : errorCode));
@@ -20,7 +20,9 @@ export function settledResponse<Response>(
 }
 
 /** Runs `start` and returns its first reply: directly if it is synchronous, otherwise as a promise. */
-export function firstReply<Response>(start: (reply: (response: Response) => void) => void): MaybePromise<Response> {
+export function responseFromReplyCallback<Response>(
+  start: (reply: (response: Response) => void) => void,
+): MaybePromise<Response> {
   const early: Response[] = [];
   let resolve: (response: Response) => void = (response) => void early.push(response);
   start((response) => resolve(response));

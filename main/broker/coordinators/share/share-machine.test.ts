@@ -6,7 +6,7 @@ import { MetadataDelta } from '../../metadata/metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { shareCoordinatorConfig } from './share-coordinator-config.ts';
-import { ShareMachine, type StateWrite } from './share-machine.ts';
+import { ShareMachine, type ShareStateWriteRequest } from './share-machine.ts';
 
 const topicId = 'fZOYrdsgQeS0sd3Y312nGQ';
 const key = { groupId: 'workers', topicId, partition: 0 };
@@ -31,7 +31,7 @@ it('a delayed write does not move the start offset backwards', () => {
   const replay = ({ records }: ReturnType<ShareMachine['write']>): void => {
     for (const record of records) machine.replay(record, offset++);
   };
-  const write = (startOffset: number, firstOffset: number, lastOffset: number): StateWrite => {
+  const write = (startOffset: number, firstOffset: number, lastOffset: number): ShareStateWriteRequest => {
     const stateBatches = [{ firstOffset, lastOffset, deliveryState: accepted, deliveryCount: 1 }];
     return { stateEpoch: 1, leaderEpoch: 0, startOffset, deliveryCompleteCount: 1, stateBatches };
   };

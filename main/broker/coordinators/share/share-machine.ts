@@ -30,7 +30,7 @@ export type ShareStateError = { readonly errorCode: number; readonly errorMessag
 export type ShareOutcome<Result> = ShareStateError | (Result & { readonly errorCode: typeof ErrorCode.NONE });
 type ShareDecision<Result> = Decision<ShareCoordinatorRecord, ShareOutcome<Result>>;
 
-export type StateWrite = {
+export type ShareStateWriteRequest = {
   readonly stateEpoch: number;
   readonly leaderEpoch: number;
   /** The new start offset, or −1 to leave it unchanged. */
@@ -107,7 +107,7 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
 
   initialize(
     key: SharePartitionKey,
-    { stateEpoch, startOffset }: Pick<StateWrite, 'stateEpoch' | 'startOffset'>,
+    { stateEpoch, startOffset }: Pick<ShareStateWriteRequest, 'stateEpoch' | 'startOffset'>,
   ): ShareDecision<object> {
     const known = this.#states.get(idOf(key)) ?? null;
     if (key.partition < 0) return refused(ErrorCode.INVALID_REQUEST, messages.negativePartition);
@@ -129,7 +129,7 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
     return { records: [record], response: done };
   }
 
-  write(key: SharePartitionKey, write: StateWrite): ShareDecision<object> {
+  write(key: SharePartitionKey, write: ShareStateWriteRequest): ShareDecision<object> {
     const known = this.#states.get(idOf(key)) ?? null;
     if (key.partition < 0) return refused(ErrorCode.INVALID_REQUEST, messages.negativePartition);
     if (known === null) return refused(ErrorCode.INVALID_REQUEST, messages.notInitializedForWrite);
@@ -222,7 +222,7 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
     return this.#options.image().topics.byId.get(topicId)?.partitions.has(partition) === true;
   }
 
-  #recordOf(state: ShareState, write: StateWrite, leaderEpoch: number): ShareCoordinatorRecord {
+  #recordOf(state: ShareState, write: ShareStateWriteRequest, leaderEpoch: number): ShareCoordinatorRecord {
     const { config, clock } = this.#options;
     const { deliveryCompleteCount, stateBatches } = write;
     if (state.updateCount < config.snapshotUpdateRecordsPerSnapshot) {
@@ -253,7 +253,10 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
  * Keeps a write from lowering the start offset. Such a write is a delayed request from the same leader epoch that later
  * writes have overtaken. Its state batches beyond the current start offset still apply.
  */
-function clampStartOffset({ startOffset, deliveryCompleteCount }: ShareState, write: StateWrite): StateWrite {
+function clampStartOffset(
+  { startOffset, deliveryCompleteCount }: ShareState,
+  write: ShareStateWriteRequest,
+): ShareStateWriteRequest {
   const isLate = write.startOffset !== -1 && write.startOffset < startOffset;
   return isLate ? { ...write, startOffset, deliveryCompleteCount } : write;
 }

@@ -13,16 +13,16 @@ import { AssertionFailure, unreachable } from '../../../core/assert.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import {
-  withLegacyFencingEpoch,
+  bumpEpochForLegacyFencing,
   isEpochExhausted,
   noProducerId,
-  toPrepared,
+  transitionToPrepared,
   producerEpochMax,
   supportsEpochBump,
   type TransactionMetadata,
 } from './transaction-metadata.ts';
 
-export type EndRequest = {
+export type EndTransactionRequest = {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly type: 'COMMIT' | 'ABORT';
@@ -38,10 +38,10 @@ type NextProducerId = number | null;
  * completed. `isPending` is true while a state change is being written or a prepared transaction is not complete yet.
  * Throws CoordinatorError.
  */
-export function decideEnd(
+export function decideEndTransaction(
   current: TransactionMetadata,
   isPending: boolean,
-  request: EndRequest,
+  request: EndTransactionRequest,
   nextProducerId: NextProducerId,
   nowMs: number,
 ): TransactionMetadata | null {
@@ -51,13 +51,14 @@ export function decideEnd(
 }
 
 /** Aborts an ongoing transaction whose producer was replaced or has timed out. */
-export function decideFence(
+export function decideFencingAbort(
   current: TransactionMetadata,
   transactionVersion: number,
   nextProducerId: NextProducerId,
   nowMs: number,
 ): TransactionMetadata {
-  if (!supportsEpochBump(transactionVersion)) return prepare(withLegacyFencingEpoch(current), 'ABORT', 0, null, nowMs);
+  if (!supportsEpochBump(transactionVersion))
+    return prepare(bumpEpochForLegacyFencing(current), 'ABORT', 0, null, nowMs);
   return prepare(current, 'ABORT', transactionVersion, nextProducerId, nowMs);
 }
 
@@ -69,7 +70,7 @@ export function needsNewProducerId(current: TransactionMetadata, transactionVers
 function decideWithoutEpochBump(
   current: TransactionMetadata,
   isPending: boolean,
-  { producerId, producerEpoch, type }: EndRequest,
+  { producerId, producerEpoch, type }: EndTransactionRequest,
   nowMs: number,
 ): TransactionMetadata | null {
   if (current.producerId !== producerId) throw new CoordinatorError(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
@@ -96,7 +97,7 @@ function decideWithoutEpochBump(
 function decideWithEpochBump(
   current: TransactionMetadata,
   isPending: boolean,
-  request: EndRequest,
+  request: EndTransactionRequest,
   nextProducerId: NextProducerId,
   nowMs: number,
 ): TransactionMetadata | null {
@@ -142,11 +143,11 @@ function prepare(
   nowMs: number,
 ): TransactionMetadata {
   if (!needsNewProducerId(current, transactionVersion)) {
-    return toPrepared(current, { type, transactionVersion, nextProducerId: noProducerId, nowMs });
+    return transitionToPrepared(current, { type, transactionVersion, nextProducerId: noProducerId, nowMs });
   }
   // The error is retriable: by the next attempt, a producer id block may have been allocated.
   if (nextProducerId === null) throw new CoordinatorError(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
-  return toPrepared(current, { type, transactionVersion, nextProducerId, nowMs });
+  return transitionToPrepared(current, { type, transactionVersion, nextProducerId, nowMs });
 }
 
 function stillPending({ transactionalId, state }: TransactionMetadata): never {

@@ -8,15 +8,15 @@ import { transactionCoordinatorRecords } from '../../../wire/protocol/messages/t
 import { batchesIn } from '../../../wire/records/record-batch.ts';
 import { recordsOf } from '../../../wire/records/record.ts';
 import {
-  toCompleted,
+  transitionToCompleted,
   isPrepared,
-  newTransactionalId,
-  toPrepared,
-  withNextEpoch,
-  withPartitions,
+  newTransactionMetadata,
+  transitionToPrepared,
+  bumpProducerEpoch,
+  addTransactionPartitions,
   type TransactionMetadata,
 } from './transaction-metadata.ts';
-import { metadataOf, transactionRecord } from './transaction-records.ts';
+import { transactionMetadataFromRecord, transactionRecord } from './transaction-records.ts';
 import { TransactionHarness } from './transactions.test-kit.ts';
 
 const logs = readTarGz(readFileSync('tests/conformance/vectors/datadir/clean-node-1.tar.gz')).filter(
@@ -26,12 +26,12 @@ const logs = readTarGz(readFileSync('tests/conformance/vectors/datadir/clean-nod
 /** Applies to `before` the state transition that `next` represents. */
 function step(before: TransactionMetadata | null, next: TransactionMetadata): TransactionMetadata {
   const { transactionalId, producerId, timeoutMs, lastUpdateMs: nowMs, clientVersion, nextProducerId } = next;
-  const known = before ?? newTransactionalId(transactionalId, producerId, timeoutMs, nowMs);
-  if (next.state === 'Empty') return withNextEpoch(known, timeoutMs, null, nowMs);
-  if (next.state === 'Ongoing') return withPartitions(known, next.partitions, clientVersion, nowMs);
-  if (!isPrepared(next)) return toCompleted(known, nowMs);
+  const known = before ?? newTransactionMetadata(transactionalId, producerId, timeoutMs, nowMs);
+  if (next.state === 'Empty') return bumpProducerEpoch(known, timeoutMs, null, nowMs);
+  if (next.state === 'Ongoing') return addTransactionPartitions(known, next.partitions, clientVersion, nowMs);
+  if (!isPrepared(next)) return transitionToCompleted(known, nowMs);
   const type = next.state === 'PrepareCommit' ? 'COMMIT' : 'ABORT';
-  return toPrepared(known, { type, transactionVersion: clientVersion, nextProducerId, nowMs });
+  return transitionToPrepared(known, { type, transactionVersion: clientVersion, nextProducerId, nowMs });
 }
 
 it('reproduces each of Kafka’s records byte for byte from the previous state', () => {
@@ -41,7 +41,7 @@ it('reproduces each of Kafka’s records byte for byte from the previous state',
     for (const batch of batchesIn(bytes)) {
       for (const { key, value } of recordsOf(batch)) {
         const record = key === null ? null : transactionCoordinatorRecords.decode(key, value);
-        const theirs = record === null ? null : metadataOf(record);
+        const theirs = record === null ? null : transactionMetadataFromRecord(record);
         if (theirs === null) throw new Error('Kafka’s log contains a record without transaction metadata');
         const ours = step(latest.get(theirs.transactionalId) ?? null, theirs);
         const encoded = transactionCoordinatorRecords.encode(transactionRecord(ours, 2));

@@ -27,7 +27,7 @@ import { listTransactions } from './list-transactions.ts';
 import type { TransactionCoordinatorConfig } from './transaction-config.ts';
 import {
   TransactionMachine,
-  type InitRequest,
+  type InitProducerRequest,
   type ProducerIdAndEpoch,
   type TransactionIdentity,
 } from './transaction-machine.ts';
@@ -162,7 +162,7 @@ export class TransactionCoordinator {
 
   // ── requests ──
 
-  async initProducerId(request: InitRequest): Promise<ProducerIdAndEpoch> {
+  async initProducerId(request: InitProducerRequest): Promise<ProducerIdAndEpoch> {
     const failed = (errorCode: number): ProducerIdAndEpoch => ({ errorCode, producerId: -1, producerEpoch: -1 });
     const { transactionalId, timeoutMs } = request;
     if (transactionalId === '') return failed(ErrorCode.INVALID_REQUEST);

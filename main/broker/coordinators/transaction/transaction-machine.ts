@@ -10,24 +10,29 @@ import type { TransactionCoordinatorRecord } from '../../../wire/protocol/messag
 import type { Clock } from '../../../runtime/runtime.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import type { MachineServices, StateMachine } from '../runtime/state-machine.ts';
-import { decideEnd, decideFence, needsNewProducerId, type EndRequest } from './end-transaction.ts';
+import {
+  decideEndTransaction,
+  decideFencingAbort,
+  needsNewProducerId,
+  type EndTransactionRequest,
+} from './end-transaction.ts';
 import { TransactionJournal } from './transaction-journal.ts';
 import type { TransactionCoordinatorConfig } from './transaction-config.ts';
 import {
-  toCompleted,
+  transitionToCompleted,
   containsAllPartitions,
   isEpochExhausted,
   isPrepared,
-  newTransactionalId,
+  newTransactionMetadata,
   noProducerEpoch,
-  withNewProducerId,
-  withNextEpoch,
-  withPartitions,
+  rotateProducerId,
+  bumpProducerEpoch,
+  addTransactionPartitions,
   type TransactionMetadata,
   type TransactionPartitions,
 } from './transaction-metadata.ts';
 import {
-  metadataOf,
+  transactionMetadataFromRecord,
   transactionRecord,
   transactionTombstone,
   type TransactionDecision,
@@ -45,7 +50,7 @@ export type TransactionMachineOptions = {
   readonly onLoaded: (partition: number) => void;
 };
 
-export type InitRequest = {
+export type InitProducerRequest = {
   readonly transactionalId: string;
   readonly timeoutMs: number;
   /** The producer's current id and epoch, or null for a new producer instance. */
@@ -92,7 +97,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
 
   replay(record: TransactionCoordinatorRecord, offset: number): void {
     const { transactionalId } = record.key;
-    const metadata = metadataOf(record);
+    const metadata = transactionMetadataFromRecord(record);
     if (!this.#isLoaded) {
       if (metadata === null) this.#entries.delete(transactionalId);
       else this.#entries.set(transactionalId, { committed: metadata, pending: null });
@@ -178,12 +183,12 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
   // ── InitProducerId ──
 
   /** Whether `init` may need a fresh producer id. It can return true even if the id ends up unused. */
-  initNeedsProducerId({ transactionalId }: InitRequest): boolean {
+  initNeedsProducerId({ transactionalId }: InitProducerRequest): boolean {
     const known = this.#entries.get(transactionalId)?.committed ?? null;
     return known === null || isEpochExhausted(known.producerEpoch);
   }
 
-  init(request: InitRequest, freshId: number | null): TransactionDecision<ProducerIdAndEpoch> {
+  init(request: InitProducerRequest, freshId: number | null): TransactionDecision<ProducerIdAndEpoch> {
     const { transactionalId, timeoutMs, expected } = request;
     const nowMs = this.#options.clock.wallMs();
     const known = this.#requireIdle(transactionalId);
@@ -191,23 +196,23 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
       throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
     }
     if (known === null) {
-      const created = newTransactionalId(transactionalId, required(freshId), timeoutMs, nowMs);
-      return this.#begin(withNextEpoch(created, timeoutMs, expected?.producerEpoch ?? null, nowMs));
+      const created = newTransactionMetadata(transactionalId, required(freshId), timeoutMs, nowMs);
+      return this.#begin(bumpProducerEpoch(created, timeoutMs, expected?.producerEpoch ?? null, nowMs));
     }
     if (known.state === 'Ongoing') {
       // Abort the old transaction first. The producer retries after CONCURRENT_TRANSACTIONS.
       this.#journal.endedBy(transactionalId, 'successor');
-      const next = decideFence(known, this.#options.transactionVersion(), freshId, nowMs);
+      const next = decideFencingAbort(known, this.#options.transactionVersion(), freshId, nowMs);
       return this.#step(next, { ...noProducer, errorCode: ErrorCode.CONCURRENT_TRANSACTIONS });
     }
     const isUsedUp = isEpochExhausted(known.producerEpoch);
     if (isUsedUp && (expected === null || expected.producerEpoch === known.producerEpoch)) {
-      return this.#begin(withNewProducerId(known, required(freshId), timeoutMs, expected !== null, nowMs));
+      return this.#begin(rotateProducerId(known, required(freshId), timeoutMs, expected !== null, nowMs));
     }
     // The stored epoch is exhausted and is not the caller's, so a newer producer instance owns it. Fence the caller
     // instead of allocating a new producer id.
     if (isUsedUp) throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
-    return this.#begin(withNextEpoch(known, timeoutMs, expected?.producerEpoch ?? null, nowMs));
+    return this.#begin(bumpProducerEpoch(known, timeoutMs, expected?.producerEpoch ?? null, nowMs));
   }
 
   #begin(metadata: TransactionMetadata): TransactionDecision<ProducerIdAndEpoch> {
@@ -227,7 +232,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     if (current.state === 'Ongoing' && containsAllPartitions(current.partitions, added)) {
       return { records: [], response: ErrorCode.NONE };
     }
-    const next = withPartitions(current, added, clientVersion, this.#options.clock.wallMs());
+    const next = addTransactionPartitions(current, added, clientVersion, this.#options.clock.wallMs());
     return this.#step<number>(next, ErrorCode.NONE);
   }
 
@@ -252,7 +257,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
    */
   end(
     transactionalId: string,
-    request: EndRequest,
+    request: EndTransactionRequest,
     freshId: number | null,
   ): TransactionDecision<{ readonly producerId: number; readonly producerEpoch: number }> {
     const entry = this.#entries.get(transactionalId);
@@ -260,9 +265,9 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     if (current === null) throw new CoordinatorError(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
     const isPending = entry?.pending !== null || isPrepared(current);
     const nowMs = this.#options.clock.wallMs();
-    const next = decideEnd(current, isPending, request, freshId, nowMs);
+    const next = decideEndTransaction(current, isPending, request, freshId, nowMs);
     // The id and epoch that the producer continues with. The id is new if the epoch is exhausted.
-    const { producerId, producerEpoch } = next === null ? current : toCompleted(next, nowMs);
+    const { producerId, producerEpoch } = next === null ? current : transitionToCompleted(next, nowMs);
     if (next === null) return { records: [], response: { producerId, producerEpoch } };
     return this.#step(next, { producerId, producerEpoch });
   }
@@ -282,7 +287,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     if (entry?.committed !== seen || entry.pending !== null) return { records: [], response: false };
     const version = this.#options.transactionVersion();
     this.#journal.endedBy(seen.transactionalId, 'timeout');
-    return this.#step(decideFence(seen, version, freshId, this.#options.clock.wallMs()), true);
+    return this.#step(decideFencingAbort(seen, version, freshId, this.#options.clock.wallMs()), true);
   }
 
   /** Completes a prepared transaction after all its markers have been written. */
@@ -290,7 +295,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     const entry = this.#entries.get(decided.transactionalId);
     if (entry !== undefined && entry.pending !== null) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
     if (entry?.committed !== decided) return { records: [], response: null };
-    return this.#step(toCompleted(decided, this.#options.clock.wallMs()), null);
+    return this.#step(transitionToCompleted(decided, this.#options.clock.wallMs()), null);
   }
 
   // ── expiry of transactional ids ──

@@ -59,7 +59,7 @@ export const noProducerEpoch = -1;
 /** The highest possible epoch, which is reserved for fencing. */
 export const producerEpochMax = 0x7fff;
 /** From this transaction version on, every commit or abort bumps the epoch. */
-export const epochBumpVersion = 2;
+export const epochBumpTransactionVersion = 2;
 
 const noPartitions: TransactionPartitions = new Map();
 
@@ -68,14 +68,14 @@ export function isEpochExhausted(producerEpoch: number): boolean {
 }
 
 export function supportsEpochBump(transactionVersion: number): boolean {
-  return transactionVersion >= epochBumpVersion;
+  return transactionVersion >= epochBumpTransactionVersion;
 }
 
 export function isPrepared({ state }: TransactionMetadata): boolean {
   return state === 'PrepareCommit' || state === 'PrepareAbort';
 }
 
-export function newTransactionalId(
+export function newTransactionMetadata(
   transactionalId: string,
   producerId: number,
   timeoutMs: number,
@@ -105,7 +105,7 @@ function transition(before: TransactionMetadata, change: Partial<TransactionMeta
  * The InitProducerId transition to the next epoch. `expectedEpoch` is the producer's current epoch, or null for a new
  * instance.
  */
-export function withNextEpoch(
+export function bumpProducerEpoch(
   before: TransactionMetadata,
   timeoutMs: number,
   expectedEpoch: number | null,
@@ -132,7 +132,7 @@ export function withNextEpoch(
 }
 
 /** The InitProducerId transition for an exhausted epoch. */
-export function withNewProducerId(
+export function rotateProducerId(
   before: TransactionMetadata,
   producerId: number,
   timeoutMs: number,
@@ -151,7 +151,7 @@ export function withNewProducerId(
   });
 }
 
-export function withPartitions(
+export function addTransactionPartitions(
   before: TransactionMetadata,
   added: TransactionPartitions,
   clientVersion: number,
@@ -177,7 +177,7 @@ export type PrepareOptions = {
 };
 
 /** The transition to PrepareCommit or PrepareAbort. Once its record is committed, the outcome cannot change. */
-export function toPrepared(before: TransactionMetadata, options: PrepareOptions): TransactionMetadata {
+export function transitionToPrepared(before: TransactionMetadata, options: PrepareOptions): TransactionMetadata {
   const { type, transactionVersion, nextProducerId, nowMs } = options;
   const { producerEpoch } = before;
   const bump = supportsEpochBump(transactionVersion);
@@ -198,13 +198,13 @@ export function toPrepared(before: TransactionMetadata, options: PrepareOptions)
 /**
  * Bumps the epoch to fence a producer that uses transaction version 0 or 1. The abort markers then carry the new epoch.
  */
-export function withLegacyFencingEpoch(before: TransactionMetadata): TransactionMetadata {
+export function bumpEpochForLegacyFencing(before: TransactionMetadata): TransactionMetadata {
   const producerEpoch = Math.min(before.producerEpoch + 1, producerEpochMax);
   return { ...before, producerEpoch, lastProducerEpoch: noProducerEpoch };
 }
 
 /** The transition to CompleteCommit or CompleteAbort, after all markers are written. */
-export function toCompleted(before: TransactionMetadata, nowMs: number): TransactionMetadata {
+export function transitionToCompleted(before: TransactionMetadata, nowMs: number): TransactionMetadata {
   const hasNewId = supportsEpochBump(before.clientVersion) && before.nextProducerId !== noProducerId;
   return transition(before, {
     state: before.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort',

@@ -85,7 +85,7 @@ export function transactionTombstone(transactionalId: string): TransactionCoordi
  * Converts a record to transaction metadata, or to null for a tombstone. Throws for a state that Kafka never stores, so
  * that loading fails instead of guessing.
  */
-export function metadataOf(record: TransactionCoordinatorRecord): TransactionMetadata | null {
+export function transactionMetadataFromRecord(record: TransactionCoordinatorRecord): TransactionMetadata | null {
   const { key, value } = record;
   if (value === null) return null;
   const state = storedState(value.transactionStatus);
@@ -125,7 +125,7 @@ function lastProducerEpochOf(record: TransactionCoordinatorRecord): number {
 }
 
 /** Converts the topic list of a request to TransactionPartitions. */
-export function partitionsOf(
+export function toTransactionPartitions(
   topics: readonly { readonly name: string; readonly partitions: readonly number[] }[],
 ): TransactionPartitions {
   const found = new Map<string, Set<number>>();

@@ -21,7 +21,7 @@ import { transactionCoordinatorConfig } from './transaction-config.ts';
 import { TransactionCoordinator } from './transaction-coordinator.ts';
 import type { ProducerIdAndEpoch } from './transaction-machine.ts';
 import type { TransactionMetadata } from './transaction-metadata.ts';
-import { metadataOf, transactionRecord } from './transaction-records.ts';
+import { transactionMetadataFromRecord, transactionRecord } from './transaction-records.ts';
 
 export type Producer = { readonly producerId: number; readonly producerEpoch: number };
 
@@ -137,7 +137,7 @@ export class TransactionHarness {
     const records = this.log.batches.flatMap((buffer) => [...recordsOf(new RecordBatch(buffer))]);
     return records.flatMap(({ key, value }) => {
       const record = key === null ? null : transactionCoordinatorRecords.decode(key, value);
-      const metadata = record === null ? null : metadataOf(record);
+      const metadata = record === null ? null : transactionMetadataFromRecord(record);
       return metadata === null ? [] : [metadata];
     });
   }

@@ -1,10 +1,10 @@
 // Typed access to one broker's settings: server.properties, overridden by dynamic configs. The constructor validates
 // server.properties.
 
-import { logConfigFrom, type LogConfig } from '../../log/log-config.ts';
+import { logConfigFromSettings, type LogConfig } from '../../log/log-config.ts';
 import type { MetadataImage } from '../metadata-image.ts';
 import { configValues, ConfigResourceType } from '../settings-image.ts';
-import { configError, listValues, numberValue } from './config-definition.ts';
+import { configError, parseListSetting, parseNumberSetting } from './config-definition.ts';
 import { brokerConfigs, brokerConfigValue, effectiveTopicConfig, type BrokerConfigLayers } from './config-schema.ts';
 
 export class InvalidSettingsError extends Error {
@@ -64,7 +64,7 @@ export class BrokerSettings {
     const value = this.text(name, image);
     if (value === null || value === '')
       throw new InvalidSettingsError(`Missing required configuration "${name}" which has no default value.`);
-    return numberValue(value);
+    return parseNumberSetting(value);
   }
 
   boolean(name: string, image?: MetadataImage): boolean {
@@ -72,7 +72,7 @@ export class BrokerSettings {
   }
 
   list(name: string, image?: MetadataImage): string[] {
-    return listValues(this.text(name, image) ?? '');
+    return parseListSetting(this.text(name, image) ?? '');
   }
 }
 
@@ -88,5 +88,5 @@ export function topicLogConfig(image: MetadataImage, settings: BrokerSettings, t
   const internalSegmentBytes = values.get('internal.segment.bytes');
   if (internalSegmentBytes !== undefined) values.set('segment.bytes', internalSegmentBytes);
   values.delete('internal.segment.bytes');
-  return logConfigFrom(Object.fromEntries(values));
+  return logConfigFromSettings(Object.fromEntries(values));
 }

@@ -29,7 +29,7 @@ export function isSensitive(definition: ConfigDefinition): boolean {
 }
 
 /** Splits a comma-separated setting into trimmed elements. */
-export function listValues(value: string): string[] {
+export function parseListSetting(value: string): string[] {
   const text = value.trim();
   return text === '' ? [] : text.split(',').map((element) => element.trim());
 }
@@ -64,7 +64,7 @@ function typeError(definition: ConfigDefinition, value: string): string | null {
         ? null
         : invalid(definition, value, 'Not a number of type DOUBLE');
     case 'LIST':
-      return listValues(value).some((element) => element === '')
+      return parseListSetting(value).some((element) => element === '')
         ? `Configuration '${definition.name}' values must not be empty.`
         : null;
     default:
@@ -131,7 +131,7 @@ function offsetResetError(definition: ConfigDefinition, value: string): string |
 }
 
 function listError(definition: ConfigDefinition, value: string, rule: string): string | null {
-  const elements = listValues(value);
+  const elements = parseListSetting(value);
   if (rule === throttledReplicas) {
     const isRight =
       elements.length === 0 ||
@@ -151,7 +151,7 @@ function listError(definition: ConfigDefinition, value: string, rule: string): s
 /**
  * Parses a validated numeric setting and clamps it to the safe integer range, which also covers Java's Long.MAX_VALUE.
  */
-export function numberValue(value: string): number {
+export function parseNumberSetting(value: string): number {
   const number = Number(value.trim());
   return Math.max(-Number.MAX_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, number));
 }

@@ -114,7 +114,7 @@ function withFactors(name: string): readonly (readonly [name: string, factor: nu
 }
 
 /** The broker setting that a topic or group setting falls back to, or null. */
-export function brokerSynonymOf(definition: ConfigDefinition): string | null {
+export function brokerFallbackSettingName(definition: ConfigDefinition): string | null {
   return (
     definition.brokerDefaultFrom ??
     topicSynonyms[definition.name] ??
@@ -177,7 +177,7 @@ function scaled(value: string, factor: number): string {
 
 /** The value that a topic or group inherits if it does not override the setting. */
 export function inheritedValue(definition: ConfigDefinition, layers: BrokerConfigLayers): string | null {
-  const synonym = brokerSynonymOf(definition);
+  const synonym = brokerFallbackSettingName(definition);
   const inherited = synonym === null ? null : effectiveBrokerValue(synonym, layers);
   return inherited ?? definition.default ?? null;
 }
@@ -195,7 +195,7 @@ export function effectiveTopicConfig(
   return values;
 }
 
-export function definitionOf(definitions: Table, name: string): ConfigDefinition {
+export function requireConfigDefinition(definitions: Table, name: string): ConfigDefinition {
   const definition = present(definitions.get(name), `definition of ${name}`);
   assert(definition.name === name, `definition under the wrong name: ${name}`);
   return definition;

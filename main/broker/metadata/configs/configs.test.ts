@@ -5,11 +5,11 @@ import { MetadataDelta } from '../metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from '../metadata-image.ts';
 import { BrokerSettings, InvalidSettingsError, topicLogConfig } from './broker-settings.ts';
 import { configError } from './config-definition.ts';
-import { brokerConfigs, definitionOf, effectiveTopicConfig, topicConfigs } from './config-schema.ts';
+import { brokerConfigs, requireConfigDefinition, effectiveTopicConfig, topicConfigs } from './config-schema.ts';
 import { describeBrokerConfigs, describeTopicConfigs } from './described-configs.ts';
 
 const layersOf = (fixed: Readonly<Record<string, string>>) => new BrokerSettings({ 'node.id': '1', ...fixed }).layers();
-const topicError = (name: string, value: string) => configError(definitionOf(topicConfigs, name), value);
+const topicError = (name: string, value: string) => configError(requireConfigDefinition(topicConfigs, name), value);
 
 function imageWith(
   ...settings: (readonly [type: number, resource: string, name: string, value: string])[]

@@ -7,7 +7,7 @@ import {
   brokerConfigs,
   brokerConfigSynonyms,
   brokerConfigValue,
-  brokerSynonymOf,
+  brokerFallbackSettingName,
   clientMetricsConfigs,
   ConfigSource,
   groupConfigs,
@@ -79,7 +79,7 @@ function describeInherited(
     const { name } = definition;
     const own = set.get(name);
     if (definition.isInternal && own === undefined) continue;
-    const brokerName = brokerSynonymOf(definition);
+    const brokerName = brokerFallbackSettingName(definition);
     const inherited =
       brokerName === null
         ? ownDefault(definition, source)

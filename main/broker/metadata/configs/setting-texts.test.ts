@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ConfigResourceType } from '../settings-image.ts';
 import { configTable } from './config-schema.ts';
 import { texts } from '../../../core/setting-texts/index.ts';
-import { settingText } from './setting-texts.ts';
+import { settingDescription } from './setting-texts.ts';
 
 const { TOPIC, BROKER, GROUP, CLIENT_METRICS } = ConfigResourceType;
 
@@ -10,7 +10,9 @@ it.each([TOPIC, BROKER, GROUP, CLIENT_METRICS])(
   'every public setting of resource type %i has a description',
   (type) => {
     const shown = [...(configTable(type)?.values() ?? [])].filter((each) => each.isInternal !== true);
-    expect(shown.filter(({ name }) => settingText(texts, type, name) === null).map(({ name }) => name)).toEqual([]);
+    expect(shown.filter(({ name }) => settingDescription(texts, type, name) === null).map(({ name }) => name)).toEqual(
+      [],
+    );
   },
 );
 
@@ -27,13 +29,15 @@ it('there are no descriptions for undefined settings', () => {
 });
 
 it('broker setting descriptions are derived from topic, group and base settings', () => {
-  expect(settingText(texts, BROKER, 'log.retention.ms')).toMatch(
+  expect(settingDescription(texts, BROKER, 'log.retention.ms')).toMatch(
     /^Topics use this value unless they set retention.ms\. How long/,
   );
-  expect(settingText(texts, BROKER, 'group.share.max.session.timeout.ms')).toBe(
+  expect(settingDescription(texts, BROKER, 'group.share.max.session.timeout.ms')).toBe(
     'The maximum value of share.session.timeout.ms that a group may set.',
   );
-  expect(settingText(texts, BROKER, 'listener.name.ssl.ssl.keystore.type')).toBe(texts.broker['ssl.keystore.type']);
-  expect(settingText(texts, BROKER, 'num.io.threads')).toMatch(/Highwater ignores this setting\.$/);
-  expect(settingText(texts, BROKER, 'my.own')).toBeNull();
+  expect(settingDescription(texts, BROKER, 'listener.name.ssl.ssl.keystore.type')).toBe(
+    texts.broker['ssl.keystore.type'],
+  );
+  expect(settingDescription(texts, BROKER, 'num.io.threads')).toMatch(/Highwater ignores this setting\.$/);
+  expect(settingDescription(texts, BROKER, 'my.own')).toBeNull();
 });

@@ -2,12 +2,12 @@
 // inherit reuses their description. The caller passes in the texts, because they are loaded on demand.
 
 import { ConfigResourceType } from '../settings-image.ts';
-import { brokerSynonymOf, groupConfigs, topicConfigs } from './config-schema.ts';
+import { brokerFallbackSettingName, groupConfigs, topicConfigs } from './config-schema.ts';
 import type { SettingTexts } from '../../../core/setting-texts/index.ts';
 import { parseListenerSetting } from './listener-settings.ts';
 
 /** Returns the setting's description, or null if it is unknown. */
-export function settingText(texts: SettingTexts, resourceType: number, name: string): string | null {
+export function settingDescription(texts: SettingTexts, resourceType: number, name: string): string | null {
   const text = textOf(texts, resourceType, name);
   return text !== null && texts.unused.test(name) ? `${text} Highwater ignores this setting.` : text;
 }
@@ -39,7 +39,7 @@ function brokerText(texts: SettingTexts, name: string): string | null {
     ['Topics', topicConfigs, texts.topic],
     ['Groups', groupConfigs, texts.group],
   ] as const) {
-    const heir = [...definitions.values()].find((each) => brokerSynonymOf(each) === name);
+    const heir = [...definitions.values()].find((each) => brokerFallbackSettingName(each) === name);
     const text = heir === undefined ? undefined : theirs[heir.name];
     if (heir !== undefined && text !== undefined)
       return `${whose} use this value unless they set ${heir.name}. ${text}`;

@@ -7,7 +7,7 @@
 
 import { assert } from '../../../core/assert.ts';
 import type { Voter } from '../contract.ts';
-import { majorityEndOffset, majorityOf } from '../majority.ts';
+import { majorityEndOffset, majoritySize } from '../majority.ts';
 import type { QuorumFetchRequest, QuorumTimeouts, ReplyToken, QuorumVoteRequest } from '../quorum-types.ts';
 import type { ReplicaKey, VoterSet } from '../voter-set.ts';
 
@@ -52,7 +52,7 @@ function newProgress({ id, directoryId }: ReplicaKey, nowMs: number): ReplicaPro
 }
 
 /** The voter change in progress (KIP-853). There is at most one. */
-export type PendingChange = {
+export type PendingVoterChange = {
   readonly api: 'addVoter' | 'removeVoter';
   /** The request that awaits a response, or null once the response is sent. */
   token: ReplyToken | null;
@@ -98,7 +98,7 @@ export class Leader {
    * reported in this epoch. An upgrade to kraft.version 1 writes this set to the log.
    */
   reportedVoters: VoterSet;
-  pendingChange: PendingChange | null = null;
+  pendingChange: PendingVoterChange | null = null;
   /** The leader's own synced end offset. It counts towards the majority only while the leader is a voter. */
   #ownEndOffset = -1;
   /** The leader's high watermark, which never decreases. Null until a majority has a record of this epoch. */
@@ -211,7 +211,7 @@ export class Leader {
     if (!this.#otherVoters.has(key.id) || !this.#voterSet.isVoter(key)) return;
     this.#fetchedSinceCheck.add(key.id);
     // The leader counts itself if it is a voter.
-    const needed = majorityOf(this.#voterSet.voters.length) - (this.isVoter ? 1 : 0);
+    const needed = majoritySize(this.#voterSet.voters.length) - (this.isVoter ? 1 : 0);
     if (this.#fetchedSinceCheck.size < needed) return;
     this.#fetchedSinceCheck.clear();
     this.checkQuorumDeadlineMs = this.#nextCheckMs(nowMs);

@@ -4,11 +4,11 @@
 // majority would vote for it. Without this step, a partitioned node would keep incrementing its epoch and depose a
 // working leader when it reconnects. A candidate increments the epoch, votes for itself and requests binding votes.
 
-import { isElectionLost, majorityOf } from '../majority.ts';
+import { isElectionLost, majoritySize } from '../majority.ts';
 import type { QuorumVoteRequest } from '../quorum-types.ts';
 
 /** The votes in one election, including this node's own if it is a voter. */
-export class Tally {
+export class VoteTally {
   readonly voterCount: number;
   readonly granted = new Set<number>();
   readonly refused = new Set<number>();
@@ -28,7 +28,7 @@ export class Tally {
   }
 
   get isWon(): boolean {
-    return this.granted.size >= majorityOf(this.voterCount);
+    return this.granted.size >= majoritySize(this.voterCount);
   }
 
   get isLost(): boolean {
@@ -43,14 +43,20 @@ export class Prospective {
   readonly leader: number | null;
   readonly votedFor: number | null;
   readonly electionDeadlineMs: number;
-  readonly tally: Tally;
+  readonly tally: VoteTally;
   /**
    * When to request a pre-vote again from each voter that rejected it. That voter's fetch timeout may expire shortly
    * afterwards, and it will then grant the pre-vote.
    */
   readonly retryAtMs = new Map<number, number>();
 
-  constructor(epoch: number, leader: number | null, votedFor: number | null, electionDeadlineMs: number, tally: Tally) {
+  constructor(
+    epoch: number,
+    leader: number | null,
+    votedFor: number | null,
+    electionDeadlineMs: number,
+    tally: VoteTally,
+  ) {
     this.epoch = epoch;
     this.leader = leader;
     this.votedFor = votedFor;
@@ -77,11 +83,11 @@ export class Candidate {
   readonly leader = null;
   readonly votedFor: number;
   readonly electionDeadlineMs: number;
-  readonly tally: Tally;
+  readonly tally: VoteTally;
   /** Set when the election is lost. The node starts its next attempt at this time at the latest. */
   backoffDeadlineMs = Infinity;
 
-  constructor(epoch: number, self: number, electionDeadlineMs: number, tally: Tally) {
+  constructor(epoch: number, self: number, electionDeadlineMs: number, tally: VoteTally) {
     this.epoch = epoch;
     this.votedFor = self;
     this.electionDeadlineMs = electionDeadlineMs;

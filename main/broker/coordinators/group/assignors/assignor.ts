@@ -3,7 +3,7 @@
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 
-export type AssignedMember = {
+export type AssignorMember = {
   readonly memberId: string;
   readonly instanceId: string | null;
   /** The ids of the subscribed topics, excluding topics that do not exist. */
@@ -13,7 +13,7 @@ export type AssignedMember = {
 };
 
 export type AssignmentSpec = {
-  readonly members: readonly AssignedMember[];
+  readonly members: readonly AssignorMember[];
   /** Whether all members subscribe to the same topics. */
   readonly isHomogeneous: boolean;
   readonly partitionCount: (topicId: string) => number;

@@ -3,7 +3,7 @@
 // joins rely on. It is not sticky.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
-import type { AssignedMember, AssignmentSpec } from './assignor.ts';
+import type { AssignorMember, AssignmentSpec } from './assignor.ts';
 
 type TopicShare = {
   readonly partitionCount: number;
@@ -47,7 +47,7 @@ function takeRange(share: TopicShare): number[] {
   return Array.from({ length: end - start }, (_, index) => start + index);
 }
 
-function byInstanceThenMember(a: AssignedMember, b: AssignedMember): number {
+function byInstanceThenMember(a: AssignorMember, b: AssignorMember): number {
   if (a.instanceId !== null && b.instanceId !== null) return a.instanceId < b.instanceId ? -1 : 1;
   if (a.instanceId !== null) return -1;
   if (b.instanceId !== null) return 1;

@@ -54,12 +54,15 @@ export function isSameShareMember(a: ShareGroupMember, b: ShareGroupMember): boo
   );
 }
 
-export function withShareMetadata(member: ShareGroupMember, value: ShareGroupMemberMetadataValue): ShareGroupMember {
+export function applyShareMemberMetadataRecord(
+  member: ShareGroupMember,
+  value: ShareGroupMemberMetadataValue,
+): ShareGroupMember {
   const { rackId, clientId, clientHost, subscribedTopicNames } = value;
   return { ...member, rackId, clientId, clientHost, subscribedTopicNames: sortedNames(subscribedTopicNames) };
 }
 
-export function withShareAssignment(
+export function applyShareAssignmentRecord(
   member: ShareGroupMember,
   value: ShareGroupCurrentMemberAssignmentValue | null,
 ): ShareGroupMember {
@@ -72,6 +75,6 @@ export function withShareAssignment(
 }
 
 /** Adapts a member to the input of `subscriptionOf`. Share groups have no regex subscriptions. */
-export function asSubscriber({ subscribedTopicNames }: ShareGroupMember) {
+export function toMemberSubscription({ subscribedTopicNames }: ShareGroupMember) {
   return { subscribedTopicNames, subscribedTopicRegex: '' };
 }

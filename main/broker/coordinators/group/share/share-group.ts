@@ -6,20 +6,20 @@ import type { EventId } from '../../../../core/journal.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
-import { emptyTarget, type TopicPartitions } from '../consumer-group-member.ts';
+import { emptyTargetAssignment, type TopicPartitions } from '../consumer-group-member.ts';
 import type { Undo } from '../consumer-group.ts';
 import {
   newShareGroupMember,
   type ShareGroupMember,
-  withShareAssignment,
-  withShareMetadata,
+  applyShareAssignmentRecord,
+  applyShareMemberMetadataRecord,
 } from './share-group-member.ts';
 import { shareGroupTombstones } from './share-group-records.ts';
-import { noShareTopics, type ShareTopics, shareTopicsOf } from './share-topics.ts';
+import { noShareTopics, type ShareTopics, shareTopicsFromRecord } from './share-topics.ts';
 
 export type ShareGroupState = 'Empty' | 'Stable';
 
-export type ShareRecord = Extract<GroupCoordinatorRecord, { name: `ShareGroup${string}` }>;
+export type ShareGroupRecord = Extract<GroupCoordinatorRecord, { name: `ShareGroup${string}` }>;
 
 /** As in Kafka, a new group starts at epoch 1, so its first member moves it to epoch 2. */
 const firstEpoch = 1;
@@ -74,7 +74,7 @@ export class ShareGroup {
   }
 
   targetOf(memberId: string): TopicPartitions {
-    return this.#targets.get(memberId) ?? emptyTarget;
+    return this.#targets.get(memberId) ?? emptyTargetAssignment;
   }
 
   isSubscribedTo(topic: string): boolean {
@@ -98,7 +98,7 @@ export class ShareGroup {
    * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
    * the whole group.
    */
-  apply(record: ShareRecord, nowMs: number): Undo {
+  apply(record: ShareGroupRecord, nowMs: number): Undo {
     switch (record.name) {
       case 'ShareGroupMetadata': {
         const { epoch, metadataHash } = record.value ?? { epoch: firstEpoch, metadataHash: 0n };
@@ -107,13 +107,13 @@ export class ShareGroup {
       case 'ShareGroupMemberMetadata': {
         const { memberId } = record.key;
         if (record.value === null) return this.#setMember(memberId, null);
-        return this.#setMember(memberId, withShareMetadata(this.#memberOrNew(memberId), record.value));
+        return this.#setMember(memberId, applyShareMemberMetadataRecord(this.#memberOrNew(memberId), record.value));
       }
       case 'ShareGroupCurrentMemberAssignment': {
         const { memberId } = record.key;
         // This tombstone only releases the member's partitions. The member itself is removed by its metadata tombstone.
         if (record.value === null && !this.#members.has(memberId)) return () => {};
-        return this.#setMember(memberId, withShareAssignment(this.#memberOrNew(memberId), record.value));
+        return this.#setMember(memberId, applyShareAssignmentRecord(this.#memberOrNew(memberId), record.value));
       }
       case 'ShareGroupTargetAssignmentMember': {
         const topics = record.value?.topicPartitions.map(
@@ -129,7 +129,9 @@ export class ShareGroup {
         return this.#assign({ assignmentEpoch, assignmentTimestampMs: assignmentTimestamp });
       }
       case 'ShareGroupStatePartitionMetadata':
-        return this.#assign({ topics: record.value === null ? noShareTopics : shareTopicsOf(record.value, nowMs) });
+        return this.#assign({
+          topics: record.value === null ? noShareTopics : shareTopicsFromRecord(record.value, nowMs),
+        });
     }
   }
 

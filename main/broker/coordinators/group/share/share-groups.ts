@@ -39,7 +39,7 @@ type DescribedOffsets = NonNullable<Writable<DescribeShareGroupOffsetsResponse>[
 type DescribedTopic = NonNullable<DescribedOffsets['topics']>[number];
 type DescribedGroup = NonNullable<Writable<ShareGroupDescribeResponse>['groups']>[number];
 
-export type PartitionEnd =
+export type PartitionEndOffsetResult =
   { readonly errorCode: typeof ErrorCode.NONE; readonly endOffset: number } | { readonly errorCode: number };
 
 export type ShareGroupsOptions = {
@@ -48,7 +48,7 @@ export type ShareGroupsOptions = {
   /** Fetches the readable end offsets from the partition leaders. The results are in the order of the input. */
   readonly endOffsets: (
     partitions: readonly { readonly topic: string; readonly partition: number }[],
-  ) => Promise<readonly PartitionEnd[]>;
+  ) => Promise<readonly PartitionEndOffsetResult[]>;
   readonly image: () => MetadataImage;
   readonly partitionFor: (groupId: string) => number;
 };

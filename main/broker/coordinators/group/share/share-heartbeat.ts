@@ -12,14 +12,24 @@ import type {
 import type { Writable } from '../../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { assignSimple } from '../assignors/simple.ts';
-import { sameNames, sameTarget, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
+import { sameNames, isSameTargetAssignment, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
 import { isBlank } from '../heartbeat-validation.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
 import { type GroupDecision, groupTombstone } from '../group-records.ts';
 import { ClassicGroup } from '../classic-group.ts';
-import { type MetadataHashes, subscriptionOf, topicIdsOf, type Subscription } from '../group-subscription.ts';
+import {
+  type MetadataHashes,
+  computeGroupSubscription,
+  resolveTopicIds,
+  type Subscription,
+} from '../group-subscription.ts';
 import { shareGroupSettings } from './share-group-config.ts';
-import { asSubscriber, isSameShareMember, newShareGroupMember, type ShareGroupMember } from './share-group-member.ts';
+import {
+  toMemberSubscription,
+  isSameShareMember,
+  newShareGroupMember,
+  type ShareGroupMember,
+} from './share-group-member.ts';
 import {
   shareAssignmentRecord,
   shareEpochRecord,
@@ -33,9 +43,9 @@ import type { ShareMembership } from './share-membership.ts';
 import {
   type SharePartitions,
   shareTopicsRecord,
-  toPartitions,
+  toSharePartitions,
   uninitializedPartitions,
-  withInitializing,
+  markPartitionsInitializing,
 } from './share-topics.ts';
 
 export type ShareHeartbeatOutcome = {
@@ -134,7 +144,7 @@ export class ShareHeartbeat {
     const member = this.#applyTarget(progress, target, isChanged || isNewEpoch);
     this.#membership.touch(groupId, memberId);
     const includesAssignment =
-      isNew || request.subscribedTopicNames !== null || !sameTarget(before.assigned, member.assigned);
+      isNew || request.subscribedTopicNames !== null || !isSameTargetAssignment(before.assigned, member.assigned);
     const { heartbeatIntervalMs } = shareGroupSettings(config.share, this.#context.image(), groupId);
     const response = {
       memberId,
@@ -171,7 +181,7 @@ export class ShareHeartbeat {
   #newEpochIfDue({ group, before, after, records }: MemberUpdate, isDue: boolean) {
     const { clock, image } = this.#context;
     const members = membersAfter(group, before, after);
-    const subscription = subscriptionOf(members.map(asSubscriber), new Map());
+    const subscription = computeGroupSubscription(members.map(toMemberSubscription), new Map());
     const nowMs = clock.wallMs();
     if (!isDue && nowMs < group.metadataRefreshAtMs) return { epoch: group.epoch, isNewEpoch: false, subscription };
     const metadataHash = this.#hashes.of(subscription.topicNames, image());
@@ -206,7 +216,7 @@ export class ShareHeartbeat {
     const targets = computeTargets(group, membersAfter(group, before, after), isHomogeneous, image);
     for (const [memberId, target] of targets) {
       const known = group.targets.get(memberId);
-      if (known === undefined || !sameTarget(known, target)) {
+      if (known === undefined || !isSameTargetAssignment(known, target)) {
         records.push(shareTargetRecord(group.groupId, memberId, target));
       }
     }
@@ -221,12 +231,12 @@ export class ShareHeartbeat {
   #applyTarget({ group, after, records }: MemberUpdate, target: Target, isChanged: boolean): ShareGroupMember {
     const isAtTarget = target.epoch === after.memberEpoch;
     if (isAtTarget && !isChanged) return after;
-    const ids = topicIdsOf(after.subscribedTopicNames, this.#context.image());
+    const ids = resolveTopicIds(after.subscribedTopicNames, this.#context.image());
     const assigned = new Map([...target.partitions].filter(([topicId]) => ids.has(topicId)));
     const member: ShareGroupMember = isAtTarget
       ? { ...after, assigned }
       : { ...after, assigned, memberEpoch: target.epoch, previousMemberEpoch: after.memberEpoch };
-    if (isAtTarget && sameTarget(after.assigned, assigned)) return after;
+    if (isAtTarget && isSameTargetAssignment(after.assigned, assigned)) return after;
     records.push(shareAssignmentRecord(group.groupId, member));
     return member;
   }
@@ -240,8 +250,8 @@ export class ShareHeartbeat {
     const terms = { nowMs: clock.monotonicMs(), retryIntervalMs: config.share.initializeRetryIntervalMs };
     const added = uninitializedPartitions(group.topics, topicNames, image(), terms);
     if (added.size === 0) return null;
-    records.push(shareTopicsRecord(group.groupId, withInitializing(group.topics, added), image()));
-    return { stateEpoch, partitions: toPartitions(added) };
+    records.push(shareTopicsRecord(group.groupId, markPartitionsInitializing(group.topics, added), image()));
+    return { stateEpoch, partitions: toSharePartitions(added) };
   }
 }
 
@@ -294,8 +304,8 @@ function computeTargets(
   const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
   const sharing = sorted.map(({ memberId, subscribedTopicNames }) => ({
     memberId,
-    subscribedTopicIds: topicIdsOf(subscribedTopicNames, image),
+    subscribedTopicIds: resolveTopicIds(subscribedTopicNames, image),
     target: group.targetOf(memberId),
   }));
-  return assignSimple(sharing, toPartitions(group.topics.initialized), isHomogeneous);
+  return assignSimple(sharing, toSharePartitions(group.topics.initialized), isHomogeneous);
 }

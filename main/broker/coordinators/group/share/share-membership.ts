@@ -5,9 +5,9 @@ import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { consumerTimers } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
 import { type GroupDecision, noOpDecision } from '../group-records.ts';
-import { type MetadataHashes, subscriptionOf } from '../group-subscription.ts';
+import { type MetadataHashes, computeGroupSubscription } from '../group-subscription.ts';
 import { shareGroupSettings } from './share-group-config.ts';
-import { asSubscriber, type ShareGroupMember } from './share-group-member.ts';
+import { toMemberSubscription, type ShareGroupMember } from './share-group-member.ts';
 import { shareEpochRecord, shareMemberTombstones } from './share-group-records.ts';
 import { ShareGroup } from './share-group.ts';
 
@@ -38,7 +38,7 @@ export class ShareMembership {
     const gone = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
     group.lastEvent = this.#context.journal.record(gone, group.lastEvent);
     const rest = [...group.members.values()].filter((member) => member.memberId !== memberId);
-    const { topicNames } = subscriptionOf(rest.map(asSubscriber), new Map());
+    const { topicNames } = computeGroupSubscription(rest.map(toMemberSubscription), new Map());
     const hash = this.#hashes.of(topicNames, this.#context.image());
     const epoch = group.epoch + 1;
     const entry = { kind: 'group.rebalancing', groupId, generation: epoch, reason } as const;

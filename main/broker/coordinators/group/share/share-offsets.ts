@@ -17,10 +17,10 @@ import {
   type ShareTopic,
   type ShareTopics,
   shareTopicsRecord,
-  withInitialized,
-  withInitializing,
-  withoutInitializing,
-  withoutTopics,
+  markPartitionsInitialized,
+  markPartitionsInitializing,
+  dropFailedInitializations,
+  removeShareTopics,
 } from './share-topics.ts';
 
 /**
@@ -51,14 +51,14 @@ export class ShareOffsets {
   initialized(groupId: string, done: SharePartitions): GroupDecision<null> {
     const group = this.#find(groupId);
     if (group === null || done.size === 0) return { records: [], response: null };
-    const topics = withInitialized(group.topics, done, this.#image, this.#context.clock.monotonicMs());
+    const topics = markPartitionsInitialized(group.topics, done, this.#image, this.#context.clock.monotonicMs());
     return { records: [this.#record(groupId, topics)], response: null };
   }
 
   notInitialized(groupId: string, failed: SharePartitions): GroupDecision<null> {
     const group = this.#find(groupId);
     if (group === null || group.topics.initializing.size === 0) return { records: [], response: null };
-    return { records: [this.#record(groupId, withoutInitializing(group.topics, failed))], response: null };
+    return { records: [this.#record(groupId, dropFailedInitializations(group.topics, failed))], response: null };
   }
 
   beginAlteration(
@@ -82,7 +82,7 @@ export class ShareOffsets {
     }
     const response = { stateEpoch: group.epoch, offsets };
     if (initializing.size === 0) return { records: [], response };
-    return { records: [this.#record(groupId, withInitializing(group.topics, initializing))], response };
+    return { records: [this.#record(groupId, markPartitionsInitializing(group.topics, initializing))], response };
   }
 
   beginDeletion(groupId: string, topicNames: readonly string[]): GroupDecision<PendingStateDeletion> {
@@ -131,7 +131,7 @@ export class ShareOffsets {
     const records: GroupCoordinatorRecord[] = [];
     for (const group of this.#context.groups.values()) {
       if (!(group instanceof ShareGroup) || !hasAnyTopic(group.topics, topicIds)) continue;
-      records.push(this.#record(group.groupId, withoutTopics(group.topics, topicIds)));
+      records.push(this.#record(group.groupId, removeShareTopics(group.topics, topicIds)));
     }
     return records;
   }

@@ -25,7 +25,7 @@ export type SharePartitions = ReadonlyMap<string, ReadonlySet<number>>;
 export const noShareTopics: ShareTopics = { initializing: new Map(), initialized: new Map(), deleting: new Set() };
 const unknownTopic = '<UNKNOWN>';
 
-export function shareTopicsOf(value: ShareGroupStatePartitionMetadataValue, nowMs: number): ShareTopics {
+export function shareTopicsFromRecord(value: ShareGroupStatePartitionMetadataValue, nowMs: number): ShareTopics {
   const read = (stored: ShareGroupStatePartitionMetadataValue['initializedTopics']): ReadonlyMap<string, ShareTopic> =>
     new Map(
       stored.map(({ topicId, topicName, partitions }) => [
@@ -88,13 +88,13 @@ export function uninitializedPartitions(
   return found;
 }
 
-export function withInitializing(topics: ShareTopics, added: ReadonlyMap<string, ShareTopic>): ShareTopics {
+export function markPartitionsInitializing(topics: ShareTopics, added: ReadonlyMap<string, ShareTopic>): ShareTopics {
   const initializing = united(topics.initializing, added);
   return { ...topics, initializing, deleting: without(topics.deleting, initializing.keys()) };
 }
 
 /** Marks partitions as initialized at the share coordinator. */
-export function withInitialized(
+export function markPartitionsInitialized(
   topics: ShareTopics,
   done: SharePartitions,
   image: MetadataImage,
@@ -114,11 +114,11 @@ export function withInitialized(
 }
 
 /** Drops partitions whose initialization failed, so that the next heartbeat retries it. */
-export function withoutInitializing(topics: ShareTopics, failed: SharePartitions): ShareTopics {
+export function dropFailedInitializations(topics: ShareTopics, failed: SharePartitions): ShareTopics {
   return { ...topics, initializing: lessPartitions(topics.initializing, failed) };
 }
 
-export function withoutTopics(topics: ShareTopics, topicIds: ReadonlySet<string>): ShareTopics {
+export function removeShareTopics(topics: ShareTopics, topicIds: ReadonlySet<string>): ShareTopics {
   const keep = <T>(each: ReadonlyMap<string, T>): Map<string, T> =>
     new Map([...each].filter(([topicId]) => !topicIds.has(topicId)));
   return {
@@ -155,7 +155,7 @@ export function markAllForDeletion(
   return { topics: { ...noShareTopics, deleting: new Set(partitions.keys()) }, partitions };
 }
 
-export function toPartitions(topics: ReadonlyMap<string, ShareTopic>): SharePartitions {
+export function toSharePartitions(topics: ReadonlyMap<string, ShareTopic>): SharePartitions {
   return new Map([...topics].map(([topicId, { partitions }]) => [topicId, partitions]));
 }
 

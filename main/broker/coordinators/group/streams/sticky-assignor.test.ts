@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { assignSticky, type StreamsAssignorMember } from './sticky-assignor.ts';
-import { noTasks, storedTasks, type Tasks, type TaskSet } from './tasks.ts';
+import { noTasks, toStoredTasks, type Tasks, type TaskSet } from './tasks.ts';
 
 const parts = (taskCount: number, isStateful = false) => new Map([['0', { taskCount, isStateful }]]);
 
@@ -17,7 +17,7 @@ function members(
   }));
 }
 
-const listed = (tasks: TaskSet | undefined): number[] => storedTasks(tasks ?? new Map())[0]?.partitions ?? [];
+const listed = (tasks: TaskSet | undefined): number[] => toStoredTasks(tasks ?? new Map())[0]?.partitions ?? [];
 const active = (targets: ReadonlyMap<string, Tasks>, id: string): number[] => listed(targets.get(id)?.active);
 const standby = (targets: ReadonlyMap<string, Tasks>, id: string): number[] => listed(targets.get(id)?.standby);
 

@@ -5,7 +5,7 @@ import type {
   StreamsGroupCurrentMemberAssignmentValue,
   StreamsGroupMemberMetadataValue,
 } from '../../../../wire/protocol/messages/streams-group-records.ts';
-import { type HeldTasks, noHeldTasks, taskSet, type TaskEpochs } from './tasks.ts';
+import { type HeldTasks, noHeldTasks, toTaskSet, type TaskEpochs } from './tasks.ts';
 
 /**
  * The reconciliation state of a member:
@@ -72,18 +72,18 @@ export function isReconciledTo({ state, memberEpoch }: StreamsGroupMember, epoch
 
 /** Whether the metadata that the member reports about itself is unchanged. */
 export function isSameMetadata(a: StreamsGroupMember, b: StreamsGroupMember): boolean {
-  return JSON.stringify(metadataOf(a)) === JSON.stringify(metadataOf(b));
+  return JSON.stringify(toMemberMetadataValue(a)) === JSON.stringify(toMemberMetadataValue(b));
 }
 
 /** Returns the member's metadata as a record value. */
-export function metadataOf(member: StreamsGroupMember): StreamsGroupMemberMetadataValue {
+export function toMemberMetadataValue(member: StreamsGroupMember): StreamsGroupMemberMetadataValue {
   const { instanceId, rackId, clientId, clientHost, rebalanceTimeoutMs, topologyEpoch, processId } = member;
   const { userEndpoint, clientTags } = member;
   const identity = { instanceId, rackId, clientId, clientHost };
   return { ...identity, rebalanceTimeoutMs, topologyEpoch, processId, userEndpoint, clientTags };
 }
 
-export function withStreamsMetadata(
+export function applyStreamsMemberMetadataRecord(
   member: StreamsGroupMember,
   value: StreamsGroupMemberMetadataValue,
 ): StreamsGroupMember {
@@ -93,7 +93,7 @@ export function withStreamsMetadata(
   return { ...member, ...identity, rebalanceTimeoutMs, topologyEpoch, processId, userEndpoint, clientTags };
 }
 
-export function withStreamsAssignment(
+export function applyStreamsAssignmentRecord(
   member: StreamsGroupMember,
   value: StreamsGroupCurrentMemberAssignmentValue | null,
 ): StreamsGroupMember {
@@ -109,18 +109,18 @@ export function withStreamsAssignment(
     state: stateOf(value.state),
     assigned: {
       active: epochsOf(value.activeTasks, memberEpoch),
-      standby: taskSet(value.standbyTasks),
-      warmup: taskSet(value.warmupTasks),
+      standby: toTaskSet(value.standbyTasks),
+      warmup: toTaskSet(value.warmupTasks),
     },
     pendingRevocation: {
       active: epochsOf(value.activeTasksPendingRevocation, memberEpoch),
-      standby: taskSet(value.standbyTasksPendingRevocation),
-      warmup: taskSet(value.warmupTasksPendingRevocation),
+      standby: toTaskSet(value.standbyTasksPendingRevocation),
+      warmup: toTaskSet(value.warmupTasksPendingRevocation),
     },
   };
 }
 
-export function storedState(state: StreamsMemberState): number {
+export function streamsMemberStateCode(state: StreamsMemberState): number {
   return state === 'unknown' ? unknownStateCode : stateCodes[state];
 }
 

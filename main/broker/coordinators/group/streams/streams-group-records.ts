@@ -1,14 +1,14 @@
 // The records of streams groups (KIP-1071), at the versions that Apache Kafka 4.3.1 writes.
 
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
-import { metadataOf, storedState, type StreamsGroupMember } from './streams-group-member.ts';
-import { storedTasks, type TaskEpochs, type Tasks } from './tasks.ts';
+import { toMemberMetadataValue, streamsMemberStateCode, type StreamsGroupMember } from './streams-group-member.ts';
+import { toStoredTasks, type TaskEpochs, type Tasks } from './tasks.ts';
 import type { Topology } from './topology.ts';
 
 const valueVersion = 0;
 const tombstone = { valueVersion: -1, value: null } as const;
 
-export type StreamsEpoch = {
+export type StreamsGroupEpochMetadata = {
   readonly epoch: number;
   readonly metadataHash: bigint;
   readonly validatedTopologyEpoch: number;
@@ -17,7 +17,7 @@ export type StreamsEpoch = {
 
 export function streamsEpochRecord(
   groupId: string,
-  { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs }: StreamsEpoch,
+  { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs }: StreamsGroupEpochMetadata,
 ): GroupCoordinatorRecord {
   const lastAssignmentConfigs = [...assignmentConfigs].map(([key, value]) => ({ key, value }));
   return {
@@ -33,7 +33,7 @@ export function streamsMemberRecord(groupId: string, member: StreamsGroupMember)
     name: 'StreamsGroupMemberMetadata',
     key: { groupId, memberId: member.memberId },
     valueVersion,
-    value: metadataOf(member),
+    value: toMemberMetadataValue(member),
   };
 }
 
@@ -47,9 +47,9 @@ export function streamsTargetRecord(groupId: string, memberId: string, target: T
     key: { groupId, memberId },
     valueVersion,
     value: {
-      activeTasks: storedTasks(target.active),
-      standbyTasks: storedTasks(target.standby),
-      warmupTasks: storedTasks(target.warmup),
+      activeTasks: toStoredTasks(target.active),
+      standbyTasks: toStoredTasks(target.standby),
+      warmupTasks: toStoredTasks(target.warmup),
     },
   };
 }
@@ -69,7 +69,7 @@ export function streamsTargetEpochRecord(
 
 export function streamsAssignmentRecord(groupId: string, member: StreamsGroupMember): GroupCoordinatorRecord {
   const { memberId, memberEpoch, previousMemberEpoch, state, assigned, pendingRevocation } = member;
-  const plain = (tasks: Tasks['standby']) => storedTasks(tasks).map((each) => ({ ...each, assignmentEpochs: null }));
+  const plain = (tasks: Tasks['standby']) => toStoredTasks(tasks).map((each) => ({ ...each, assignmentEpochs: null }));
   return {
     name: 'StreamsGroupCurrentMemberAssignment',
     key: { groupId, memberId },
@@ -77,7 +77,7 @@ export function streamsAssignmentRecord(groupId: string, member: StreamsGroupMem
     value: {
       memberEpoch,
       previousMemberEpoch,
-      state: storedState(state),
+      state: streamsMemberStateCode(state),
       activeTasks: withEpochs(assigned.active),
       standbyTasks: plain(assigned.standby),
       warmupTasks: plain(assigned.warmup),
@@ -89,7 +89,7 @@ export function streamsAssignmentRecord(groupId: string, member: StreamsGroupMem
 }
 
 function withEpochs(tasks: TaskEpochs) {
-  return storedTasks(tasks).map(({ subtopologyId, partitions }) => {
+  return toStoredTasks(tasks).map(({ subtopologyId, partitions }) => {
     const epochs = tasks.get(subtopologyId);
     return { subtopologyId, partitions, assignmentEpochs: partitions.map((partition) => epochs?.get(partition) ?? 0) };
   });

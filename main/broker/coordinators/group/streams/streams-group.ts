@@ -16,12 +16,12 @@ import {
   isReconciledTo,
   newStreamsGroupMember,
   type StreamsGroupMember,
-  withStreamsAssignment,
-  withStreamsMetadata,
+  applyStreamsAssignmentRecord,
+  applyStreamsMemberMetadataRecord,
 } from './streams-group-member.ts';
 import { streamsGroupTombstones } from './streams-group-records.ts';
-import type { TaskHolders } from './streams-reconciliation.ts';
-import { type HeldTasks, noTasks, type TaskEpochs, taskSet, type TaskSet, type Tasks } from './tasks.ts';
+import type { TaskOwnershipLookup } from './streams-reconciliation.ts';
+import { type HeldTasks, noTasks, type TaskEpochs, toTaskSet, type TaskSet, type Tasks } from './tasks.ts';
 import {
   type ConfiguredTopology,
   subtopologyForTopic,
@@ -131,7 +131,7 @@ export class StreamsGroup {
   }
 
   /** Returns the task ownership lookups used to reconcile the given member. */
-  taskHoldersForMember(memberId: string): TaskHolders {
+  taskHoldersForMember(memberId: string): TaskOwnershipLookup {
     const others = [...this.#members.values()].filter((member) => member.memberId !== memberId);
     const has = (tasks: HeldTasks, kind: keyof HeldTasks, id: string, partition: number): boolean =>
       tasks[kind].get(id)?.has(partition) === true;
@@ -140,16 +140,16 @@ export class StreamsGroup {
     const own = this.#members.get(memberId);
     // Count the member's assigned tasks as owned by its process, but not its tasks pending revocation. The member can
     // then take a revoked task in another role as soon as it reports the revocation.
-    const ownRevoked = (kind: keyof HeldTasks, id: string, partition: number): boolean =>
+    const isAssignedToSelf = (kind: keyof HeldTasks, id: string, partition: number): boolean =>
       own !== undefined && has(own.assigned, kind, id, partition);
     return {
       isActive: (id, partition) => others.some((member) => holds(member, 'active', id, partition)),
       isActiveAt: (id, partition, processId) =>
-        ownRevoked('active', id, partition) ||
+        isAssignedToSelf('active', id, partition) ||
         others.some((member) => member.processId === processId && holds(member, 'active', id, partition)),
       isStandbyAt: (id, partition, processId) =>
-        ownRevoked('standby', id, partition) ||
-        ownRevoked('warmup', id, partition) ||
+        isAssignedToSelf('standby', id, partition) ||
+        isAssignedToSelf('warmup', id, partition) ||
         others.some(
           (member) =>
             member.processId === processId &&
@@ -217,21 +217,21 @@ export class StreamsGroup {
       case 'StreamsGroupMemberMetadata': {
         const { memberId } = record.key;
         if (record.value === null) return this.#setMember(memberId, null);
-        return this.#setMember(memberId, withStreamsMetadata(this.#memberOrNew(memberId), record.value));
+        return this.#setMember(memberId, applyStreamsMemberMetadataRecord(this.#memberOrNew(memberId), record.value));
       }
       case 'StreamsGroupCurrentMemberAssignment': {
         const { memberId } = record.key;
         // This tombstone only releases the member's tasks. The member itself is removed by its metadata tombstone.
         if (record.value === null && !this.#members.has(memberId)) return () => {};
-        return this.#setMember(memberId, withStreamsAssignment(this.#memberOrNew(memberId), record.value));
+        return this.#setMember(memberId, applyStreamsAssignmentRecord(this.#memberOrNew(memberId), record.value));
       }
       case 'StreamsGroupTargetAssignmentMember': {
         const { key, value } = record;
         if (value === null) return this.#setTarget(key.memberId, null);
         return this.#setTarget(key.memberId, {
-          active: taskSet(value.activeTasks),
-          standby: taskSet(value.standbyTasks),
-          warmup: taskSet(value.warmupTasks),
+          active: toTaskSet(value.activeTasks),
+          standby: toTaskSet(value.standbyTasks),
+          warmup: toTaskSet(value.warmupTasks),
         });
       }
       case 'StreamsGroupTargetAssignmentMetadata': {

@@ -25,8 +25,8 @@ import { StreamsGroup } from './streams-group.ts';
 import type { StreamsMembership } from './streams-membership.ts';
 import type { StreamsMemberUpdate } from './streams-member-update.ts';
 import { reconcileTasks } from './streams-reconciliation.ts';
-import { type StreamsTarget, StreamsTargets } from './streams-targets.ts';
-import { type HeldTasks, isTaskSubset, sameHeldTasks, storedTasks, taskSet, type Tasks } from './tasks.ts';
+import { type StreamsTargetAssignment, StreamsTargetAssignments } from './streams-targets.ts';
+import { type HeldTasks, isTaskSubset, sameHeldTasks, toStoredTasks, toTaskSet, type Tasks } from './tasks.ts';
 import {
   configureTopology,
   type ConfiguredTopology,
@@ -55,13 +55,13 @@ export class StreamsHeartbeat {
   readonly #context: GroupContext;
   readonly #membership: StreamsMembership;
   readonly #hashes: MetadataHashes;
-  readonly #targets: StreamsTargets;
+  readonly #targets: StreamsTargetAssignments;
 
   constructor(context: GroupContext, membership: StreamsMembership, hashes: MetadataHashes) {
     this.#context = context;
     this.#membership = membership;
     this.#hashes = hashes;
-    this.#targets = new StreamsTargets(context);
+    this.#targets = new StreamsTargetAssignments(context);
   }
 
   /** Errors are returned as a response rather than thrown, so that the client receives their message. */
@@ -197,7 +197,7 @@ export class StreamsHeartbeat {
     return { configured, metadataHash };
   }
 
-  #reconcile({ group, after, records }: StreamsMemberUpdate, target: StreamsTarget, reported: Tasks | null) {
+  #reconcile({ group, after, records }: StreamsMemberUpdate, target: StreamsTargetAssignment, reported: Tasks | null) {
     const { groupId } = group;
     const holders = group.taskHoldersForMember(after.memberId);
     const input = { member: after, targetEpoch: target.epoch, target: target.tasks, holders, reported };
@@ -242,7 +242,11 @@ export class StreamsHeartbeat {
 }
 
 function responseTasks({ active, standby, warmup }: HeldTasks) {
-  return { activeTasks: storedTasks(active), standbyTasks: storedTasks(standby), warmupTasks: storedTasks(warmup) };
+  return {
+    activeTasks: toStoredTasks(active),
+    standbyTasks: toStoredTasks(standby),
+    warmupTasks: toStoredTasks(warmup),
+  };
 }
 
 function shutdownStatus(memberId: string) {
@@ -254,7 +258,7 @@ function shutdownStatus(memberId: string) {
 
 function reportedTasks({ activeTasks, standbyTasks, warmupTasks }: Request): Tasks | null {
   if (activeTasks === null || standbyTasks === null || warmupTasks === null) return null;
-  return { active: taskSet(activeTasks), standby: taskSet(standbyTasks), warmup: taskSet(warmupTasks) };
+  return { active: toTaskSet(activeTasks), standby: toTaskSet(standbyTasks), warmup: toTaskSet(warmupTasks) };
 }
 
 function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, reported: Tasks | null): void {

@@ -18,7 +18,7 @@ import {
 } from './tasks.ts';
 
 /** Lookups for the current ownership of a task. */
-export type TaskHolders = {
+export type TaskOwnershipLookup = {
   /** Whether another member has the task as an active task. */
   readonly isActive: (subtopologyId: string, partition: number) => boolean;
   /** Whether the given process has the task as an active task. */
@@ -31,7 +31,7 @@ export type StreamsReconcileInput = {
   readonly member: StreamsGroupMember;
   readonly targetEpoch: number;
   readonly target: Tasks;
-  readonly holders: TaskHolders;
+  readonly holders: TaskOwnershipLookup;
   /** The tasks that the member reports as owned, or null if the heartbeat omits them. */
   readonly reported: Tasks | null;
 };

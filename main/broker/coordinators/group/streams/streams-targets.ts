@@ -13,7 +13,7 @@ import type { StreamsMemberUpdate } from './streams-member-update.ts';
 import { noTasks, sameTasks, type Tasks } from './tasks.ts';
 import { type ConfiguredTopology, type HeartbeatStatus, StreamsStatus } from './topology.ts';
 
-export type StreamsTarget = { readonly epoch: number; readonly tasks: Tasks };
+export type StreamsTargetAssignment = { readonly epoch: number; readonly tasks: Tasks };
 
 const standbyConfig = 'num.standby.replicas';
 
@@ -26,7 +26,7 @@ const isTooSoon: HeartbeatStatus = {
   statusDetail: 'Assignment delayed due to the configured assignment interval.',
 };
 
-export class StreamsTargets {
+export class StreamsTargetAssignments {
   readonly #context: GroupContext;
 
   constructor(context: GroupContext) {
@@ -70,7 +70,7 @@ export class StreamsTargets {
     epoch: number,
     configured: ConfiguredTopology,
     configs: ReadonlyMap<string, string>,
-  ): StreamsTarget {
+  ): StreamsTargetAssignment {
     const { groupId, assignmentEpoch } = group;
     if (this.#context.timers.has(delayKey(groupId))) {
       status.push(isStarting);

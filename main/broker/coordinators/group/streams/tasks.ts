@@ -17,12 +17,12 @@ export type StoredTasks = readonly { readonly subtopologyId: string; readonly pa
 export const noTasks: Tasks = { active: new Map(), standby: new Map(), warmup: new Map() };
 export const noHeldTasks: HeldTasks = { active: new Map(), standby: new Map(), warmup: new Map() };
 
-export function taskSet(stored: StoredTasks): TaskSet {
+export function toTaskSet(stored: StoredTasks): TaskSet {
   return new Map(stored.map(({ subtopologyId, partitions }) => [subtopologyId, new Set(partitions)]));
 }
 
 /** Converts tasks to the record and wire format, sorted by subtopology id and partition. */
-export function storedTasks(tasks: TaskSet | TaskEpochs): { subtopologyId: string; partitions: number[] }[] {
+export function toStoredTasks(tasks: TaskSet | TaskEpochs): { subtopologyId: string; partitions: number[] }[] {
   return [...tasks]
     .map(([subtopologyId, partitions]) => ({
       subtopologyId,
