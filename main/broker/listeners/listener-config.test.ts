@@ -18,7 +18,7 @@ const base = {
 const listeners = (changes: Record<string, string> = {}) =>
   resolveListeners(new BrokerSettings({ ...base, ...changes }));
 
-describe('listenersOf', () => {
+describe('resolveListeners', () => {
   it('advertises each listener with its own name, address and protocol', () => {
     expect(listeners().endpoints).toEqual([
       { name: 'PLAINTEXT', host: '127.0.0.1', port: 1, securityProtocol: 0 },

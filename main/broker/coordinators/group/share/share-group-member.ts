@@ -74,7 +74,7 @@ export function applyShareAssignmentRecord(
   return { ...member, memberEpoch, previousMemberEpoch, assigned };
 }
 
-/** Adapts a member to the input of `subscriptionOf`. Share groups have no regex subscriptions. */
+/** Adapts a member to the input of `computeGroupSubscription`. Share groups have no regex subscriptions. */
 export function toMemberSubscription({ subscribedTopicNames }: ShareGroupMember) {
   return { subscribedTopicNames, subscribedTopicRegex: '' };
 }
