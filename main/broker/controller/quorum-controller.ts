@@ -349,8 +349,8 @@ export class QuorumController {
   }
 
   /**
-   * Performs one run of a batched background task. Returns true if the run reached `recordsPerPeriodicTaskMax`, so more work may
-   * remain.
+   * Performs one run of a batched background task. Returns true if the run reached `recordsPerPeriodicTaskMax`, so more
+   * work may remain.
    */
   #runBatchedTask(cause: string, decide: (view: ControllerView) => readonly MetadataRecord[]): boolean {
     let count = 0;

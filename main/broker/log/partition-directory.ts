@@ -3,8 +3,8 @@
 //
 // Unlike Kafka, it writes partition.metadata and leader-epoch-checkpoint without a sync, so that creating or electing
 // thousands of partitions does not block on the disk. It tracks which files and directory entries are unsynced, and
-// RecoveryPointTracker syncs them before it advances the recovery point. Otherwise a power loss could keep records whose epochs
-// or segment file names are lost. The topic id must be durable even earlier (see `syncTopicId`).
+// RecoveryPointTracker syncs them before it advances the recovery point. Otherwise a power loss could keep records
+// whose epochs or segment file names are lost. The topic id must be durable even earlier (see `syncTopicId`).
 
 import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -1,5 +1,6 @@
 // A connection over a link that may have faults. On a healthy link it costs one comparison per call. Otherwise, data in
-// each direction passes through a `InFlightDataQueue`. As on a real network, a fault shows up as delay or silence, not as an error.
+// each direction passes through a `InFlightDataQueue`. As on a real network, a fault shows up as delay or silence, not
+// as an error.
 
 import type { Clock, Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
