@@ -20,7 +20,7 @@
     /** Truncates long text before its last hyphen, so that the suffix stays visible. */
     readonly keepsEnd?: boolean;
     /** A custom cell, rendered instead of `text`. */
-    readonly cell?: Snippet<[Row]>;
+    readonly cell?: Snippet<[row: Row, columnId: string]>;
     readonly mono?: boolean;
     readonly quiet?: boolean;
     /**
@@ -389,7 +389,7 @@
               class:mono={column.mono}
               class:quiet={column.quiet}
             >
-              {#if column.cell}{@render column.cell(row)}{:else if column.keepsEnd}<CutText
+              {#if column.cell}{@render column.cell(row, column.id)}{:else if column.keepsEnd}<CutText
                   text={column.text?.(row) ?? ''}
                 />{:else}{column.text?.(row) ?? ''}{/if}
             </div>

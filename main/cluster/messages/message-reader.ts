@@ -47,7 +47,7 @@ export type RecordSelector = {
   /** Called with the batches of each fetch. No more than `wantedMax` records per partition will be collected. */
   examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
   /** Called for each data record that is scanned. Returns null if `examine` did not reach it. */
-  selects(partition: number, offset: number): boolean | null;
+  selects(partition: number, offset: number, record: StoredRecord): boolean | null;
   collected(view: RawMessageView, record: StoredRecord): void;
 };
 
@@ -227,7 +227,7 @@ function take(reading: ReadState, answer: FetchedRecords, share: number): void {
       }
       const isSelected = batch.isControl
         ? input.control && !selector.isFiltering
-        : selector.selects(partition, record.offset);
+        : selector.selects(partition, record.offset, record);
       if (isSelected === null) {
         // The matcher has not reached this record. The next round resumes here.
         reading.positions.set(partition, record.offset);

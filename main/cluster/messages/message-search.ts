@@ -30,11 +30,28 @@ export class MessageSearch {
     this.#schemas = new SchemaCache(registry, clock);
   }
 
-  /** Throws FilterError, before anything is fetched, if the expression is invalid. */
-  async read(input: InputOf<'messages.read'>): Promise<MessageOutputs['messages.read']> {
+  /**
+   * Throws FilterError, before anything is fetched, if the expression is invalid. If `isCandidate` is given, all other
+   * records are skipped.
+   */
+  async read(
+    input: InputOf<'messages.read'>,
+    isCandidate?: (partition: number, offset: number) => boolean,
+  ): Promise<MessageOutputs['messages.read']> {
     compileMatch(input);
     const search = new Search(input, this.#matcher, this.#schemas);
-    const result = await this.#reader.read(input, search);
+    const result = await this.#reader.read(
+      input,
+      isCandidate === undefined
+        ? search
+        : {
+            isFiltering: true,
+            // Skipped records can match too, so the matcher must not stop after the wanted number of matches.
+            examine: (pieces) => search.examine(pieces, input.scanMax),
+            selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
+            collected: (view, record) => search.collected(view, record),
+          },
+    );
     const messages = await search.decoded(result.messages);
     return { ...result, messages, failed: search.failed, undecoded: search.undecoded };
   }

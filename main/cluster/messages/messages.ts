@@ -11,6 +11,7 @@ import { sendToLeaders, listLeaderOffsets, partitionsOf, withLeader } from '../c
 import { compileFilter, FilterError } from './filter-expression.ts';
 import type { GeneratedMessages } from './generated-messages.ts';
 import { importRecords } from './import-records.ts';
+import { readLatestValues } from './latest-values.ts';
 import { copyMessages } from './message-copy.ts';
 import { MessageProducer, decodeOutgoingRecord } from './message-producer.ts';
 import { MessageReader } from './message-reader.ts';
@@ -41,6 +42,7 @@ export class Messages {
     return {
       'messages.positions': (input) => this.#positions(input),
       'messages.read': (input) => this.#search.read(input).catch(refuseFilter),
+      'messages.latest': (input) => readLatestValues(input, this.#reader, this.#search).catch(refuseFilter),
       'messages.one': (input) => this.#one(input),
       'messages.checkExpression': ({ expression }) => ({ problem: problemOf(expression) }),
       'messages.produce': async (input) => this.#producer.one(input, await partitionsOf(this.#client, input.topic)),

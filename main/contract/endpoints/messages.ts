@@ -83,6 +83,7 @@ const messagePlan = v.object({
 });
 
 export const messagesLimitMax = 1000;
+const latestKeysMax = 10_000;
 export const produceRecordsMax = 1000;
 export const copiedRecordsMax = 1000;
 /** Pass this as `previewBytes` to get untruncated records. Kafka accepts nothing larger. */
@@ -130,6 +131,21 @@ export const messageInputs = {
     /** Leaves out decoded parts that only spell out the bytes, which more than halves the responses of an export. */
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
+    previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
+  }),
+  /** One step of a scan for the latest value per key. `LatestScan` supplies the positions and applies the response. */
+  'messages.latest': v.object({
+    topic,
+    positions,
+    /** The keys whose values the client holds from earlier steps, and the number that it can hold. */
+    heldKeyIds: v.pipe(v.array(v.pipe(v.string(), v.maxLength(64))), v.maxLength(latestKeysMax)),
+    keysMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(latestKeysMax)),
+    scanMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
+    /** The filters are those of `messages.read`. They apply to the latest value only. */
+    text: v.string(),
+    expression: v.string(),
+    timeZone: v.optional(timeZone),
+    decoders: v.optional(decoderChoices),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
   }),
   /** Returns one untruncated record. */
@@ -334,6 +350,18 @@ export type MessageOutputs = {
     readonly gaps: readonly ReadGap[];
     /** The longest time for which a broker withheld records because of a quota, or 0 if none did. */
     readonly throttledMs: number;
+  };
+  'messages.latest': Pick<
+    MessageOutputs['messages.read'],
+    'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'undecoded'
+  > & {
+    /** Held keys that have a newer record. The client removes them before it adds `values`. */
+    readonly superseded: readonly string[];
+    readonly values: readonly { readonly keyId: string; readonly message: MessageView }[];
+    /** True if matching values were left out because of `keysMax`. */
+    readonly isLimited: boolean;
+    /** The number of scanned records without a key. */
+    readonly keyless: number;
   };
   'messages.one': MessageView;
   'messages.checkExpression': { readonly problem: string | null };

@@ -110,9 +110,11 @@
       >
       <label
         ><input type="radio" name="what" checked={what === 'all'} onchange={() => (picked = 'all')} />
-        {searching
-          ? 'All that match, from the first offset to the last'
-          : 'All, from the first offset to the last'}</label
+        {question?.from.kind === 'latest'
+          ? `All${searching ? ' that match' : ''}, including older values of each key`
+          : searching
+            ? 'All that match, from the first offset to the last'
+            : 'All, from the first offset to the last'}</label
       >
       <label
         ><input type="radio" name="what" checked={what === 'range'} onchange={() => (picked = 'range')} /> A range of offsets,

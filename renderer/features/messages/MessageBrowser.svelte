@@ -31,6 +31,8 @@
   import { allDecoders, toDecoderChoice, decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
   import SchemasDialog from './SchemasDialog.svelte';
   import SendToDialog from './SendToDialog.svelte';
+  import ColumnsButton from './browsing/ColumnsButton.svelte';
+  import LatestNotice from './browsing/LatestNotice.svelte';
   import QueriesMenu from './browsing/QueriesMenu.svelte';
   import TopicFields from './browsing/TopicFields.svelte';
   import UndecodedNotice from './UndecodedNotice.svelte';
@@ -49,7 +51,7 @@
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
 
   const begin = $derived<Begin>(
-    (['oldest', 'offset', 'time', 'live'] as const).find((known) => known === router.query('from')) ?? 'last',
+    (['oldest', 'offset', 'time', 'live', 'latest'] as const).find((known) => known === router.query('from')) ?? 'last',
   );
   const offset = $derived(Number(router.query('offset')) || 0);
   /** The URL stores an absolute time, so links work across time zones. An empty value means an hour ago, not 1970. */
@@ -61,8 +63,8 @@
   /** A filter expression from a link runs only after the user confirms it. */
   const linked = $derived(router.isChosen('where') ? '' : router.query('where'));
   const expression = $derived(linked === '' ? router.query('where') : '');
-  const committed = $derived(router.query('isolation') === 'committed');
-  const control = $derived(router.query('control') === 'shown');
+  const committed = $derived(begin === 'latest' || router.query('isolation') === 'committed');
+  const control = $derived(begin !== 'latest' && router.query('control') === 'shown');
   const choices = $derived(allDecoders(schemas.list));
   const keyDecoder = $derived(decoderNamed(router.query('key'), schemas.list));
   const valueDecoder = $derived(decoderNamed(router.query('value'), schemas.list));
@@ -85,8 +87,8 @@
   const searching = $derived(text !== '' || expression !== '');
   const question = $derived.by((): FeedQuery => {
     const from: FeedStart =
-      begin === 'oldest'
-        ? { kind: 'oldest' }
+      begin === 'oldest' || begin === 'latest'
+        ? { kind: begin }
         : begin === 'offset'
           ? { kind: 'offset', offset }
           : begin === 'time'
@@ -228,6 +230,7 @@
   {/snippet}
   {#snippet actions()}
     <QueriesMenu {topic} />
+    <ColumnsButton {topic} messages={rows} />
     <Button size="small" onclick={() => (screen.generateInto = topic)}><Factory size={13} /> Generate</Button>
     <Button size="small" onclick={() => (importOpen = true)}><Upload size={13} /> Import</Button>
     <Button size="small" onclick={() => (exportOpen = true)}><Download size={13} /> Export</Button>
@@ -262,6 +265,7 @@
     />
   {/each}
 </QueryBar>
+{#if begin === 'latest'}<LatestNotice {feed} newer={feed.behind(ends)} />{/if}
 <UndecodedNotice {feed} {searching} onagain={() => (again += 1)} />
 <SplitPane
   label="Size of the message panel"

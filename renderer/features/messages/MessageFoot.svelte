@@ -34,20 +34,25 @@
   const isFirst = $derived(feed.loading && !live && feed.scanned === 0);
   /** The read failed. The error is shown above, and counts from earlier reads would be misleading. */
   const isUnread = $derived(feed.refusal !== null && feed.messages.length === 0);
+  const isPerKey = $derived(feed.question?.from.kind === 'latest');
 </script>
 
 <div class="foot">
   <!-- Screen readers should not announce the constantly changing counts of a live view. -->
   <div class="words" role="status" aria-live={live ? 'off' : 'polite'}>
-    <span>{isFirst ? 'Reading…' : isUnread ? 'Not read' : plural(feed.messages.length, 'message')}</span>
+    <span
+      >{isFirst ? 'Reading…' : isUnread ? 'Not read' : plural(feed.messages.length, isPerKey ? 'key' : 'message')}</span
+    >
     {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older messages dropped</span>{/if}
     {#if feed.bounds.length > 0 && !isFirst && !isUnread}
-      <span class="truncate" data-tip="{formatCount(feed.scanned)} records, {formatBytes(feed.scannedBytes)} looked at"
+      <span
+        class="truncate"
+        data-tip="{formatCount(feed.scanned)} records{isPerKey ? '' : `, ${formatBytes(feed.scannedBytes)}`} scanned"
         >{#if searching || older === null}{`${searching ? 'searched' : 'read'} ${searchedRange(feed.started, feed.positions, bounds)}`}{:else if older > 0}the
           newest; {formatCount(older)} older offsets not shown{:else}all of them{/if}</span
       >
     {/if}
-    {#if searching && !isFirst && !isUnread}<span
+    {#if searching && !isPerKey && !isFirst && !isUnread}<span
         >{formatCount(feed.messages.length + feed.older + feed.dropped)} of {formatCount(feed.scanned)} scanned match</span
       >{/if}
     {#if feed.stopped}<span class="degraded">stopped</span>{/if}
@@ -68,7 +73,7 @@
   {#if onolder && !feed.loading}<Button size="small" onclick={onolder}>Show older</Button>{/if}
   {#if onfurther && !feed.loading}<Button size="small" onclick={onfurther}>Search further back</Button>{/if}
   {#if feed.loading && !live}<Button size="small" onclick={() => feed.stop()}>Stop</Button>{/if}
-  {#if !live && !feed.loading && !feed.atEnd && !isUnread && feed.positions.length > 0}
+  {#if !live && !isPerKey && !feed.loading && !feed.atEnd && !isUnread && feed.positions.length > 0}
     <Button size="small" onclick={() => void feed.more()}>{searching ? 'Continue search' : 'Next 200'}</Button>
   {/if}
   {#if !live}<Button size="small" look="quiet" onclick={onagain}

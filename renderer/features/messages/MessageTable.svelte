@@ -11,6 +11,8 @@
   import { isToday } from '../../text/date-time.ts';
   import { formatClock, formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
+  import { BrowserMemory } from './browsing/browser-memory.ts';
+  import FieldCell from './browsing/FieldCell.svelte';
   import MessageCell from './MessageCell.svelte';
   import { timestampText } from './message-parts.ts';
 
@@ -24,7 +26,8 @@
     empty: Snippet;
   };
   const { topic, rows, marked, newestFirst, onmark, onview, empty }: Props = $props();
-  const { router } = getPage();
+  const { router, clusterPreferences } = getPage();
+  const fields = $derived(new BrowserMemory(clusterPreferences).columns(topic));
 
   let table = $state<{ follow(): void }>();
   export function follow(): void {
@@ -51,6 +54,7 @@
     { id: 'partition', label: 'Partition', width: 68, align: 'end', text: (row) => `${row.partition}` },
     { id: 'offset', label: 'Offset', width: 88, align: 'end', text: (row) => formatCount(row.offset) },
     { id: 'key', label: 'Key', width: 130, cell: keyCell },
+    ...fields.map((id) => ({ id, label: id.replace(/^value\./, ''), tip: id, width: 130, cell: fieldCell })),
     { id: 'value', label: 'Value', width: 200, grow: true, cell: valueCell },
     {
       id: 'size',
@@ -73,6 +77,11 @@
     onchange={() => onmark(row)}
   />
 {/snippet}
+{#snippet fieldCell(row: MessageView, field: string)}<FieldCell
+    message={row}
+    {field}
+    search={router.query('text')}
+  />{/snippet}
 {#snippet keyCell(row: MessageView)}<MessageCell message={row} part="key" />{/snippet}
 {#snippet valueCell(row: MessageView)}<MessageCell message={row} part="value" />{/snippet}
 

@@ -9,7 +9,7 @@
   type Props = {
     feed: MessageFeed;
     topic: string;
-    begin: 'last' | 'oldest' | 'offset' | 'time' | 'live';
+    begin: 'last' | 'oldest' | 'offset' | 'time' | 'live' | 'latest';
     searching: boolean;
     /** The number of records in the topic. */
     total: number;
@@ -50,6 +50,11 @@
   </EmptyState>
 {:else if feed.stopped}
   <EmptyState title="Stopped">Nothing was found in the first {plural(feed.scanned, 'record')}.</EmptyState>
+{:else if begin === 'latest' && !feed.loading && total > 0}
+  <EmptyState title={feed.atEnd ? (searching ? 'No latest value matches' : 'No key has a value') : 'Scan incomplete'}>
+    Scanned {plural(feed.scanned, 'record')}. {searching ? 'Older values of a key are not searched.' : ''}
+    {#snippet actions()}{#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}{/snippet}
+  </EmptyState>
 {:else if begin === 'live'}
   <EmptyState title={feed.paused ? 'Paused' : 'Waiting for new messages'}>
     {feed.paused ? '' : `Following the end of ${topic}${searching ? '; only matches are shown' : ''}.`}

@@ -1,6 +1,6 @@
 <!-- The start position and filters of the message list. Every choice is stored in the URL. -->
 <script lang="ts" module>
-  export type Begin = 'last' | 'oldest' | 'offset' | 'time' | 'live';
+  export type Begin = 'last' | 'oldest' | 'offset' | 'time' | 'live' | 'latest';
 </script>
 
 <script lang="ts">
@@ -65,6 +65,7 @@
       { value: 'offset', label: 'Offset' },
       { value: 'time', label: 'Time' },
       { value: 'live', label: 'Live', tip: 'Follows the end of the log' },
+      { value: 'latest', label: 'Per key', tip: 'The latest value of each key, as compaction would leave it' },
     ]}
     onchange={(value) => router.setQuery({ from: value === 'last' ? null : value, message: null })}
   />
@@ -122,29 +123,30 @@
     </datalist>
   </form>
   {@render children()}
-  <Menu
-    heading="Isolation and control records"
-    items={[
-      {
-        kind: 'check',
-        label: 'Only committed transactions',
-        checked: committed,
-        toggle: () => router.setQuery({ isolation: committed ? null : 'committed' }),
-      },
-      {
-        kind: 'check',
-        label: 'Control records',
-        checked: control,
-        toggle: () => router.setQuery({ control: control ? null : 'shown' }),
-      },
-    ]}
-  >
-    {#snippet trigger({ props })}
-      <button {...props} type="button" class="plain"
-        >{committed ? 'Only committed' : 'With uncommitted'}{control ? ' + control' : ''}</button
-      >
-    {/snippet}
-  </Menu>
+  <!-- The latest values are always committed data records. -->
+  {#if begin !== 'latest'}<Menu
+      heading="Isolation and control records"
+      items={[
+        {
+          kind: 'check',
+          label: 'Only committed transactions',
+          checked: committed,
+          toggle: () => router.setQuery({ isolation: committed ? null : 'committed' }),
+        },
+        {
+          kind: 'check',
+          label: 'Control records',
+          checked: control,
+          toggle: () => router.setQuery({ control: control ? null : 'shown' }),
+        },
+      ]}
+    >
+      {#snippet trigger({ props })}
+        <button {...props} type="button" class="plain"
+          >{committed ? 'Only committed' : 'With uncommitted'}{control ? ' + control' : ''}</button
+        >
+      {/snippet}
+    </Menu>{/if}
 </Toolbar>
 {#if linked !== ''}
   <p class="linked" role="status">

@@ -9,6 +9,7 @@ import {
   type PartitionBounds,
   type Position,
 } from '../../../main/contract/endpoints/messages.ts';
+import { LatestScan } from '../../../main/contract/latest-scan.ts';
 import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import { byTime, newestMessages, type NewestQuery, type NewestState } from './newest-messages.ts';
@@ -20,7 +21,9 @@ export type FeedStart =
   | { readonly kind: 'last'; readonly count: number; readonly back?: number }
   | { readonly kind: 'offset'; readonly offset: number }
   | { readonly kind: 'time'; readonly wallMs: number }
-  | { readonly kind: 'newest' };
+  | { readonly kind: 'newest' }
+  /** The latest value of each key. */
+  | { readonly kind: 'latest' };
 
 export type FeedQuery = {
   readonly topic: string;
@@ -43,6 +46,7 @@ const scanMax = 20_000;
 const liveWaitMs = 5_000;
 const previewBytes = 4_096;
 const retryMs = 1_000;
+const noLatestScan = { unfinished: 0, keyless: 0, isLimited: false };
 
 export class MessageFeed {
   messages = $state.raw<readonly MessageView[]>([]);
@@ -66,6 +70,8 @@ export class MessageFeed {
   loading = $state(false);
   atEnd = $state(false);
   paused = $state(false);
+  /** The state of a scan for the latest value per key. `unfinished` counts partitions. */
+  latest = $state.raw(noLatestScan);
   /** The current query. */
   question = $state.raw<FeedQuery | null>(null);
   readonly #bridge: Bridge;
@@ -111,6 +117,7 @@ export class MessageFeed {
     this.undecoded = [];
     this.dropped = 0;
     this.older = 0;
+    this.latest = noLatestScan;
     this.atEnd = false;
     this.refusal = null;
     this.problems = [];
@@ -134,7 +141,37 @@ export class MessageFeed {
       return;
     }
     if (question.live) void this.#follow(number);
+    else if (question.from.kind === 'latest') await this.#scanLatest(number, question);
     else await this.more();
+  }
+
+  async #scanLatest(number: number, { topic, text, expression, timeZone, decoders }: FeedQuery): Promise<void> {
+    const scan = new LatestScan(this.bounds);
+    const input = { topic, text, expression, timeZone, decoders, scanMax, previewBytes, keysMax: messagesKeptMax };
+    const publish = (): void => {
+      this.messages = scan.messages;
+      this.positions = scan.positions;
+      this.latest = { unfinished: scan.unfinished.length, keyless: scan.keyless, isLimited: scan.isLimited };
+      this.atEnd = scan.unfinished.length === 0;
+    };
+    publish();
+    try {
+      for (let hasMoved = true; hasMoved && !this.atEnd; publish()) {
+        const state = { positions: scan.unfinished, heldKeyIds: scan.heldKeyIds };
+        const step = await this.#bridge.request('messages.latest', { ...input, ...state });
+        if (number !== this.#number) return;
+        hasMoved = scan.apply(step);
+        this.bounds = mergeBounds(this.bounds, step.bounds);
+        this.problems = step.problems;
+        this.scanned += step.scanned;
+        this.failed += step.failed;
+        this.undecoded = addUndecoded(this.undecoded, step.undecoded);
+      }
+    } catch (error) {
+      if (number === this.#number) this.refusal = toRefusal(error);
+    } finally {
+      if (number === this.#number) this.loading = false;
+    }
   }
 
   async #newest(
@@ -296,12 +333,14 @@ function extendsSearch(before: FeedQuery, now: FeedQuery): boolean {
   return isFurther && JSON.stringify({ ...before, from: now.from }) === JSON.stringify({ ...now, from: now.from });
 }
 
-const isPage = ({ live, text, expression }: FeedQuery): boolean => !live && text === '' && expression === '';
+const isPage = ({ live, from, text, expression }: FeedQuery): boolean =>
+  !live && from.kind !== 'latest' && text === '' && expression === '';
 
 /** A backward read needs every message of a range in order to pick the newest. */
 const limitOf = ({ from }: FeedQuery): number => (from.kind === 'last' ? messagesLimitMax : pageSize);
 
 function beginningOf({ topic, partitions, from, isolation }: FeedQuery): InputOf<'messages.positions'> {
+  if (from.kind === 'latest') return { topic, partitions, from: { kind: 'oldest' }, isolation };
   return { topic, partitions, from: from.kind === 'last' ? { kind: 'last', count: from.count } : from, isolation };
 }
 

@@ -55,7 +55,7 @@ export class JourneyCluster {
     return this.cluster.ready.uiUrl ?? '';
   }
 
-  /** Writes the topic `customers`, and the offsets of the group `audit`, which has read part of it. */
+  /** Writes the topics `customers` and `accounts`, and the offsets of the group `audit`, which is part way through. */
   async seed(): Promise<void> {
     await this.admin.connect();
     await createTopic(this.kafka, 'customers', 3);
@@ -71,6 +71,11 @@ export class JourneyCluster {
     }));
     const producer = await durableProducer(this.kafka);
     await producer.send({ topic: 'customers', messages });
+    await createTopic(this.kafka, 'accounts', 1);
+    await this.cluster.untilInformed();
+    const [open, closed] = ['{"state":"open"}', '{"state":"closed"}'];
+    const changes = [open, open, open, closed, null].map((value, index) => ({ key: `account-${index % 3}`, value }));
+    await producer.send({ topic: 'accounts', messages: changes });
     await producer.disconnect();
     const partitions = [0, 1, 2].map((partition) => ({ partition, offset: String(partition + 2) }));
     await this.admin.setOffsets({ groupId: 'audit', topic: 'customers', partitions });

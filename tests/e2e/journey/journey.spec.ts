@@ -155,6 +155,28 @@ for (const [kind, prefix] of [
       await expect(page.getByText('could not be decoded')).toBeHidden();
     });
 
+    test('the latest value per key and a field column are resumed in a new browser', async ({
+      page,
+      browser,
+      journey,
+    }) => {
+      await open(page, journey, 'messages/accounts');
+      await page.getByRole('button', { name: 'Columns' }).click();
+      await page.getByRole('checkbox', { name: 'value.state' }).check();
+      await page.getByRole('button', { name: 'Apply columns' }).click();
+      await page.getByRole('button', { name: 'Per key' }).click();
+      await expect.poll(() => column(page.getByRole('grid'), 'state')).toEqual(['open', 'closed']);
+      await page.getByRole('textbox', { name: /Text in key/ }).fill('open');
+      await expect.poll(() => column(page.getByRole('grid'), 'Key')).toEqual(['account-2']);
+
+      await page.close({ runBeforeUnload: true });
+      const next = await browser.newPage();
+      await open(next, journey, 'messages');
+      await expect(next).toHaveURL(/accounts\?from=latest&text=open$/);
+      await expect.poll(() => column(next.getByRole('grid'), 'state')).toEqual(['open']);
+      await next.close();
+    });
+
     test('records of both schema versions are decoded', async ({ page, journey }) => {
       for (const customer of [customers[29], customers[55]]) {
         await open(page, journey, `messages/customers?text=${customer?.name}`);

@@ -10,6 +10,7 @@ const visitsMax = 30;
 /** A link can carry a query of any length. Longer ones are not recorded. */
 const queryLengthMax = 8_192;
 const visitsEntry = 'messages.visits';
+const columnsPrefix = 'messages.columns:';
 const favoritePrefix = 'messages.favorite:';
 /** Topic names cannot contain a colon, so the prefix of one topic never matches another. */
 const savedPrefix = (topic: string): string => `messages.query:${topic}:`;
@@ -54,6 +55,15 @@ export class BrowserMemory {
 
   setFavorite(topic: string, isFavorite: boolean): void {
     this.#store.set(favoritePrefix + topic, isFavorite ? true : null);
+  }
+
+  /** The paths of the fields that are shown as columns. */
+  columns(topic: string): readonly string[] {
+    return this.#store.get(columnsPrefix + topic, v.array(v.string()), []);
+  }
+
+  setColumns(topic: string, fields: readonly string[]): void {
+    this.#store.set(columnsPrefix + topic, fields.length === 0 ? null : fields);
   }
 
   savedQueries(topic: string): readonly SavedQuery[] {

@@ -37,6 +37,6 @@ export function filterLabel({ text, where }: Query): string {
 }
 
 export function startLabel({ from = 'newest', offset = '0', partition }: Query): string {
-  const start = from === 'offset' ? `offset ${offset}` : from;
+  const start = from === 'offset' ? `offset ${offset}` : from === 'latest' ? 'per key' : from;
   return partition === undefined ? start : `${start}, partition ${partition}`;
 }

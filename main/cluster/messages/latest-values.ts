@@ -1,0 +1,111 @@
+// One step of a scan for the latest value of each key. The client holds the result and repeats the request until every
+// partition is at its end, so neither side needs memory for all keys of the topic.
+//
+// A step reads a stretch of the log twice. The first pass ignores the filter and finds the last record of each key,
+// which supersedes any value that the client holds. The second pass applies the filter to those records only. A filter
+// therefore never brings back an older value. Both passes use read_committed, because an aborted record is not a value.
+
+import { createHash } from 'node:crypto';
+import type { InputOf } from '../../contract/contract.ts';
+import { type MessageOutputs, messagesLimitMax, type Position } from '../../contract/endpoints/messages.ts';
+import { base64Of } from '../../core/bytes.ts';
+import { ClusterError } from '../cluster-error.ts';
+import type { MessageReader } from './message-reader.ts';
+import type { MessageSearch } from './message-search.ts';
+
+type Input = InputOf<'messages.latest'>;
+type LastRecord = Position & { readonly isTombstone: boolean };
+
+/** Longer keys are identified by their hash. */
+const verbatimKeyBytesMax = 32;
+const fixedInput = { isolation: 'read_committed', waitMs: 0, control: false } as const;
+
+export async function readLatestValues(
+  input: Input,
+  reader: MessageReader,
+  search: MessageSearch,
+): Promise<MessageOutputs['messages.latest']> {
+  const { stretch, lastRecords, scanned } = await findLastRecords(input, reader);
+  const superseded = input.heldKeyIds.filter((keyId) => lastRecords.has(keyId));
+  const room = Math.max(0, input.keysMax - input.heldKeyIds.length + superseded.length);
+
+  /** Key ids by partition and offset. */
+  const candidates = new Map<number, Map<number, string>>();
+  const starts = new Map<number, number>();
+  for (const [keyId, { partition, offset, isTombstone }] of lastRecords) {
+    if (isTombstone) continue;
+    candidates.set(partition, (candidates.get(partition) ?? new Map<number, string>()).set(offset, keyId));
+    starts.set(partition, Math.min(offset, starts.get(partition) ?? offset));
+  }
+  const found = await search.read(
+    {
+      ...input,
+      ...fixedInput,
+      positions: [...starts].map(([partition, offset]) => ({ partition, offset })),
+      until: [...stretch.positions],
+      // One more than fits reveals whether the limit leaves anything out.
+      limit: Math.min(messagesLimitMax, room + 1),
+    },
+    (partition, offset) => candidates.get(partition)?.has(offset) ?? false,
+  );
+  rejectTruncation(input.topic, [...stretch.gaps, ...found.gaps]);
+
+  // If the second pass ended early, the next step resumes there and restores the superseded keys that it did not reach.
+  // Once the limit is reached, the remaining candidates are not wanted.
+  const isLimited = found.messages.length > room;
+  const reached = new Map(
+    [...stretch.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
+  );
+  const passed = scanned.filter(({ partition, offset }) => offset < (reached.get(partition) ?? 0));
+  return {
+    values: found.messages.slice(0, room).flatMap((message) => {
+      const keyId = candidates.get(message.partition)?.get(message.offset);
+      return keyId === undefined ? [] : [{ keyId, message }];
+    }),
+    superseded,
+    isLimited,
+    positions: [...reached].map(([partition, offset]) => ({ partition, offset })),
+    bounds: stretch.bounds,
+    problems: [...new Map([...stretch.problems, ...found.problems].map((each) => [each.partition, each])).values()],
+    scanned: passed.length,
+    keyless: passed.filter(({ hasKey }) => !hasKey).length,
+    failed: found.failed,
+    undecoded: found.undecoded,
+  };
+}
+
+/**
+ * The read has no fixed end. Compaction can remove a record as soon as a newer one exists, so a scan that stopped at an
+ * earlier end offset could miss both and keep a stale value.
+ */
+async function findLastRecords({ topic, positions, scanMax }: Input, reader: MessageReader) {
+  const lastRecords = new Map<string, LastRecord>();
+  const scanned: (Position & { readonly hasKey: boolean })[] = [];
+  const stretch = await reader.read(
+    { ...fixedInput, topic, positions, until: [], limit: 1, scanMax, previewBytes: 0 },
+    {
+      isFiltering: true,
+      examine: () => Promise.resolve(),
+      collected: () => undefined,
+      selects(partition, offset, { key, value }) {
+        scanned.push({ partition, offset, hasKey: key !== null });
+        if (key !== null) lastRecords.set(keyIdOf(partition, key), { partition, offset, isTombstone: value === null });
+        return false;
+      },
+    },
+  );
+  return { stretch, lastRecords, scanned };
+}
+
+/** As in compaction, a key is its bytes within one partition. */
+function keyIdOf(partition: number, key: Uint8Array): string {
+  if (key.length <= verbatimKeyBytesMax) return `${partition}:${base64Of(key)}`;
+  return `${partition}#${createHash('sha256').update(key).digest('base64')}`;
+}
+
+/** A truncation can remove a record that already superseded another, and the scan cannot undo that. */
+function rejectTruncation(topic: string, gaps: MessageOutputs['messages.read']['gaps']): void {
+  const gap = gaps.find(({ cause }) => cause === 'truncated');
+  if (gap === undefined) return;
+  throw new ClusterError('LOG_TRUNCATED', `${topic}-${gap.partition} was truncated during the scan`, 'scan it again');
+}

@@ -1,0 +1,59 @@
+// The client's side of `messages.latest`: applies each step of the scan to a bounded set of values. Pure.
+
+import type { MessageOutputs, MessageView, PartitionBounds, Position } from './endpoints/messages.ts';
+
+export class LatestScan {
+  /** Whether matching keys were left out because of the limit. */
+  isLimited = false;
+  /** The number of records without a key, which have no latest value. */
+  keyless = 0;
+  readonly #values = new Map<string, MessageView>();
+  readonly #bounds: Map<number, PartitionBounds>;
+  readonly #offsets: Map<number, number>;
+
+  constructor(bounds: readonly PartitionBounds[]) {
+    this.#bounds = new Map(bounds.map((each) => [each.partition, each]));
+    this.#offsets = new Map(bounds.map(({ partition, logStartOffset }) => [partition, logStartOffset]));
+  }
+
+  get positions(): Position[] {
+    return [...this.#offsets].map(([partition, offset]) => ({ partition, offset }));
+  }
+
+  /** The positions of the partitions that are not at their end. */
+  get unfinished(): Position[] {
+    return this.positions.filter(({ partition }) => !this.#isFinished(partition));
+  }
+
+  get heldKeyIds(): string[] {
+    return [...this.#values.keys()];
+  }
+
+  /** The values of finished partitions, in log order. Those of other partitions may still be superseded. */
+  get messages(): MessageView[] {
+    return [...this.#values.values()]
+      .filter(({ partition }) => this.#isFinished(partition))
+      .sort((a, b) => a.partition - b.partition || a.offset - b.offset);
+  }
+
+  /** Returns whether the step made progress. */
+  apply(step: MessageOutputs['messages.latest']): boolean {
+    const unfinishedCount = this.unfinished.length;
+    const hasMoved = step.positions.some(({ partition, offset }) => offset !== this.#offsets.get(partition));
+    for (const { partition, offset } of step.positions) this.#offsets.set(partition, offset);
+    for (const bounds of step.bounds) this.#bounds.set(bounds.partition, bounds);
+    for (const keyId of step.superseded) this.#values.delete(keyId);
+    for (const { keyId, message } of step.values) this.#values.set(keyId, message);
+    // If retention overtook the scan, the skipped records may have superseded these values.
+    for (const [keyId, { partition, offset }] of this.#values) {
+      if (offset < (this.#bounds.get(partition)?.logStartOffset ?? 0)) this.#values.delete(keyId);
+    }
+    this.isLimited ||= step.isLimited;
+    this.keyless += step.keyless;
+    return hasMoved || this.unfinished.length < unfinishedCount;
+  }
+
+  #isFinished(partition: number): boolean {
+    return (this.#offsets.get(partition) ?? 0) >= (this.#bounds.get(partition)?.endOffset ?? Infinity);
+  }
+}

@@ -1,0 +1,89 @@
+<!-- A button and dialog that choose the fields shown as columns of a topic's message list. -->
+<script lang="ts">
+  import Columns from '@lucide/svelte/icons/columns-3';
+  import type { MessageView } from '../../../../main/contract/endpoints/messages.ts';
+  import { getPage } from '../../../state/context.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import DialogForm from '../../../ui/DialogForm.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import { BrowserMemory } from './browser-memory.ts';
+  import { parseFieldPath, suggestFields } from './field-columns.ts';
+
+  const { topic, messages }: { topic: string; messages: readonly MessageView[] } = $props();
+  const memory = new BrowserMemory(getPage().clusterPreferences);
+  const columnsMax = 12;
+
+  let open = $state(false);
+  let offered = $state.raw<readonly string[]>([]);
+  let checked = $state<string[]>([]);
+  let typed = $state('');
+  let error = $state<string | null>(null);
+  const fields = $derived([...new Set([...checked, typed.trim()])].filter((field) => field !== ''));
+
+  function show(): void {
+    checked = [...memory.columns(topic)];
+    offered = [...new Set([...checked, ...suggestFields(messages)])];
+    typed = '';
+    error = null;
+    open = true;
+  }
+
+  function apply(): void {
+    if (typed.trim() !== '' && parseFieldPath(typed.trim()) === null) {
+      error = 'Enter a path that starts with key, value or headers, such as value.customer.id.';
+      return;
+    }
+    memory.setColumns(topic, fields);
+    open = false;
+  }
+</script>
+
+<Button size="small" onclick={show}><Columns size={13} /> Columns</Button>
+<Dialog bind:open title="Columns" description="Choose the fields that are shown as columns for {topic}.">
+  <DialogForm
+    submit="Apply columns"
+    disabled={fields.length > columnsMax}
+    onsubmit={apply}
+    onclose={() => (open = false)}
+  >
+    {#if offered.length > 0}
+      <div class="fields" role="group" aria-label="Fields of the loaded messages">
+        {#each offered as field (field)}
+          <label
+            ><input type="checkbox" value={field} bind:group={checked} /><span class="mono truncate">{field}</span
+            ></label
+          >
+        {/each}
+      </div>
+    {:else}<p class="note">The loaded messages have no fields or headers.</p>{/if}
+    <Field label="Another field" hint="for example value.items[0].sku" {error}>
+      {#snippet control(props)}
+        <input
+          {...props}
+          class="mono"
+          type="text"
+          maxlength="300"
+          spellcheck="false"
+          autocomplete="off"
+          bind:value={typed}
+        />
+      {/snippet}
+    </Field>
+    {#snippet before()}{fields.length} of at most {columnsMax}{/snippet}
+  </DialogForm>
+</Dialog>
+
+<style>
+  .fields {
+    max-height: 264px;
+    padding: 0 4px;
+    overflow-y: auto;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    height: 26px;
+  }
+</style>

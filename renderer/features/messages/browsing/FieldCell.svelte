@@ -1,0 +1,21 @@
+<!-- The cell of a field column. It is empty if the message has no such field. -->
+<script lang="ts">
+  import type { MessageView } from '../../../../main/contract/endpoints/messages.ts';
+  import ColoredText from '../../../ui/ColoredText.svelte';
+  import { fieldValue, parseFieldPath } from './field-columns.ts';
+
+  const { message, field, search }: { message: MessageView; field: string; search: string } = $props();
+  const path = $derived(parseFieldPath(field));
+  const value = $derived(path && fieldValue(message, path));
+</script>
+
+{#if value?.kind === 'text'}<span class="mono truncate"><ColoredText text={value.text} {search} /></span
+  >{:else if value?.kind === 'unknown'}<i data-tip="Too large for the list, or not decoded. Open the message."
+    >unknown</i
+  >{/if}
+
+<style>
+  i {
+    color: var(--text-2);
+  }
+</style>

@@ -1,0 +1,41 @@
+<!-- States what the "Latest per key" view covers, and everything that makes it incomplete. -->
+<script lang="ts">
+  import { formatCount, plural } from '../../../text/format.ts';
+  import { type MessageFeed, messagesKeptMax } from '../message-feed.svelte.ts';
+
+  /** `newer` counts the offsets after the scanned ones. */
+  const { feed, newer }: { feed: MessageFeed; newer: number } = $props();
+  const missing = $derived(feed.latest.unfinished + feed.unanswered.length);
+  const isIncomplete = $derived(!feed.loading && (missing > 0 || feed.refusal !== null));
+</script>
+
+<p class:warning={isIncomplete || feed.latest.isLimited} role="status" aria-live={feed.loading ? 'off' : 'polite'}>
+  {#if feed.loading}
+    Scanning: {plural(feed.scanned, 'record')} so far. A partition’s keys appear once it is read to its end.
+  {:else if isIncomplete}
+    Incomplete: {missing > 0 ? plural(missing, 'partition') : 'the topic'} could not be read to the end, so those keys are
+    not shown. {feed.refusal?.message ?? ''}
+  {:else}
+    The latest committed value of each key, per partition. Deleted keys are hidden.
+    {#if newer > 0}{plural(newer, 'later offset')} not included: new, or behind an open transaction.{/if}
+  {/if}
+  {#if feed.latest.isLimited}
+    The limit of {formatCount(messagesKeptMax)} keys was reached, so others are missing. Add a filter or choose a partition.
+  {/if}
+  {#if feed.latest.keyless > 0}Skipped {plural(feed.latest.keyless, 'record')} without a key.{/if}
+</p>
+
+<style>
+  p {
+    flex: none;
+    padding: 4px 16px;
+    border-bottom: 1px solid var(--line);
+    background: var(--surface-2);
+    color: var(--text-2);
+    font-size: var(--size-table);
+  }
+  .warning {
+    background: var(--degraded-soft);
+    color: var(--degraded-text);
+  }
+</style>

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { MessageView } from '../../../../main/contract/endpoints/messages.ts';
+import { fieldValue, parseFieldPath, suggestFields } from './field-columns.ts';
+
+function messageOf(text: string, isWhole = true): MessageView {
+  const headers = [{ key: 'trace-id', value: btoa('t-1') }];
+  return { isWhole, headers, decoded: { key: null, value: { text, problem: null } } } as unknown as MessageView;
+}
+
+function read(message: MessageView, text: string): string {
+  const path = parseFieldPath(text);
+  const value = path && fieldValue(message, path);
+  return value === null ? 'invalid' : value.kind === 'text' ? value.text : value.kind;
+}
+
+const order = messageOf('{"id":9007199254740993,"a.b":{"c":null},"items":[{"sku":"x"}]}');
+
+test('every suggested path can be read, and numbers keep their digits', () => {
+  expect(suggestFields([order]).map((path) => [path, read(order, path)])).toEqual([
+    ['value.id', '9007199254740993'],
+    ['value["a.b"].c', 'null'],
+    ['value.items', '[{"sku":"x"}]'],
+    ['headers["trace-id"]', 't-1'],
+  ]);
+  expect(read(order, 'value.items[0].sku')).toBe('x');
+});
+
+test('a missing field is absent, but a field of a truncated value is unknown', () => {
+  for (const path of ['value.constructor', 'value.items.length', 'key.id']) expect(read(order, path)).toBe('absent');
+  expect(read(messageOf('{"id":1,"note":"cu', false), 'value.total')).toBe('unknown');
+});
+
+test.each(['value', 'values.a', 'value.a b', 'value["\\q"]', 'headers.a.b'])('%s is not a path', (text) => {
+  expect(parseFieldPath(text)).toBeNull();
+});

@@ -1,0 +1,92 @@
+// Finds, names and reads the message fields that can be table columns. Paths are written as in filter expressions, for
+// example `value.items[0].sku` or `headers["trace-id"]`. Pure.
+
+import type { DecodedView, MessageView } from '../../../../main/contract/endpoints/messages.ts';
+import { isJson } from '../../../../main/serde/json/exact-json.ts';
+import {
+  isArray,
+  isObject,
+  type Json,
+  JsonProblem,
+  parseJson,
+  printJson,
+} from '../../../../main/serde/json/json-tree.ts';
+import { readHeader } from '../message-parts.ts';
+
+export type FieldPath = { readonly part: 'key' | 'value' | 'headers'; readonly steps: readonly string[] };
+
+/** `unknown` means that the list holds only the start of the message, or that it could not be decoded. */
+export type FieldValue = { readonly kind: 'text'; readonly text: string } | { readonly kind: 'absent' | 'unknown' };
+
+const namePattern = /^[\p{L}_$][\p{L}\p{N}_$]*$/u;
+const stepPattern = /\.([\p{L}_$][\p{L}\p{N}_$]*)|\[(\d+)\]|\[("(?:[^"\\]|\\.)*")\]/guy;
+const textLengthMax = 400;
+const sampledMessagesMax = 100;
+const suggestionsMax = 200;
+const suggestedDepthMax = 4;
+
+/** Returns null if the text is not a path. */
+export function parseFieldPath(text: string): FieldPath | null {
+  const part = (['key', 'value', 'headers'] as const).find((name) => text.startsWith(name));
+  if (part === undefined) return null;
+  const matches = [...text.slice(part.length).matchAll(stepPattern)];
+  if (matches.length === 0 || part + matches.map(([whole]) => whole).join('') !== text) return null;
+  if (matches.some(({ 3: quoted }) => quoted !== undefined && !isJson(quoted))) return null;
+  const steps = matches.map(([, name, index, quoted = '""']) => name ?? index ?? String(JSON.parse(quoted)));
+  return part === 'headers' && steps.length > 1 ? null : { part, steps };
+}
+
+export function fieldValue(message: MessageView, { part, steps }: FieldPath): FieldValue {
+  if (part === 'headers') {
+    const header = message.headers.findLast(({ key }) => key === steps[0]);
+    if (header === undefined) return { kind: 'absent' };
+    return { kind: 'text', text: (readHeader(header.value) ?? 'null').slice(0, textLengthMax) };
+  }
+  const decoded = message.decoded[part];
+  let node = treeOf(decoded);
+  if (node === undefined)
+    return { kind: decoded && (decoded.problem !== null || !message.isWhole) ? 'unknown' : 'absent' };
+  for (const step of steps) {
+    node = isObject(node) ? node.get(step) : isArray(node) && /^\d+$/.test(step) ? node[Number(step)] : undefined;
+  }
+  if (node === undefined) return { kind: 'absent' };
+  return { kind: 'text', text: (typeof node === 'string' ? node : printJson(node)).slice(0, textLengthMax) };
+}
+
+/** Returns the paths of the fields in a sample of the messages. An array counts as one field. */
+export function suggestFields(messages: readonly MessageView[]): readonly string[] {
+  const paths = new Set<string>();
+  const visit = (path: string, node: Json | undefined, depth: number): void => {
+    if (paths.size >= suggestionsMax) return;
+    if (isObject(node) && depth < suggestedDepthMax) {
+      for (const [name, child] of node) visit(path + stepText(name), child, depth + 1);
+    } else if (depth > 0) paths.add(path);
+  };
+  for (const { decoded, headers } of messages.slice(0, sampledMessagesMax)) {
+    visit('key', treeOf(decoded.key), 0);
+    visit('value', treeOf(decoded.value), 0);
+    for (const { key } of headers) visit(`headers${stepText(key)}`, null, 1);
+  }
+  return [...paths];
+}
+
+const stepText = (name: string): string => (namePattern.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`);
+
+/** Parsed once per message, however many columns read it. */
+const trees = new WeakMap<DecodedView, Json | undefined>();
+
+function treeOf(decoded: DecodedView | null): Json | undefined {
+  if (decoded === null) return undefined;
+  if (!trees.has(decoded)) trees.set(decoded, parseTree(decoded.text));
+  return trees.get(decoded);
+}
+
+function parseTree(text: string): Json | undefined {
+  try {
+    // Trimming also removes a byte-order mark.
+    return parseJson(text.trimStart());
+  } catch (error) {
+    if (error instanceof JsonProblem) return undefined;
+    throw error;
+  }
+}
