@@ -29,7 +29,7 @@ export class LatestScan {
     return [...this.#values.keys()];
   }
 
-  /** The values of finished partitions, in log order. Those of other partitions may still be superseded. */
+  /** The values of finished partitions, in log order. Values in other partitions may still be superseded. */
   get messages(): MessageView[] {
     return [...this.#values.values()]
       .filter(({ partition }) => this.#isFinished(partition))

@@ -6,7 +6,7 @@ const colored = (text: string, search = '', isJson = true): string[] =>
     span.kind === 'plain' ? [] : [`${span.kind} ${span.text}`],
   );
 
-test('names, strings, numbers and literals are told apart, also in truncated JSON', () => {
+test('names, strings, numbers and literals get their own kinds, also in truncated JSON', () => {
   expect(colored('{"a\\"": "1:true", "b":[-1.5e3,null,"cu')).toEqual([
     'name "a\\""',
     'string "1:true"',

@@ -5,7 +5,7 @@
   import Download from '@lucide/svelte/icons/download';
   import Send from '@lucide/svelte/icons/send';
   import Upload from '@lucide/svelte/icons/upload';
-  import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+  import type { MessageView, Position } from '../../../main/contract/endpoints/messages.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { type FeedStart, type FeedQuery, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
@@ -117,10 +117,17 @@
     const asked = untrack(() => question);
     // Debounce typing, but apply other changes immediately.
     const typing = untrack(() => feed.question !== null && feed.question.text !== asked.text);
-    const timer = setTimeout(() => void feed.ask(asked), typing ? askAfterMs : 0);
+    const timer = setTimeout(
+      () => void feed.ask(asked, feed.question === null ? selectedPosition() : null),
+      typing ? askAfterMs : 0,
+    );
     return () => clearTimeout(timer);
   });
   $effect(() => () => feed.stop());
+  function selectedPosition(): Position | null {
+    const parts = /^(\d+)-(\d+)$/.exec(router.query('message'));
+    return parts && { partition: Number(parts[1]), offset: Number(parts[2]) };
+  }
 
   const newestFirst = $derived(begin === 'live' || begin === 'last');
   const rows = $derived(newestFirst ? feed.messages.toReversed() : feed.messages);

@@ -100,7 +100,7 @@ export class MessageFeed {
   }
 
   /** Starts a query. A search that only extends further back continues from where it ended. */
-  async ask(question: FeedQuery): Promise<void> {
+  async ask(question: FeedQuery, selected: Position | null = null): Promise<void> {
     const number = ++this.#number;
     const known = this.question !== null && extendsSearch(this.question, question) ? this.#newestState : null;
     this.question = question;
@@ -142,7 +142,10 @@ export class MessageFeed {
     }
     if (question.live) void this.#follow(number);
     else if (question.from.kind === 'latest') await this.#scanLatest(number, question);
-    else await this.more();
+    else {
+      await this.more();
+      if (selected !== null && number === this.#number) await this.#moreUntil(selected);
+    }
   }
 
   async #scanLatest(number: number, { topic, text, expression, timeZone, decoders }: FeedQuery): Promise<void> {
@@ -239,6 +242,17 @@ export class MessageFeed {
       }
     } finally {
       if (number === this.#number) this.loading = false;
+    }
+  }
+
+  /** Reads further pages until a position is passed, so that a revisited list reaches its selected message again. */
+  async #moreUntil({ partition, offset }: Position): Promise<void> {
+    const number = this.#number;
+    const isBefore = (): boolean => this.positions.some((one) => one.partition === partition && one.offset <= offset);
+    let count = -1;
+    while (number === this.#number && !this.atEnd && isBefore() && count < this.messages.length) {
+      count = this.messages.length;
+      if (count < messagesKeptMax) await this.more();
     }
   }
 

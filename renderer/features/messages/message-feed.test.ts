@@ -114,3 +114,18 @@ test('a stopped search is marked as stopped, not as complete', async () => {
   await feed.ask({ ...newest, text: 'a' });
   expect([feed.stopped, feed.atEnd]).toEqual([false, true]);
 });
+
+test('a forward read continues until it includes the selected message', async () => {
+  const bounds = [{ partition: 0, logStartOffset: 0, endOffset: 10_000 }];
+  const request = async (endpoint: string, { positions }: { positions?: { offset: number }[] }) => {
+    if (endpoint === 'messages.positions') return { positions: [{ partition: 0, offset: 0 }], bounds, unanswered: [] };
+    const start = positions?.[0]?.offset ?? 0;
+    const messages = Array.from({ length: 200 }, (_, index) => ({ partition: 0, offset: start + index }));
+    const counts = { scanned: 200, scannedBytes: 0, failed: 0, undecoded: [], problems: [], gaps: [], throttledMs: 0 };
+    return { ...counts, messages, positions: [{ partition: 0, offset: start + 200 }], bounds, atEnd: false };
+  };
+  const bridge = { request } as unknown as Bridge;
+  const feed = new MessageFeed(bridge, new ResponseCache(bridge));
+  await feed.ask({ ...newest, from: { kind: 'oldest' } }, { partition: 0, offset: 400 });
+  expect(feed.messages).toHaveLength(600);
+});

@@ -6,15 +6,16 @@
   /** `newer` counts the offsets after the scanned ones. */
   const { feed, newer }: { feed: MessageFeed; newer: number } = $props();
   const missing = $derived(feed.latest.unfinished + feed.unanswered.length);
-  const isIncomplete = $derived(!feed.loading && (missing > 0 || feed.refusal !== null));
+  const isScanning = $derived(feed.loading || feed.question?.from.kind !== 'latest');
+  const isIncomplete = $derived(!isScanning && (missing > 0 || !feed.atEnd));
 </script>
 
-<p class:warning={isIncomplete || feed.latest.isLimited} role="status" aria-live={feed.loading ? 'off' : 'polite'}>
-  {#if feed.loading}
+<p class:warning={isIncomplete || feed.latest.isLimited} role="status" aria-live={isScanning ? 'off' : 'polite'}>
+  {#if isScanning}
     Scanning: {plural(feed.scanned, 'record')} so far. A partition’s keys appear once it is read to its end.
   {:else if isIncomplete}
-    Incomplete: {missing > 0 ? plural(missing, 'partition') : 'the topic'} could not be read to the end, so those keys are
-    not shown. {feed.refusal?.message ?? ''}
+    Incomplete: {missing > 0 ? plural(missing, 'partition') : 'the topic'} not read to the end, so those keys are not shown.
+    {feed.refusal?.message ?? ''}
   {:else}
     The latest committed value of each key, per partition. Deleted keys are hidden.
     {#if newer > 0}{plural(newer, 'later offset')} not included: new, or behind an open transaction.{/if}
