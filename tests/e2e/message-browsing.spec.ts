@@ -1,5 +1,5 @@
-// Tests finding messages again, against the fixture cluster: the topic picker, saved queries, remembered visits,
-// highlights and field columns.
+// Tests finding messages again, against the fixture cluster: the topic picker, saved queries, remembered visits
+// and highlights.
 
 import { expect, test as base, type Page } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
@@ -44,6 +44,7 @@ test('the topic picker searches by keyboard, renders only visible topics and lis
   await expect(picker).toBeFocused();
 
   await page.getByRole('button', { name: 'Favorite topic' }).click();
+  await expect(page.getByRole('button', { name: 'Favorite topic' }).locator('svg')).not.toHaveCSS('fill', 'none');
   await picker.click();
   await expect(options.first()).toHaveAccessibleName('zone-25 favorite');
   await page.getByRole('option', { name: 'orders', exact: true }).click();

@@ -31,7 +31,7 @@
   aria-pressed={isFavorite}
   onclick={() => memory.setFavorite(topic, !isFavorite)}
 >
-  <Star size={14} fill={isFavorite ? 'currentColor' : 'none'} />
+  <span class="star" class:filled={isFavorite}><Star size={14} /></span>
 </IconButton>
 <label
   ><span class="visually-hidden">Partition</span>
@@ -46,6 +46,12 @@
 >
 
 <style>
+  .star {
+    display: grid;
+  }
+  .filled :global(svg) {
+    fill: currentColor;
+  }
   select {
     /* Size the select to its current value instead of its longest option. */
     field-sizing: content;

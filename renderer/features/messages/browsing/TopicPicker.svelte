@@ -129,9 +129,7 @@
               onclick={() => choose(name)}
             >
               <span class="truncate"><ColoredText text={name} search={text.trim()} isJson={false} /></span>
-              {#if favorites.has(name)}<Star size={12} fill="currentColor" /><span class="visually-hidden"
-                  >favorite</span
-                >{/if}
+              {#if favorites.has(name)}<Star size={12} /><span class="visually-hidden">favorite</span>{/if}
             </div>
           {/each}
         </div>
@@ -165,6 +163,9 @@
   .option :global(svg) {
     flex: none;
     color: var(--text-2);
+  }
+  .option :global(svg) {
+    fill: currentColor;
   }
   .picker {
     display: grid;
