@@ -1,5 +1,5 @@
-// Decodes the `{"schema": …, "payload": …}` envelope of Kafka Connect's JSON converter, in which decimals are Base64 and
-// dates are numbers. Pure.
+// Decodes the `{"schema": …, "payload": …}` envelope of Kafka Connect's JSON converter, in which decimals are Base64
+// and dates are numbers. Pure.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { momentText } from '../../schemas/avro/avro-reader.ts';

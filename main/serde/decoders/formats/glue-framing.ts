@@ -1,5 +1,5 @@
-// Parses the framing of the AWS Glue Schema Registry: the byte 3, a compression byte and the UUID of the schema version.
-// Pure.
+// Parses the framing of the AWS Glue Schema Registry: the byte 3, a compression byte and the UUID of the schema
+// version. Pure.
 
 import { Unzlib } from 'fflate';
 import { hexOf } from '../../../core/bytes.ts';

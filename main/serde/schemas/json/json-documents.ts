@@ -77,7 +77,7 @@ export class JsonDocuments {
   }
 }
 
-/** Returns the location of a subschema. One with an `$id` of its own is a document, and the base of the references in it. */
+/** Returns the location of a subschema. One with its own `$id` is a document and the base of its references. */
 export function locationWithin(outer: JsonLocation, json: Json): JsonLocation {
   const id = isObject(json) && json !== outer.document ? (json.get('$id') ?? json.get('id')) : null;
   if (typeof id !== 'string' || /^#|#./.test(id)) return { ...outer, json };

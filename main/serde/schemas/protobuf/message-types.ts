@@ -190,7 +190,7 @@ export class MessageTypes {
     return message;
   }
 
-  /** The types of descriptor.proto are known only by name. They have no fields here, so their content is shown by number. */
+  /** The types of descriptor.proto are known only by name. Their fields are shown by number. */
   #fieldsOf(scope: string): readonly MessageField[] {
     const type = this.#names.find(`.${scope}`, '')?.type;
     const file = this.#fileOf.get(scope);

@@ -46,7 +46,7 @@ test('keeps the union branch of an edited record when another branch has the sam
   const text = JSON.stringify([record('Placed'), record('Cancelled')]);
   const schema = await SchemaWriter.load({ ...place, kind: 'AVRO', text });
   const edited = (hex: string) => withSchema(draftOfBytes(bytesOf(hex), false), schema);
-  expect(JSON.parse(edited('000000010200020a').text)).toEqual({ id: 5 });
+  expect(JSON.parse(edited('000000010200020a').text)).toEqual({ Placed: { id: { long: 5 } } });
   const cancelled = edited('000000010202020a');
   expect(JSON.parse(cancelled.text)).toEqual({ Cancelled: { id: { long: 5 } } });
   cancelled.text = cancelled.text.replace('5', '6');
@@ -110,7 +110,7 @@ test('sends a value with an unknown schema and its header unchanged', async () =
 test('treats a kafkajs message without message indexes as the first Protobuf type', async () => {
   const bytes = bytesOf('00000001020805');
   const part = withSchema(draftOfBytes(bytes, false), await SchemaWriter.load(proto));
-  expect(part).toMatchObject({ text: '{\n  "n": 5\n}', message: null });
+  expect(part).toMatchObject({ text: '{\n  "n": 5\n}', message: 's.A' });
   expect(bytesOfPart(part)).toBe(bytes);
 });
 
