@@ -51,8 +51,8 @@ export type RunningBroker = {
   /** Performs a controlled shutdown: moves leadership away, flushes the logs and writes the clean-shutdown file. */
   shutdown(): Promise<void>;
   /**
-   * Tells the broker that the controller quorum has stopped permanently, so that a shutdown in progress stops waiting
-   * for the controller's approval.
+   * Signals that the controller quorum has stopped permanently, so that a shutdown in progress stops waiting for the
+   * controller's approval.
    */
   quorumGone(): void;
   /** Reports client requests for the next `forMs` milliseconds. With `brokers`, also reports inter-broker requests. */

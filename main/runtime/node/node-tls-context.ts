@@ -1,5 +1,5 @@
-// Builds TLS contexts. Keys and certificates are validated one at a time, so that an error can say which one is
-// unusable and then quote OpenSSL. `node:tls` is loaded lazily, which saves memory in a broker without TLS.
+// Builds TLS contexts. Keys and certificates are validated one at a time, so that an error can identify the unusable
+// one and then quote OpenSSL. `node:tls` is loaded lazily, which saves memory in a broker without TLS.
 
 import { createPrivateKey, constants, X509Certificate, type KeyObject } from 'node:crypto';
 import type * as Tls from 'node:tls';
