@@ -56,7 +56,7 @@ import {
 import type { IsrCounters, TopicCounters } from './replication-counters.ts';
 
 /**
- * What changed in a partition:
+ * The kind of change in a partition:
  * - `data`: the watcher has new records to read.
  * - `news`: only a watermark moved.
  * - `state`: the leader changed or the partition was closed.
