@@ -1,6 +1,6 @@
 // Unit, data-driven, simulation, process and package tests. Browser tests are configured in playwright.config.ts.
 import { defineConfig } from 'vitest/config';
-import { LongestFirst } from './build/testing/longest-first.ts';
+import { LongestFirstSequencer } from './build/testing/longest-first.ts';
 
 /**
  * Node loads the engine's modules directly, which takes a third of the time that Vite needs. A worker reuses the loaded
@@ -16,7 +16,7 @@ export default defineConfig({
   test: {
     // Code that resumes on a stopped simulated node throws NodeStopped by design (main/runtime/simulated/node-life.ts).
     onUnhandledError: (error) => error.name !== 'NodeStopped',
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: LongestFirstSequencer },
     projects: [
       {
         test: {

@@ -19,18 +19,18 @@
   import ScreenFrame from './views/ScreenFrame.svelte';
   import StatusBar from './features/shell/StatusBar.svelte';
   import type { ClusterModel } from './state/cluster-model.ts';
-  import { scopedLink } from './engine/scoped-link.ts';
+  import { linkForWorkspace } from './engine/scoped-link.ts';
   import StoppedScreen from './views/StoppedScreen.svelte';
-  import { Actions } from './state/actions.ts';
+  import { ClusterActions } from './state/actions.ts';
   import { ClusterNotices } from './state/notices.svelte.ts';
   import { ClusterState } from './state/cluster-state.svelte.ts';
   import { type AppState, type Page, setModel, setPage } from './state/context.ts';
   import { DrillFeed } from './state/drill-feed.svelte.ts';
-  import { Generations } from './state/generation.svelte.ts';
+  import { GenerationRuns } from './state/generation.svelte.ts';
   import { PreferenceStore } from './state/preference-store.svelte.ts';
   import { ProbeFeed } from './state/probe-feed.svelte.ts';
   import { ProductionGuard } from './state/production-guard.svelte.ts';
-  import { Screen } from './state/screen.svelte.ts';
+  import { ClusterUiState } from './state/screen.svelte.ts';
   import AddBrokerDialog from './features/brokers/AddBrokerDialog.svelte';
   import RemoveBrokerDialog from './features/brokers/RemoveBrokerDialog.svelte';
   import CreateTopicDialog from './features/topics/CreateTopicDialog.svelte';
@@ -61,13 +61,13 @@
       // A read-only cluster rejects destructive requests anyway, so it needs no confirmation.
       return shown.settings.environment === 'production' && !shown.settings.readOnly ? shown.name : null;
     });
-    const link = production.guard(scopedLink(owners.link, workspace));
+    const link = production.guard(linkForWorkspace(owners.link, workspace));
     const ownCluster = new ClusterState(link);
-    const ownActions = new Actions(ownCluster.bridge, notices);
+    const ownActions = new ClusterActions(ownCluster.bridge, notices);
     const drills = new DrillFeed(link, owners.kept);
     const probes = new ProbeFeed(link);
-    const generations = new Generations(ownCluster.bridge);
-    const own = { cluster: ownCluster, drills, probes, generations, screen: new Screen(), actions: ownActions };
+    const generations = new GenerationRuns(ownCluster.bridge);
+    const own = { cluster: ownCluster, drills, probes, generations, screen: new ClusterUiState(), actions: ownActions };
     const clusterPreferences = new PreferenceStore({
       link: owners.link,
       scope: { workspace },

@@ -5,14 +5,14 @@ import './theme/tokens.css';
 import './theme/base.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
-import { chooseLink } from './engine/choose-link.ts';
+import { createEngineLink } from './engine/choose-link.ts';
 import { UnsavedInput } from './state/unsaved-input.svelte.ts';
 import { readBrowserPreferences } from './state/browser-preferences.ts';
 import { Notices } from './state/notices.svelte.ts';
 import { PreferenceStore } from './state/preference-store.svelte.ts';
 import { Preferences } from './state/preferences.svelte.ts';
 import { Router } from './state/router.svelte.ts';
-import { Schemas } from './state/schemas.svelte.ts';
+import { SavedSchemas } from './state/schemas.svelte.ts';
 import { WorkspaceActions } from './state/workspace-actions.svelte.ts';
 import { WorkspacesState } from './state/workspaces.svelte.ts';
 
@@ -22,7 +22,7 @@ const preferencesWaitMs = 300;
 const target = document.getElementById('app');
 if (!target) throw new Error('index.html has no #app');
 
-const link = await chooseLink(window);
+const link = await createEngineLink(window);
 const notices = new Notices();
 const stored = new PreferenceStore({
   link,
@@ -42,7 +42,7 @@ mount(App, {
       notices,
       preferences: new Preferences(stored),
       router: new Router(),
-      schemas: new Schemas(stored),
+      schemas: new SavedSchemas(stored),
       workspaces: new WorkspacesState(link),
       workspaceActions: new WorkspaceActions(link.bridge, notices),
     },

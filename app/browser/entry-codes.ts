@@ -11,7 +11,7 @@ const validMs = 5 * 60_000;
  */
 const codesMax = 64;
 
-export class EntryCodes {
+export class OneTimeCodes {
   readonly #endsMs = new Map<string, number>();
   readonly #nowMs: () => number;
 

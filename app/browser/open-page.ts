@@ -16,7 +16,7 @@ const keptMs = 60_000;
  * to open the browser is not an error, because the terminal also prints a URL.
  */
 export function openInBrowser(urlForOnce: string): () => void {
-  const { path, remove } = writeEntryFile(urlForOnce);
+  const { path, remove } = writeRedirectFile(urlForOnce);
   const address = pathToFileURL(path).href;
   const [command, args] =
     process.platform === 'darwin'
@@ -31,7 +31,7 @@ export function openInBrowser(urlForOnce: string): () => void {
   return remove;
 }
 
-export function writeEntryFile(urlForOnce: string): { path: string; remove(): void } {
+export function writeRedirectFile(urlForOnce: string): { path: string; remove(): void } {
   const { directory, isOwn } = entryDirectory();
   const path = join(directory, `highwater-${randomBytes(6).toString('hex')}.html`);
   const page = [

@@ -12,7 +12,7 @@ import { openSession, type AppApi } from '../../main/contract/host.ts';
 import { localWebSocketOrigins } from '../../main/contract/page-policy.ts';
 import { requireUnsharedPort } from '../../main/runtime/node/shared-ports.ts';
 import { pageHeaders, rendererFile } from '../renderer-files.ts';
-import { EntryCodes } from './entry-codes.ts';
+import { OneTimeCodes } from './entry-codes.ts';
 import { limitUnauthenticatedConnections } from './waiting-connections.ts';
 
 export type UiServer = {
@@ -37,7 +37,7 @@ export async function serveUi(app: AppApi, options: { port: number; rendererDir:
   await requireUnsharedPort('127.0.0.1', options.port);
   const token = randomBytes(24).toString('base64url');
   const sockets = new WebSocketServer({ noServer: true, maxPayload: clientMessageBytesMax, perMessageDeflate: false });
-  const codes = new EntryCodes();
+  const codes = new OneTimeCodes();
   let port = options.port;
   const server = createServer((request, response) => {
     const answer = (status: number, text: string) => response.writeHead(status, headers).end(text);

@@ -2,7 +2,7 @@
 // is accepted exactly if the help lists it.
 
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
-import { flag, repeated, value, type Options } from './parse-options.ts';
+import { flagOption, repeatableOption, valueOption, type Options } from './parse-options.ts';
 
 export type Command = {
   /** Each form of the command: the words after its name, and their description. */
@@ -14,55 +14,63 @@ export type Command = {
   readonly appendix?: string;
 };
 
-const data = value('DIR', 'data directory of the cluster (default: $HIGHWATER_DATA or ~/.highwater/default)');
-const json = flag('prints the result as JSON');
-const brokerPort = value('PORT', 'client port of the first broker (default 19092); 0 picks free ports');
+const data = valueOption('DIR', 'data directory of the cluster (default: $HIGHWATER_DATA or ~/.highwater/default)');
+const json = flagOption('prints the result as JSON');
+const brokerPort = valueOption('PORT', 'client port of the first broker (default 19092); 0 picks free ports');
 
 const upOptions = {
-  brokers: value('N', 'number of brokers (default 3)'),
+  brokers: valueOption('N', 'number of brokers (default 3)'),
   data,
   port: brokerPort,
-  config: repeated('NAME=VALUE', 'a Kafka broker setting'),
-  'log-dirs': value('N', 'log directories per broker (default 1)'),
-  profile: value('laptop|kafka', "short timeouts (the default), or Kafka's own"),
-  ephemeral: flag('deletes the cluster on shutdown'),
-  topic: repeated('NAME[:PARTITIONS[:REPLICAS]]', 'creates a topic before the cluster is reported as ready'),
-  'offsets-topic': flag('creates __consumer_offsets before the cluster is reported as ready'),
-  'schema-registry': flag("starts a schema registry for Avro, Protobuf and JSON Schema, compatible with Confluent's"),
-  user: repeated('NAME:PASSWORD', 'adds a listener with logins (PLAIN, SCRAM-SHA-256, SCRAM-SHA-512)'),
-  'users-file': value('FILE', 'reads users from a file, one per line, so that passwords stay out of the process list'),
-  sasl: flag('adds the listener with logins for saved users or OAUTHBEARER'),
-  tls: flag('adds TLS to that listener and creates missing certificates'),
-  'tls-host': repeated('NAME', 'a host name for those certificates; implies --tls'),
-  'client-auth': value('none|requested|required', 'whether clients must present a certificate; implies --tls'),
-  'secure-internal': flag('uses the same security between brokers and controllers'),
-  plaintext: value(
+  config: repeatableOption('NAME=VALUE', 'a Kafka broker setting'),
+  'log-dirs': valueOption('N', 'log directories per broker (default 1)'),
+  profile: valueOption('laptop|kafka', "short timeouts (the default), or Kafka's own"),
+  ephemeral: flagOption('deletes the cluster on shutdown'),
+  topic: repeatableOption('NAME[:PARTITIONS[:REPLICAS]]', 'creates a topic before the cluster is reported as ready'),
+  'offsets-topic': flagOption('creates __consumer_offsets before the cluster is reported as ready'),
+  'schema-registry': flagOption(
+    "starts a schema registry for Avro, Protobuf and JSON Schema, compatible with Confluent's",
+  ),
+  user: repeatableOption('NAME:PASSWORD', 'adds a listener with logins (PLAIN, SCRAM-SHA-256, SCRAM-SHA-512)'),
+  'users-file': valueOption(
+    'FILE',
+    'reads users from a file, one per line, so that passwords stay out of the process list',
+  ),
+  sasl: flagOption('adds the listener with logins for saved users or OAUTHBEARER'),
+  tls: flagOption('adds TLS to that listener and creates missing certificates'),
+  'tls-host': repeatableOption('NAME', 'a host name for those certificates; implies --tls'),
+  'client-auth': valueOption('none|requested|required', 'whether clients must present a certificate; implies --tls'),
+  'secure-internal': flagOption('uses the same security between brokers and controllers'),
+  plaintext: valueOption(
     'open|closed',
     'closed: only Highwater can use the plaintext port. Open (the default): every account of this machine has full ' +
       'access there.',
   ),
-  advertise: value(
+  advertise: valueOption(
     'HOST',
     'adds a listener for containers and other machines, which reach this one as HOST (for example ' +
       'host.docker.internal). Protect it with --user and --tls.',
   ),
-  'start-timeout': value('SECONDS', 'fails if the brokers are not ready by then (default 60)'),
-  'with-parent': flag('shuts down when the parent process ends'),
-  'with-stdin': flag('shuts down when standard input is closed'),
-  ui: flag('also serves the app and prints its address'),
-  json: flag('prints one line of JSON: the addresses once the cluster is ready, or the error'),
+  'start-timeout': valueOption('SECONDS', 'fails if the brokers are not ready by then (default 60)'),
+  'with-parent': flagOption('shuts down when the parent process ends'),
+  'with-stdin': flagOption('shuts down when standard input is closed'),
+  ui: flagOption('also serves the app and prints its address'),
+  json: flagOption('prints one line of JSON: the addresses once the cluster is ready, or the error'),
 };
 
 /** The command-line options that give a Kafka cluster's address and credentials. */
 export const connectionOptions = {
-  bootstrap: value('HOST:PORT[,…]', 'address of a Kafka cluster'),
-  protocol: value('NAME', 'PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL (default: inferred from the other options)'),
-  mechanism: value('NAME', 'PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512 (the default)'),
-  user: value('NAME', 'user to log in as'),
-  'password-file': value('FILE', 'file with the password (default: the value of $HIGHWATER_PASSWORD)'),
-  ca: value('FILE', 'certificate authorities to trust'),
-  cert: value('FILE', 'client certificate; needs --key'),
-  key: value('FILE', 'private key of the client certificate'),
+  bootstrap: valueOption('HOST:PORT[,…]', 'address of a Kafka cluster'),
+  protocol: valueOption(
+    'NAME',
+    'PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL (default: inferred from the other options)',
+  ),
+  mechanism: valueOption('NAME', 'PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512 (the default)'),
+  user: valueOption('NAME', 'user to log in as'),
+  'password-file': valueOption('FILE', 'file with the password (default: the value of $HIGHWATER_PASSWORD)'),
+  ca: valueOption('FILE', 'certificate authorities to trust'),
+  cert: valueOption('FILE', 'client certificate; needs --key'),
+  key: valueOption('FILE', 'private key of the client certificate'),
 };
 
 export const commands = {
@@ -73,13 +81,13 @@ export const commands = {
   app: {
     forms: [['', 'Starts a cluster with a demo workload and opens the app in a browser.']],
     options: {
-      'no-open': flag('prints the address of the app without opening a browser'),
-      'no-demo': flag('does not start the demo workload'),
-      'no-cluster': flag('opens the app without starting a cluster'),
+      'no-open': flagOption('prints the address of the app without opening a browser'),
+      'no-demo': flagOption('does not start the demo workload'),
+      'no-cluster': flagOption('opens the app without starting a cluster'),
       'cluster-port': brokerPort,
       ...upOptions,
-      port: value('PORT', "port of the app (default: a free one); --cluster-port sets the brokers' ports"),
-      ui: flag('has no effect: this command always serves the app'),
+      port: valueOption('PORT', "port of the app (default: a free one); --cluster-port sets the brokers' ports"),
+      ui: flagOption('has no effect: this command always serves the app'),
     },
   },
   broker: {
@@ -95,8 +103,8 @@ export const commands = {
     ],
     takesArguments: true,
     options: {
-      rack: value('NAME', 'add: rack of the new broker'),
-      empty: flag('add: moves no replicas to the new broker'),
+      rack: valueOption('NAME', 'add: rack of the new broker'),
+      empty: flagOption('add: moves no replicas to the new broker'),
       data,
       json,
     },
@@ -108,8 +116,8 @@ export const commands = {
     ],
     takesArguments: true,
     options: {
-      broker: value('ID', 'add: the broker that gets the fault'),
-      all: flag('heal: ends every fault'),
+      broker: valueOption('ID', 'add: the broker that gets the fault'),
+      all: flagOption('heal: ends every fault'),
       data,
       json,
       ...faultKindOptions,
@@ -137,10 +145,10 @@ export const commands = {
     ],
     options: {
       data,
-      out: value('DIR', 'writes the files there instead of into the data directory'),
-      host: repeated('NAME', "a host name for the brokers' certificate"),
-      client: repeated('NAME', 'creates a certificate for this client'),
-      force: flag('replaces existing certificates'),
+      out: valueOption('DIR', 'writes the files there instead of into the data directory'),
+      host: repeatableOption('NAME', "a host name for the brokers' certificate"),
+      client: repeatableOption('NAME', 'creates a certificate for this client'),
+      force: flagOption('replaces existing certificates'),
       json,
     },
   },
@@ -152,7 +160,7 @@ export const commands = {
           'and each advertised address, and prints the setting to change.',
       ],
     ],
-    options: { ...connectionOptions, timeout: value('MS', 'time limit of each step (default 4000)'), json },
+    options: { ...connectionOptions, timeout: valueOption('MS', 'time limit of each step (default 4000)'), json },
   },
   generate: {
     forms: [
@@ -164,24 +172,24 @@ export const commands = {
     ],
     takesArguments: true,
     options: {
-      subject: value('NAME', 'takes the schema from this subject of the registry'),
-      schema: value(
+      subject: valueOption('NAME', 'takes the schema from this subject of the registry'),
+      schema: valueOption(
         'FILE',
         'takes the schema from a file (.avsc, .proto, JSON Schema; up to 8 MB); messages then carry no id',
       ),
-      template: value('FILE', 'takes the values from a text with placeholders like {{email}} (up to 8 MB)'),
-      registry: value('URL', 'address of the schema registry (default: that of the local cluster)'),
-      message: value('NAME', 'which message of a .proto schema (default: the first)'),
-      rate: value('N', 'messages per second (default 100)'),
-      count: value('N', 'stops after N messages'),
-      keys: value('N', 'number of different keys (default 1000)'),
-      'key-field': value('NAME', 'takes the key from this field of the value (default: key-1, key-2 and so on)'),
-      skew: value(
+      template: valueOption('FILE', 'takes the values from a text with placeholders like {{email}} (up to 8 MB)'),
+      registry: valueOption('URL', 'address of the schema registry (default: that of the local cluster)'),
+      message: valueOption('NAME', 'which message of a .proto schema (default: the first)'),
+      rate: valueOption('N', 'messages per second (default 100)'),
+      count: valueOption('N', 'stops after N messages'),
+      keys: valueOption('N', 'number of different keys (default 1000)'),
+      'key-field': valueOption('NAME', 'takes the key from this field of the value (default: key-1, key-2 and so on)'),
+      skew: valueOption(
         'even|some|one',
         'all keys are equally frequent (the default), or 5 keys, or one, get 80 % of the messages',
       ),
-      seed: value('TEXT', 'the same seed makes the same messages (default 1)'),
-      'allow-internal': flag('required to write to an internal topic, such as _schemas'),
+      seed: valueOption('TEXT', 'the same seed makes the same messages (default 1)'),
+      'allow-internal': flagOption('required to write to an internal topic, such as _schemas'),
       data,
       ...connectionOptions,
       json,
@@ -200,12 +208,12 @@ export const commands = {
     ],
     takesArguments: true,
     options: {
-      seed: value('N', 'repeats the random choices of an earlier run (default: a random seed)'),
-      level: value('first|basic|advanced', 'incident: picks an incident of this level'),
-      incidents: flag('list: lists the incidents instead, including the answers'),
-      report: value('FILE.html', 'saves a report'),
-      junit: value('FILE', 'saves the verdict as JUnit XML'),
-      journal: value('FILE', 'saves the run for "drill replay"'),
+      seed: valueOption('N', 'repeats the random choices of an earlier run (default: a random seed)'),
+      level: valueOption('first|basic|advanced', 'incident: picks an incident of this level'),
+      incidents: flagOption('list: lists the incidents instead, including the answers'),
+      report: valueOption('FILE.html', 'saves a report'),
+      junit: valueOption('FILE', 'saves the verdict as JUnit XML'),
+      journal: valueOption('FILE', 'saves the run for "drill replay"'),
       json,
     },
   },
@@ -219,20 +227,23 @@ export const commands = {
       ],
     ],
     options: {
-      in: value('TOPIC', 'the topic that the program reads'),
-      out: value('TOPIC', 'the topic that the program writes'),
-      expect: value('GUARANTEE', 'at-least-once (the default), exactly-once or at-most-once'),
-      for: value('DURATION', 'starts no further test after this time, like 90s (default 5m)'),
-      match: value('EXPRESSION', 'where a result has the id of its record, like value.orderId (default: its key)'),
-      check: value('COMMAND', 'prints the ids of all results, for programs that write them outside Kafka'),
-      record: value('TEXT', 'value of the input records; {id} and {number} are replaced'),
-      ready: value('TEXT', 'writes no records until the program has printed a line with this text'),
-      partitions: value('N', 'partitions of the topics (default 2)'),
-      env: repeated('NAME=VALUE', 'an environment variable of the program'),
-      only: value('WORDS', 'tests only moments whose name has these words'),
-      output: flag("prints the program's output"),
-      save: value('FILE.yaml', 'saves the case that breaks the program as a drill'),
-      report: value('FILE.html', 'saves a report of all moments'),
+      in: valueOption('TOPIC', 'the topic that the program reads'),
+      out: valueOption('TOPIC', 'the topic that the program writes'),
+      expect: valueOption('GUARANTEE', 'at-least-once (the default), exactly-once or at-most-once'),
+      for: valueOption('DURATION', 'starts no further test after this time, like 90s (default 5m)'),
+      match: valueOption(
+        'EXPRESSION',
+        'where a result has the id of its record, like value.orderId (default: its key)',
+      ),
+      check: valueOption('COMMAND', 'prints the ids of all results, for programs that write them outside Kafka'),
+      record: valueOption('TEXT', 'value of the input records; {id} and {number} are replaced'),
+      ready: valueOption('TEXT', 'writes no records until the program has printed a line with this text'),
+      partitions: valueOption('N', 'partitions of the topics (default 2)'),
+      env: repeatableOption('NAME=VALUE', 'an environment variable of the program'),
+      only: valueOption('WORDS', 'tests only moments whose name has these words'),
+      output: flagOption("prints the program's output"),
+      save: valueOption('FILE.yaml', 'saves the case that breaks the program as a drill'),
+      report: valueOption('FILE.html', 'saves a report of all moments'),
       json,
     },
   },
@@ -245,9 +256,9 @@ export const commands = {
       ],
     ],
     options: {
-      'allow-changes': flag('lets the assistant write to the connected cluster'),
-      'allow-programs': flag('lets the assistant start programs in order to probe them'),
-      registry: value('URL', 'address of the schema registry (default: that of the local cluster)'),
+      'allow-changes': flagOption('lets the assistant write to the connected cluster'),
+      'allow-programs': flagOption('lets the assistant start programs in order to probe them'),
+      registry: valueOption('URL', 'address of the schema registry (default: that of the local cluster)'),
       data,
       ...connectionOptions,
     },

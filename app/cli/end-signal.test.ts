@@ -1,12 +1,12 @@
 import { EventEmitter } from 'node:events';
 import { expect, test } from 'vitest';
-import { endSignal } from './end-signal.ts';
+import { listenForShutdownSignals } from './end-signal.ts';
 
 test('treats a duplicated Ctrl-C as one, and exits immediately on a later one', async () => {
   const codes: number[] = [];
   let timeMs = 1000;
   const process = Object.assign(new EventEmitter(), { exit: (code: number) => codes.push(code) });
-  const end = endSignal({ process: process as never, nowMs: () => timeMs });
+  const end = listenForShutdownSignals({ process: process as never, nowMs: () => timeMs });
   process.emit('SIGINT');
   timeMs += 20;
   process.emit('SIGINT');

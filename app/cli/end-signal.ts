@@ -1,6 +1,6 @@
 // Turns SIGINT, SIGTERM and SIGHUP into one promise. A second signal exits the process immediately.
 
-export type EndSignal = { readonly whenRequested: Promise<void>; now(): void; release(): void };
+export type ShutdownSignal = { readonly whenRequested: Promise<void>; now(): void; release(): void };
 
 type Environment = {
   readonly process: Pick<NodeJS.Process, 'on' | 'off'> & { exit(code: number): void };
@@ -15,7 +15,7 @@ const thisProcess: Environment = { process, nowMs: () => performance.now() };
  */
 const sameKeyMs = 500;
 
-export function endSignal({ process, nowMs }: Environment = thisProcess): EndSignal {
+export function listenForShutdownSignals({ process, nowMs }: Environment = thisProcess): ShutdownSignal {
   let askedMs: number | null = null;
   let resolveAsked: () => void = () => undefined;
   const whenRequested = new Promise<void>((resolve) => (resolveAsked = resolve));

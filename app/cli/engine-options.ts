@@ -4,24 +4,33 @@ import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-
 import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervisor.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
-import { configs, hostNames, integer, ownHostName, profile, securedAccess, text, texts } from './options.ts';
-import type { Parsed } from './parse-options.ts';
+import {
+  configOptions,
+  validateHostNames,
+  integerOption,
+  ownHostName,
+  profileOption,
+  parseSecurityOptions,
+  text,
+  repeatedOptionValues,
+} from './options.ts';
+import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /**
  * Builds the engine options. `keptDir` is used as the data directory, except that --ephemeral without --data creates a
  * temporary one.
  */
-export function engineOptions(parsed: Parsed, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
+export function engineOptions(parsed: ParsedArguments, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;
-  const brokers = integer(parsed, 'brokers');
-  const port = integer(parsed, 'port');
-  const logDirs = integer(parsed, 'log-dirs');
-  const profileName = profile(parsed);
-  const secured = securedAccess(parsed);
+  const brokers = integerOption(parsed, 'brokers');
+  const port = integerOption(parsed, 'port');
+  const logDirs = integerOption(parsed, 'log-dirs');
+  const profileName = profileOption(parsed);
+  const secured = parseSecurityOptions(parsed);
   const advertise = advertisedHost(parsed);
-  const startTimeout = integer(parsed, 'start-timeout');
-  const hosts = [...hostNames(texts(parsed, 'tls-host'), '--tls-host'), ...ownHostName()];
+  const startTimeout = integerOption(parsed, 'start-timeout');
+  const hosts = [...validateHostNames(repeatedOptionValues(parsed, 'tls-host'), '--tls-host'), ...ownHostName()];
   const options = {
     ...(brokers === undefined ? {} : { brokers }),
     ...(port === undefined ? {} : { port }),
@@ -32,7 +41,7 @@ export function engineOptions(parsed: Parsed, keptDir: string): Omit<EngineOptio
     ...(parsed.values['schema-registry'] === true ? { schemaRegistry: true } : {}),
     ...(startTimeout === undefined ? {} : { startTimeoutMs: startTimeout * 1000 }),
     certificates: { hosts: advertise === undefined ? hosts : [advertise, ...hosts] },
-    configs: configs(parsed),
+    configs: configOptions(parsed),
     firstTopics: { topics: topics(parsed), offsetsTopic: parsed.values['offsets-topic'] === true },
     onBrokerEnd: reportBrokerEnd,
     ephemeral,
@@ -46,19 +55,19 @@ function reportBrokerEnd({ brokerId, message, advice }: UnexpectedBrokerExit): v
   console.error(`highwater: ${message}\n  ${advice}; start it again with: highwater broker start ${brokerId}`);
 }
 
-function advertisedHost(parsed: Parsed): string | undefined {
+function advertisedHost(parsed: ParsedArguments): string | undefined {
   const given = text(parsed, 'advertise');
   if (given === undefined) return undefined;
   if (/^[^:]*:\d+$/.test(given)) {
     throw new UsageError(`--advertise needs a host without a port, not "${given}": the ports follow from --port`);
   }
-  const [host] = hostNames([given], '--advertise');
+  const [host] = validateHostNames([given], '--advertise');
   return host;
 }
 
 /** Parses `--topic NAME[:PARTITIONS[:REPLICAS]]`. */
-function topics(parsed: Parsed): FirstTopic[] {
-  return texts(parsed, 'topic').map((given) => {
+function topics(parsed: ParsedArguments): FirstTopic[] {
+  return repeatedOptionValues(parsed, 'topic').map((given) => {
     const match = /^([\w.-]+)(?::(\d+)(?::(\d+))?)?$/.exec(given);
     if (match === null)
       throw new UsageError(`--topic needs NAME, NAME:PARTITIONS or NAME:PARTITIONS:REPLICAS, not "${given}"`);

@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { faultKindNames } from '../../main/core/fault-kinds.ts';
 import type { Fault } from '../../main/core/faults.ts';
 import { commands } from './command-table.ts';
-import { faultOf, kindOf } from './fault-options.ts';
+import { buildFaultFromOptions, parseFaultKind } from './fault-options.ts';
 import { helpFor } from './help.ts';
-import { parse } from './parse-options.ts';
+import { parseArguments } from './parse-options.ts';
 
 function faultFrom(command: string): Fault | string {
-  const parsed = parse(command.split(' '), commands.fault);
-  const kind = kindOf(parsed.positionals[0] ?? '', parsed);
-  return kind === 'power-loss' ? kind : faultOf(kind, 1, parsed);
+  const parsed = parseArguments(command.split(' '), commands.fault);
+  const kind = parseFaultKind(parsed.positionals[0] ?? '', parsed);
+  return kind === 'power-loss' ? kind : buildFaultFromOptions(kind, 1, parsed);
 }
 
 const link = { brokerId: 1, peer: 'brokers', direction: 'both' };

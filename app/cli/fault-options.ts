@@ -12,7 +12,7 @@ import {
 import type { Fault, FaultDirection, FaultKind, FaultPeer } from '../../main/core/faults.ts';
 import { closestName } from '../../main/core/closest-name.ts';
 import { text } from './options.ts';
-import { flag, value, type Options, type Parsed } from './parse-options.ts';
+import { flagOption, valueOption, type Options, type ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /**
@@ -32,14 +32,14 @@ const placeOptions = {
 
 /** The options that only some kinds of faults take. `faultKindsHelp` explains them kind by kind. */
 export const faultKindOptions: Options = {
-  peer: value('PEER', `add: for ${kindsWith('peer')}`),
-  direction: value('both|in|out', `add: for ${kindsWith('direction')}`),
+  peer: valueOption('PEER', `add: for ${kindsWith('peer')}`),
+  direction: valueOption('both|in|out', `add: for ${kindsWith('direction')}`),
   ...Object.fromEntries(
     faultKindNames
       .flatMap((kind) => Object.values(faultKindDefinition(kind).amounts))
-      .map((amount) => [amount.option, value(placeholderOf(amount), `add: for ${kindsWith(amount.option)}`)]),
+      .map((amount) => [amount.option, valueOption(placeholderOf(amount), `add: for ${kindsWith(amount.option)}`)]),
   ),
-  torn: flag(`add: for ${powerLoss}`),
+  torn: flagOption(`add: for ${powerLoss}`),
 };
 
 function kindsWith(option: string): string {
@@ -49,13 +49,13 @@ function kindsWith(option: string): string {
 /** Lists each fault kind with its options and its effect. */
 export const faultKindsHelp = [
   'Kinds of faults:',
-  ...faultKindNames.map((kind) => entry(kind, optionsText(kind), faultKindDefinition(kind).does)),
+  ...faultKindNames.map((kind) => entry(kind, faultKindSynopsis(kind), faultKindDefinition(kind).does)),
   entry(powerLoss, '[--torn]', 'at once: the process dies and loses what it had not synced; takes --broker 1,2 or all'),
   '  PEER is the ID of a broker, brokers, clients or everyone. Directions are those of the broker: in is what it receives.',
 ].join('\n');
 
 /** Returns a kind's synopsis, such as `--ms N [--jitter N] [--peer …]`, for the help and docs/FAULTS.md. */
-export function optionsText(kind: FaultKind): string {
+export function faultKindSynopsis(kind: FaultKind): string {
   const { on, amounts, needsOne } = faultKindDefinition(kind);
   const own = Object.values(amounts).map((amount) => {
     // Show `=` for signed values, because a leading minus would be parsed as another option.
@@ -71,7 +71,7 @@ export function optionsText(kind: FaultKind): string {
  * Parses the name of a fault kind. Throws UsageError if the kind is unknown or does not accept one of the given
  * options.
  */
-export function kindOf(name: string, parsed: Parsed): Given {
+export function parseFaultKind(name: string, parsed: ParsedArguments): Given {
   const known: readonly Given[] = [...faultKindNames, powerLoss];
   const kind = known.find((each) => each === name);
   if (kind === undefined) {
@@ -89,7 +89,7 @@ export function kindOf(name: string, parsed: Parsed): Given {
   throw new UsageError(`fault ${kind} does not take --${foreign}; it takes ${takes}`);
 }
 
-export function faultOf(kind: FaultKind, brokerId: number, parsed: Parsed): Fault {
+export function buildFaultFromOptions(kind: FaultKind, brokerId: number, parsed: ParsedArguments): Fault {
   const { amounts, needsOne } = faultKindDefinition(kind);
   const own = Object.entries(amounts);
   if (needsOne === true && own.every(([, { option }]) => text(parsed, option) === undefined))
@@ -149,7 +149,7 @@ function numberOf({ option, unit }: NumberParameter, given: string): number {
   return unit === 'percent' ? Number(given) / 100 : Number(given);
 }
 
-function peerOf(kind: FaultKind, parsed: Parsed): FaultPeer {
+function peerOf(kind: FaultKind, parsed: ParsedArguments): FaultPeer {
   const given = text(parsed, 'peer');
   if (given === undefined) return defaultPeer(kind);
   if (given === 'brokers' || given === 'clients' || given === 'everyone') return given;
@@ -157,7 +157,7 @@ function peerOf(kind: FaultKind, parsed: Parsed): FaultPeer {
   throw new UsageError(`--peer must be a broker's id, brokers, clients or everyone, not "${given}"`);
 }
 
-function directionOf(parsed: Parsed): FaultDirection {
+function directionOf(parsed: ParsedArguments): FaultDirection {
   const given = text(parsed, 'direction') ?? 'both';
   if (given === 'both' || given === 'in' || given === 'out') return given;
   throw new UsageError(`--direction must be both, in or out (as the broker sees it), not "${given}"`);

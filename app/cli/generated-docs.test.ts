@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { faultKindNames, faultKindDefinition } from '../../main/core/fault-kinds.ts';
 import { drillSchema } from '../../main/rehearsal/drills/drill-file.ts';
 import { faultStepSettingsText, faultStepName } from '../../main/rehearsal/drills/fault-steps.ts';
-import { optionsText } from './fault-options.ts';
+import { faultKindSynopsis } from './fault-options.ts';
 
 const pathOf = (name: string): string => fileURLToPath(new URL(`../../docs/${name}`, import.meta.url));
 
@@ -26,7 +26,7 @@ test('docs/FAULTS.md lists every fault kind with its options and settings', asyn
   const path = pathOf('FAULTS.md');
   const cell = (text: string) => text.replaceAll('|', '\\|');
   const rows = faultKindNames.map((kind) => {
-    const options = optionsText(kind);
+    const options = faultKindSynopsis(kind);
     const step = [`\`${faultStepName(kind)}\``, faultStepSettingsText(kind)].filter((each) => each !== '').join(': ');
     return `| \`${kind}\` | ${options === '' ? '' : `\`${cell(options)}\``} | ${step} | ${faultKindDefinition(kind).does} |`;
   });

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { commands, type Command } from './command-table.ts';
 import { completion, helpFor, usageErrorText } from './help.ts';
-import { parse } from './parse-options.ts';
+import { parseArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 test('helpFor shows only the named command, or all commands for an unknown name', () => {
@@ -34,7 +34,7 @@ test.each([
   ['--json=yes', '--json takes no value'],
   ['3', 'unexpected argument "3"'],
 ])('"up %s" is rejected with a usage error', (args, message) => {
-  expect(() => parse(args.split(' '), commands.up)).toThrow(new UsageError(message));
+  expect(() => parseArguments(args.split(' '), commands.up)).toThrow(new UsageError(message));
 });
 
 test('a usage error is two lines even if it quotes a value with a line break', () => {

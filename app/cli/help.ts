@@ -2,7 +2,7 @@
 
 import { commands, isCommandName, type Command } from './command-table.ts';
 import type { Option } from './parse-options.ts';
-import { unknownSubcommand, type UsageError } from './usage.ts';
+import { unknownSubcommandError, type UsageError } from './usage.ts';
 
 const title = 'highwater: a real multi-broker, Kafka-compatible cluster on this machine';
 const lineWidth = 120;
@@ -73,7 +73,7 @@ export function completion(shell: string | undefined): string {
     );
     return [first, ...others].join('\n');
   }
-  if (shell !== 'bash' && shell !== 'zsh') throw unknownSubcommand('completion', shell, ['bash', 'zsh', 'fish']);
+  if (shell !== 'bash' && shell !== 'zsh') throw unknownSubcommandError('completion', shell, ['bash', 'zsh', 'fish']);
   const cases = table.flatMap(([name, command]) =>
     name === 'help' ? [] : [`    ${name}) words="${wordsOf(command)}" ;;`],
   );

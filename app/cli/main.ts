@@ -2,10 +2,10 @@
 // are loaded lazily, so that `highwater up` starts quickly.
 
 import { silenceLibraryWarnings } from '../library-warnings.ts';
-import { keepTerminalSafe } from './output/terminal.ts';
+import { escapeConsoleOutput } from './output/terminal.ts';
 import { commands, isCommandName, type CommandName } from './command-table.ts';
 import { completion, helpFor, usageErrorText } from './help.ts';
-import { didYouMean, isRefusal, UsageError } from './usage.ts';
+import { didYouMean, isClusterError, UsageError } from './usage.ts';
 
 type Load = () => Promise<{ run(args: string[]): Promise<number> }>;
 
@@ -29,7 +29,7 @@ const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'ver
 process.env['MIMALLOC_ALLOW_THP'] ??= '0';
 
 silenceLibraryWarnings();
-keepTerminalSafe(console);
+escapeConsoleOutput(console);
 
 async function main(argv: string[]): Promise<void> {
   process.exitCode = await runCommand(argv);
@@ -63,7 +63,7 @@ function refuse(error: unknown): void {
   if (error instanceof UsageError) {
     console.error(usageErrorText(error, process.argv[2]));
     process.exitCode = 2;
-  } else if (isRefusal(error)) {
+  } else if (isClusterError(error)) {
     console.error(`highwater: ${error.message}${error.advice === null ? '' : `\n  ${error.advice}`}`);
     process.exitCode = 1;
   } else {

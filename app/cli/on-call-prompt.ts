@@ -13,7 +13,7 @@ import {
   type RepairKind,
 } from '../../main/contract/incident-views.ts';
 import type { OnCallSession } from '../../main/rehearsal/incidents/on-call.ts';
-import { table } from './output/table.ts';
+import { formatTable } from './output/table.ts';
 
 type Place = { readonly bootstrap: string; readonly dataDir: string; readonly seed: number };
 
@@ -120,7 +120,7 @@ ${help}
     const marks = this.#marks.map(({ atMs, client, text, count }) => {
       return `${(atMs / 1000).toFixed(1).padStart(7)} s  ${client}: ${text}${count > 1 ? ` (${count} times)` : ''}`;
     });
-    return [table(heads, [...producers, ...groups]), '', ...marks].join('\n');
+    return [formatTable(heads, [...producers, ...groups]), '', ...marks].join('\n');
   }
 }
 
@@ -129,5 +129,5 @@ function choicesText(
   places: IncidentTargets,
 ): string {
   const rows = Object.entries(choices).map(([kind, { say, at }]) => [kind, say, places[at].join(', ')]);
-  return table(['kind', 'what', 'where'], rows);
+  return formatTable(['kind', 'what', 'where'], rows);
 }

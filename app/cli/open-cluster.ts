@@ -10,10 +10,10 @@ import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import type { PrivateSockets } from '../../main/runtime/node/private-sockets.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { connectionOptions } from './command-table.ts';
-import { settingsOf } from './commands/doctor.ts';
+import { parseConnectionSettings } from './commands/doctor.ts';
 import { connectInProcess } from './in-process.ts';
 import { dataDir, text } from './options.ts';
-import type { Parsed } from './parse-options.ts';
+import type { ParsedArguments } from './parse-options.ts';
 import { runningClusterView } from './running.ts';
 import { UsageError } from './usage.ts';
 
@@ -30,7 +30,7 @@ export type OpenedCluster = {
  * cluster reports.
  */
 export async function openCluster(
-  parsed: Parsed,
+  parsed: ParsedArguments,
   { readOnly, registryUrl }: { readonly readOnly: boolean; readonly registryUrl?: string | undefined },
 ): Promise<OpenedCluster> {
   requireBootstrapFor(parsed);
@@ -63,7 +63,7 @@ function forTerminal(error: unknown, bootstrap: string | undefined): unknown {
  * Rejects connection options without --bootstrap. They imply an external cluster, but the local one would be used
  * silently.
  */
-function requireBootstrapFor(parsed: Parsed): void {
+function requireBootstrapFor(parsed: ParsedArguments): void {
   if (text(parsed, 'bootstrap') !== undefined) return;
   const other = Object.keys(connectionOptions).find((name) => text(parsed, name) !== undefined);
   if (other !== undefined) throw new UsageError(`--${other} needs --bootstrap HOST:PORT`);
@@ -102,8 +102,8 @@ async function localSettings(directory: string): Promise<Given> {
   };
 }
 
-function externalSettings(parsed: Parsed): Given {
-  const { protocol, credentials, tls } = settingsOf(parsed);
+function externalSettings(parsed: ParsedArguments): Given {
+  const { protocol, credentials, tls } = parseConnectionSettings(parsed);
   return {
     settings: {
       ...plain,

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { commands } from './command-table.ts';
-import { dataDir, securedAccess, workspacesDir } from './options.ts';
-import { parse } from './parse-options.ts';
+import { dataDir, parseSecurityOptions, workspacesDir } from './options.ts';
+import { parseArguments } from './parse-options.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -14,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 afterEach(() => vi.unstubAllEnvs());
 
-const accessOf = (...args: string[]) => securedAccess(parse(args, commands.up));
+const accessOf = (...args: string[]) => parseSecurityOptions(parseArguments(args, commands.up));
 
 it('merges users from --users-file and --user, with --user taking precedence', () => {
   const file = join(folder, 'users');
@@ -49,12 +49,12 @@ it('reads users files in Windows encodings, and rejects one without users', () =
 });
 
 it('ignores empty directory variables and rejects an empty --data', () => {
-  const none = parse([], commands.up);
+  const none = parseArguments([], commands.up);
   vi.stubEnv('HIGHWATER_DATA', '');
   vi.stubEnv('HIGHWATER_HOME', '');
   expect(dataDir(none)).toMatch(/\.highwater.default$/);
   expect(workspacesDir()).toMatch(/\.highwater$/);
-  expect(() => dataDir(parse(['--data', ''], commands.up))).toThrow('--data needs a directory');
+  expect(() => dataDir(parseArguments(['--data', ''], commands.up))).toThrow('--data needs a directory');
   // A relative path is resolved to an absolute one.
   vi.stubEnv('HIGHWATER_DATA', 'kafka-data');
   expect(dataDir(none)).toBe(resolve('kafka-data'));

@@ -8,16 +8,16 @@ import { isHostName } from '../../main/core/host-name.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { SecuredAccess } from '../../main/cluster/security/secured-access.ts';
 import { textOfFile } from '../../main/serde/file-text.ts';
-import type { Parsed } from './parse-options.ts';
+import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 import { isUserLine, usersFileWarnings } from './users-file.ts';
 
-export function text(parsed: Parsed, name: string): string | undefined {
+export function text(parsed: ParsedArguments, name: string): string | undefined {
   const value = parsed.values[name];
   return typeof value === 'string' ? value : undefined;
 }
 
-export function integer(parsed: Parsed, name: string): number | undefined {
+export function integerOption(parsed: ParsedArguments, name: string): number | undefined {
   const value = text(parsed, name);
   if (value === undefined) return undefined;
   if (!/^\d+$/.test(value)) throw new UsageError(`--${name} must be a whole number, not "${value}"`);
@@ -25,7 +25,7 @@ export function integer(parsed: Parsed, name: string): number | undefined {
 }
 
 /** Returns the absolute data directory from --data, $HIGHWATER_DATA or the default. */
-export function dataDir(parsed: Parsed, otherwise = join(homedir(), '.highwater', 'default')): string {
+export function dataDir(parsed: ParsedArguments, otherwise = join(homedir(), '.highwater', 'default')): string {
   const given = text(parsed, 'data');
   // `--data "$DIR"` with an unset DIR would otherwise put the cluster in the current directory.
   if (given === '') throw new UsageError('--data needs a directory, but the value is empty');
@@ -43,16 +43,16 @@ function fromEnvironment(name: 'HIGHWATER_DATA' | 'HIGHWATER_HOME'): string | un
   return value === '' ? undefined : value;
 }
 
-export function profile(parsed: Parsed): 'laptop' | 'kafka' | undefined {
+export function profileOption(parsed: ParsedArguments): 'laptop' | 'kafka' | undefined {
   const value = text(parsed, 'profile');
   if (value === undefined || value === 'laptop' || value === 'kafka') return value;
   throw new UsageError(`--profile must be laptop or kafka, not "${value}"`);
 }
 
 /** Parses the `--config name=value` pairs. */
-export function configs(parsed: Parsed): Record<string, string> {
+export function configOptions(parsed: ParsedArguments): Record<string, string> {
   const result: Record<string, string> = {};
-  for (const pair of texts(parsed, 'config')) {
+  for (const pair of repeatedOptionValues(parsed, 'config')) {
     const equals = pair.indexOf('=');
     if (equals < 1) throw new UsageError(`--config needs name=value, not "${pair}"`);
     result[pair.slice(0, equals).trim()] = pair.slice(equals + 1).trim();
@@ -66,7 +66,7 @@ const clientAuths = ['none', 'requested', 'required'] as const;
  * Parses the security options: `--sasl`, `--user`, `--users-file`, `--tls` with its related options,
  * `--secure-internal` and `--plaintext`. Returns undefined if none was given.
  */
-export function securedAccess(parsed: Parsed): SecuredAccess | undefined {
+export function parseSecurityOptions(parsed: ParsedArguments): SecuredAccess | undefined {
   const users: Record<string, string> = {};
   const add = (pair: string, where: string): void => {
     const colon = pair.indexOf(':');
@@ -82,14 +82,15 @@ export function securedAccess(parsed: Parsed): SecuredAccess | undefined {
       throw new UsageError(`${file} names no user. Each line is name:password; lines that begin with # are comments.`);
     }
   }
-  for (const pair of texts(parsed, 'user')) add(pair, '--user');
+  for (const pair of repeatedOptionValues(parsed, 'user')) add(pair, '--user');
   const hasUsers = parsed.values['sasl'] === true || Object.keys(users).length > 0;
   const value = text(parsed, 'client-auth');
   const clientAuth = clientAuths.find((each) => each === value);
   if (value !== undefined && clientAuth === undefined) {
     throw new UsageError(`--client-auth must be none, requested or required, not "${value}"`);
   }
-  const hasTls = parsed.values['tls'] === true || value !== undefined || texts(parsed, 'tls-host').length > 0;
+  const hasTls =
+    parsed.values['tls'] === true || value !== undefined || repeatedOptionValues(parsed, 'tls-host').length > 0;
   const isInternal = parsed.values['secure-internal'] === true;
   const plaintext = text(parsed, 'plaintext');
   if (plaintext !== undefined && plaintext !== 'open' && plaintext !== 'closed') {
@@ -108,7 +109,7 @@ export function securedAccess(parsed: Parsed): SecuredAccess | undefined {
 }
 
 /** Returns the names, or throws UsageError if one is not a valid host name or address for a certificate. */
-export function hostNames(names: readonly string[], option: string): readonly string[] {
+export function validateHostNames(names: readonly string[], option: string): readonly string[] {
   const wrong = names.find((name) => !isHostName(name));
   if (wrong === undefined) return names;
   throw new UsageError(`${option} needs a host name or an address, not "${wrong}"`);
@@ -120,7 +121,7 @@ export function ownHostName(): readonly string[] {
 }
 
 /** Returns the values of a repeatable option. */
-export function texts(parsed: Parsed, name: string): readonly string[] {
+export function repeatedOptionValues(parsed: ParsedArguments, name: string): readonly string[] {
   const values = parsed.values[name];
   return Array.isArray(values) ? (values as string[]) : [];
 }

@@ -8,18 +8,18 @@ export type Option =
   | { readonly type: 'string'; readonly placeholder: string; readonly multiple: boolean; readonly help: string };
 export type Options = Readonly<Record<string, Option>>;
 
-export type Parsed = {
+export type ParsedArguments = {
   readonly values: Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
   readonly positionals: string[];
 };
 
-export const flag = (help: string): Option => ({ type: 'boolean', help });
+export const flagOption = (help: string): Option => ({ type: 'boolean', help });
 
-export function value(placeholder: string, help: string): Option {
+export function valueOption(placeholder: string, help: string): Option {
   return { type: 'string', placeholder, multiple: false, help };
 }
 
-export function repeated(placeholder: string, help: string): Option {
+export function repeatableOption(placeholder: string, help: string): Option {
   return { type: 'string', placeholder, multiple: true, help };
 }
 
@@ -27,10 +27,10 @@ export function repeated(placeholder: string, help: string): Option {
  * Parses a command line and throws UsageError if it is invalid. It repeats the checks of `parseArgs` in strict mode,
  * because the error messages of `parseArgs` take up to three lines.
  */
-export function parse(
+export function parseArguments(
   args: string[],
   { options, takesArguments = false }: { readonly options: Options; readonly takesArguments?: boolean },
-): Parsed {
+): ParsedArguments {
   const { values, positionals, tokens } = parseArgs({ args, options, strict: false, tokens: true });
   for (const token of tokens) {
     if (token.kind === 'positional' && !takesArguments) throw new UsageError(`unexpected argument "${token.value}"`);
@@ -51,5 +51,5 @@ export function parse(
       throw new UsageError(`${rawName} needs a value; write ${rawName}=${given} if that is the value`);
     }
   }
-  return { values: values as Parsed['values'], positionals };
+  return { values: values as ParsedArguments['values'], positionals };
 }

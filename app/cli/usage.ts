@@ -14,7 +14,11 @@ export function didYouMean(written: string, names: readonly string[], format = (
 }
 
 /** The error for a subcommand that is missing or unknown. */
-export function unknownSubcommand(command: string, written: string | undefined, known: readonly string[]): UsageError {
+export function unknownSubcommandError(
+  command: string,
+  written: string | undefined,
+  known: readonly string[],
+): UsageError {
   if (written === undefined) return new UsageError(`${command} needs one of ${known.join(', ')}`);
   return new UsageError(
     `${command} has no "${written}"${didYouMean(written, known) || `; it has ${known.join(', ')}`}`,
@@ -25,6 +29,6 @@ export function unknownSubcommand(command: string, written: string | undefined, 
  * Whether the error is a ClusterError. It compares the name instead of using `instanceof`, because each command is
  * bundled as a separate chunk.
  */
-export function isRefusal(error: unknown): error is Error & { code: string; advice: string | null } {
+export function isClusterError(error: unknown): error is Error & { code: string; advice: string | null } {
   return error instanceof Error && error.name === 'ClusterError';
 }

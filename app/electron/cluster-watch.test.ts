@@ -2,16 +2,16 @@ import { expect, test } from 'vitest';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { BrokerView, ClusterView, JournalEntry, JournalEvent } from '../../main/contract/views.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { alertsOf, brokersToStop, ClusterWatch, drillAlert, statusText } from './cluster-watch.ts';
+import { alertsForEvent, countRunningBrokers, ClusterStatusTracker, drillAlert, statusText } from './cluster-watch.ts';
 
 const broker = (id: number, process: BrokerView['process']) => ({ id, process }) as BrokerView;
 const event = (entry: JournalEntry) => ({ entry }) as JournalEvent;
 const died = (wanted: boolean) =>
   event({ kind: 'process.exited', brokerId: 2, pid: 7, signal: 'SIGSEGV', code: null, wanted });
 
-function watch(): ClusterWatch {
+function watch(): ClusterStatusTracker {
   const view = { state: 'ready', bootstrap: 'a:1', brokers: [broker(1, 'running'), broker(2, 'running')] };
-  return new ClusterWatch(view as unknown as ClusterView);
+  return new ClusterStatusTracker(view as unknown as ClusterView);
 }
 
 test('updates the status from cluster deltas', () => {
@@ -22,10 +22,10 @@ test('updates the status from cluster deltas', () => {
 });
 
 test('raises an alert for a broker that exits unexpectedly, but not for one that the user killed', () => {
-  expect(alertsOf(died(false))).toEqual([
+  expect(alertsForEvent(died(false))).toEqual([
     { title: 'Broker 2 died', body: 'Its process was terminated by SIGSEGV.', hash: '#/events' },
   ]);
-  expect(alertsOf(died(true))).toEqual([]);
+  expect(alertsForEvent(died(true))).toEqual([]);
 });
 
 test('raises an alert with the verdict when a drill ends, but not while it runs', () => {
@@ -42,5 +42,5 @@ test('counts the running brokers of all local clusters and ignores external ones
   const workspace = (kind: string, brokersUp: number | null) =>
     ({ settings: { kind }, figures: brokersUp === null ? null : { brokersUp } }) as unknown as WorkspaceView;
   const workspaces = [workspace('local', null), workspace('local', 3), workspace('local', 2), workspace('external', 9)];
-  expect(brokersToStop({ workspaces })).toBe(5);
+  expect(countRunningBrokers({ workspaces })).toBe(5);
 });

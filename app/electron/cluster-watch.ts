@@ -15,7 +15,7 @@ export type ClusterStatus = {
 /** The content of a desktop notification. `hash` is the page to open when the notification is clicked. */
 export type Alert = { readonly title: string; readonly body: string; readonly hash: string };
 
-export class ClusterWatch {
+export class ClusterStatusTracker {
   readonly #brokerUp = new Map<number, boolean>();
   #state: ClusterView['state'];
   #bootstrap: string;
@@ -39,13 +39,13 @@ export class ClusterWatch {
 }
 
 /** Counts the running brokers of all local clusters, because quitting stops every one of them. */
-export function brokersToStop({ workspaces }: Pick<WorkspaceList, 'workspaces'>): number {
+export function countRunningBrokers({ workspaces }: Pick<WorkspaceList, 'workspaces'>): number {
   const counts = workspaces.map(({ settings, figures }) => (settings.kind === 'local' ? (figures?.brokersUp ?? 0) : 0));
   return counts.reduce((sum, count) => sum + count, 0);
 }
 
 /** Returns the alerts for a journal event. A broker exit that was requested raises none. */
-export function alertsOf({ entry }: JournalEvent): Alert[] {
+export function alertsForEvent({ entry }: JournalEvent): Alert[] {
   if (entry.kind === 'process.exited' && !entry.wanted) {
     const how = entry.signal === null ? `exited with code ${entry.code}` : `was terminated by ${entry.signal}`;
     return [{ title: `Broker ${entry.brokerId} died`, body: `Its process ${how}.`, hash: '#/events' }];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isDrillFile } from '../../main/contract/drill-source.ts';
 import { readRoute } from '../../renderer/state/route.ts';
-import { findDeepLink, drillFileHash, parseDeepLink } from './deep-links.ts';
+import { findDeepLink, drillFileRoute, parseDeepLink } from './deep-links.ts';
 
 test.each([
   ['highwater://cluster', null, '#/cluster'],
@@ -39,7 +39,7 @@ test('finds a link among other command-line arguments', () => {
 
 test("a drill file's route contains its name and text, and only YAML files count as drills", () => {
   const text = 'name: mine\ntitle: "Half & half"\n';
-  const hash = drillFileHash('my drill.yaml', text);
+  const hash = drillFileRoute('my drill.yaml', text);
   expect(readRoute(hash)).toMatchObject({ screen: 'drills', query: { file: 'my drill.yaml', source: text } });
   expect(['/tmp/a.yaml', 'B.YML', '/tmp/page.html'].map(isDrillFile)).toEqual([true, true, false]);
 });

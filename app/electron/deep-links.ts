@@ -44,7 +44,7 @@ export function findDeepLink(args: readonly string[]): DeepLink | null {
 }
 
 /** Returns the route that opens a drill file. The route includes the file's text because the page cannot read files. */
-export function drillFileHash(name: string, source: string): string {
+export function drillFileRoute(name: string, source: string): string {
   return `#/drills?${new URLSearchParams({ file: name, source }).toString()}`;
 }
 

@@ -8,7 +8,7 @@ import { openSession, type AppApi, type HostSession } from '../../main/contract/
 const ipcChannel = 'highwater';
 
 /** Starts serving `app`. Messages from a page whose URL fails `isAppUrl` are ignored. */
-export function hostContract(app: AppApi, isAppUrl: (url: string) => boolean): void {
+export function serveApiOverIpc(app: AppApi, isAppUrl: (url: string) => boolean): void {
   const sessions = new Map<number, HostSession>();
   ipcMain.on(ipcChannel, (event: IpcMainEvent, message: unknown) => {
     const { sender, senderFrame } = event;

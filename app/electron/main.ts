@@ -11,10 +11,10 @@ import { workspacesDir } from '../cli/options.ts';
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { isAppUrl, registerAppScheme, serveApp } from './app-protocol.ts';
 import { findDeepLink, deepLinkScheme } from './deep-links.ts';
-import { hostContract } from './ipc-host.ts';
+import { serveApiOverIpc } from './ipc-host.ts';
 import { prepareLocalDataDir } from './local-data-dir.ts';
 import { prepareAppWithPortPrompt } from './port-prompt.ts';
-import { Shell } from './shell.ts';
+import { DesktopShell } from './shell.ts';
 import { startOptions } from './start-options.ts';
 import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
 
@@ -38,9 +38,9 @@ async function start(): Promise<void> {
     return app.quit();
   }
   // On macOS, a link or file that launches the app arrives as an event before the app is ready.
-  let shell: Shell | null = null;
-  const early: ((ready: Shell) => void)[] = [];
-  const openWith = (event: { preventDefault(): void }, open: (ready: Shell) => void): void => {
+  let shell: DesktopShell | null = null;
+  const early: ((ready: DesktopShell) => void)[] = [];
+  const openWith = (event: { preventDefault(): void }, open: (ready: DesktopShell) => void): void => {
     event.preventDefault();
     if (shell === null) early.push(open);
     else open(shell);
@@ -68,8 +68,8 @@ async function start(): Promise<void> {
   serveApp(join(distDir, 'renderer'));
   // Load the login shell's variables only after the data directories are chosen, so that the choice never depends on
   // how fast the shell responds.
-  hostContract(withUserEnvironment(workspaces, loadUserEnvironment()), isAppUrl);
-  shell = new Shell({ engine, workspaces, distDir });
+  serveApiOverIpc(withUserEnvironment(workspaces, loadUserEnvironment()), isAppUrl);
+  shell = new DesktopShell({ engine, workspaces, distDir });
   for (const open of early) open(shell);
   // Make sure that a window opens. If the app was launched with a file that is not a drill, only an error box has been
   // shown so far.

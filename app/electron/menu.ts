@@ -18,7 +18,7 @@ export type MenuActions = {
   setUpdates(updates: boolean): void;
 };
 
-export type MenuChoices = {
+export type MenuCheckboxStates = {
   readonly notifies: boolean;
   /** Whether to check for updates at startup, or null if this build has no update source. */
   readonly updates: boolean | null;
@@ -28,7 +28,7 @@ export function menuTemplate(
   platform: NodeJS.Platform,
   actions: MenuActions,
   workspaces: readonly { readonly id: string; readonly name: string }[],
-  { notifies, updates }: MenuChoices,
+  { notifies, updates }: MenuCheckboxStates,
 ): MenuItemConstructorOptions[] {
   const isMac = platform === 'darwin';
   const settings: MenuItemConstructorOptions = {

@@ -11,26 +11,26 @@ import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-sourc
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
 import { AppWindows } from './app-windows.ts';
 import { clusterActions } from './cluster-actions.ts';
-import { brokersToStop, ClusterWatch, statusText } from './cluster-watch.ts';
-import { findDeepLink, drillFileHash, type DeepLink } from './deep-links.ts';
+import { countRunningBrokers, ClusterStatusTracker, statusText } from './cluster-watch.ts';
+import { findDeepLink, drillFileRoute, type DeepLink } from './deep-links.ts';
 import { lockDown } from './lockdown.ts';
 import { menuTemplate, type MenuActions } from './menu.ts';
 import { QuitGuard } from './quit-guard.ts';
 import { ShellSettings } from './shell-settings.ts';
 import { ClusterTray } from './tray.ts';
-import { Updates } from './updates.ts';
+import { AppUpdates } from './updates.ts';
 import { type WorkspaceAlert, WorkspaceAlerts } from './workspace-alerts.ts';
 
 const kafkaDocumentation = 'https://kafka.apache.org/documentation/';
 
-export class Shell {
+export class DesktopShell {
   readonly #workspaces: Workspaces;
   readonly #settings: ShellSettings;
   readonly #windows: AppWindows;
-  readonly #watch: ClusterWatch;
+  readonly #watch: ClusterStatusTracker;
   readonly #tray: ClusterTray;
   readonly #guard: QuitGuard;
-  readonly #updates = new Updates(({ url, ...content }) =>
+  readonly #updates = new AppUpdates(({ url, ...content }) =>
     this.#notify(content, () => (url === null ? this.#windows.showCurrent() : void shell.openExternal(url))),
   );
   #menuNames = '';
@@ -49,7 +49,7 @@ export class Shell {
       preload: join(distDir, 'electron', 'preload.cjs'),
       onSessionEnd: () => this.#guard.quitUnattended(),
     });
-    this.#watch = new ClusterWatch(engine.view());
+    this.#watch = new ClusterStatusTracker(engine.view());
     const actions = this.#actions();
     this.#tray = new ClusterTray({
       iconDir: join(distDir, 'electron', 'tray'),
@@ -59,7 +59,7 @@ export class Shell {
     });
     this.#guard = new QuitGuard({
       settings,
-      brokersUp: () => brokersToStop(workspaces.list()),
+      brokersUp: () => countRunningBrokers(workspaces.list()),
       stop: () => workspaces.close(),
       onKept: () => this.#windows.closeAll(),
       onCancelled: () => this.#windows.showCurrent(),
@@ -182,7 +182,7 @@ export class Shell {
       const { size } = statSync(path);
       if (size > drillCharactersMax)
         throw new Error(`the file has ${size} bytes, and the limit is ${drillCharactersMax}`);
-      this.#windows.showCurrent(drillFileHash(basename(path), textOfFile(readFileSync(path))));
+      this.#windows.showCurrent(drillFileRoute(basename(path), textOfFile(readFileSync(path))));
     } catch (error) {
       dialog.showErrorBox('The drill file can’t be opened', `${path}: ${(error as Error).message}`);
     }

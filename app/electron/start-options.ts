@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { commands } from '../cli/command-table.ts';
 import { engineOptions } from '../cli/engine-options.ts';
 import { dataDir } from '../cli/options.ts';
-import type { Parsed } from '../cli/parse-options.ts';
+import type { ParsedArguments } from '../cli/parse-options.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
 
 export type StartOptions = { readonly engine: Omit<EngineOptions, 'brokerScript'>; readonly demo: boolean };
@@ -17,7 +17,7 @@ export function startOptions(args: readonly string[], defaultDataDir: string): S
     allowPositionals: true,
     strict: false,
   });
-  const parsed = { values: { ...values, port: values['cluster-port'] } as Parsed['values'], positionals };
+  const parsed = { values: { ...values, port: values['cluster-port'] } as ParsedArguments['values'], positionals };
   return {
     engine: engineOptions(parsed, dataDir(parsed, defaultDataDir)),
     demo: values['no-demo'] !== true,

@@ -12,7 +12,7 @@ import { canInstallUpdates, downloadPageUrl } from './installation.ts';
 /** The content of a notification. `url` is the web page to open when it is clicked. */
 export type UpdateNotice = { readonly title: string; readonly body: string; readonly url: string | null };
 
-export class Updates {
+export class AppUpdates {
   readonly #notify: (notice: UpdateNotice) => void;
   readonly #configPath = join(process.resourcesPath, 'app-update.yml');
   #isChecking = false;

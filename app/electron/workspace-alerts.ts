@@ -3,7 +3,7 @@
 
 import type { Channel, PushPayloads } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { type Alert, alertsOf, drillAlert } from './cluster-watch.ts';
+import { type Alert, alertsForEvent, drillAlert } from './cluster-watch.ts';
 
 export type WorkspaceAlert = Alert & { readonly workspaceId: string };
 
@@ -57,7 +57,7 @@ export class WorkspaceAlerts {
     // often.
     if (settings.kind === 'external') return () => undefined;
     const ends = [
-      this.#source.subscribe('cluster.delta', id, ({ events = [] }) => this.#raise(id, events.flatMap(alertsOf))),
+      this.#source.subscribe('cluster.delta', id, ({ events = [] }) => this.#raise(id, events.flatMap(alertsForEvent))),
       this.#source.subscribe('drill.progress', id, (progress) => {
         const alert = drillAlert(progress);
         if (alert !== null) this.#raise(id, [alert]);

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { storedZip } from '../../tests/support/stored-zip.ts';
+import { buildUncompressedZip } from '../../tests/support/stored-zip.ts';
 
 const checkout = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const binaryName = process.platform === 'darwin' ? 'Electron.app/Contents/MacOS/Electron' : 'electron';
@@ -50,7 +50,7 @@ function prepareCheckout(text: string): void {
   const { version } = JSON.parse(readFileSync(join(checkout, 'node_modules/electron/package.json'), 'utf8')) as {
     version: string;
   };
-  archive = storedZip([
+  archive = buildUncompressedZip([
     { name: 'version', text: version },
     { name: binaryName, text, isExecutable: true },
     { name: 'resources.pak', text: 'x'.repeat(3_000_000) },

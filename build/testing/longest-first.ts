@@ -41,7 +41,7 @@ function rankOf({ moduleId }: TestSpecification): number {
   return index === -1 ? longest.length : index;
 }
 
-export class LongestFirst extends BaseSequencer {
+export class LongestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
     // Keep each project's files together, because a worker serves only one project.

@@ -1,11 +1,11 @@
 // The stages that both `npm test` and `npm run check` run. A stage with a `paths` parameter checks everything by
 // default.
-import { bin, check } from './stage-runner.mjs';
+import { binCommand, check } from './stage-runner.mjs';
 
 export const sharedStages = {
   build: () => check('build', process.execPath, ['build/building/build.mjs']),
   format: (paths = ['.']) =>
-    check('formatting (prettier)', bin('prettier'), [
+    check('formatting (prettier)', binCommand('prettier'), [
       '--check',
       '--cache',
       '--ignore-unknown',
@@ -17,14 +17,14 @@ export const sharedStages = {
   types: () => check('types (tsc)', process.execPath, ['node_modules/@typescript/native/bin/tsc', '-p', '.']),
   // svelte-check translates the Svelte files into .svelte-check/, where TypeScript 7 reads them.
   'renderer-types': () =>
-    check('renderer types (svelte-check)', bin('svelte-check'), [
+    check('renderer types (svelte-check)', binCommand('svelte-check'), [
       '--tsgo',
       '--tsconfig',
       'renderer/tsconfig.json',
       '--fail-on-warnings',
     ]),
   lint: async (paths = []) => {
-    await check('lint (oxlint)', bin('oxlint'), ['--no-error-on-unmatched-pattern', ...paths]);
+    await check('lint (oxlint)', binCommand('oxlint'), ['--no-error-on-unmatched-pattern', ...paths]);
     await check('lint (Svelte files)', process.execPath, ['build/testing/lint-svelte.mjs']);
   },
 };

@@ -32,7 +32,7 @@ function canUseSharedMemory() {
 }
 
 /** The command for an executable that a dependency installs. */
-export function bin(name) {
+export function binCommand(name) {
   return join(root, 'node_modules/.bin', process.platform === 'win32' ? `${name}.cmd` : name);
 }
 
@@ -86,14 +86,14 @@ async function suite(title, command, args, reportFile, parseReport, options) {
 export function vitest(title, reportName, args, { isBackground = false } = {}) {
   const report = join(results, `${reportName}.json`);
   const all = ['run', ...args, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  return suite(title, bin('vitest'), all, report, vitestOutcome, { isBackground });
+  return suite(title, binCommand('vitest'), all, report, vitestOutcome, { isBackground });
 }
 
 export function playwright(title, reportName, args) {
   const report = join(results, `${reportName}.json`);
   const all = ['test', ...args, `--output=${join(results, reportName)}`, '--reporter=line,json'];
   const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report };
-  return suite(title, bin('playwright'), all, report, playwrightOutcome, { env });
+  return suite(title, binCommand('playwright'), all, report, playwrightOutcome, { env });
 }
 
 /**

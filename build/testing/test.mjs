@@ -2,7 +2,7 @@
 import { root } from '../root.mjs';
 import { installIfNeeded } from '../starting/install.mjs';
 import { sharedStages } from './shared-stages.mjs';
-import { bin, check, playwright, runStages, vitest } from './stage-runner.mjs';
+import { binCommand, check, playwright, runStages, vitest } from './stage-runner.mjs';
 
 const requested = process.argv.slice(2);
 /**
@@ -20,14 +20,14 @@ const allCores = '--maxWorkers=100%';
 const stages = {
   ...sharedStages,
   imports: () =>
-    check('import rules (dependency-cruiser)', bin('depcruise'), [
+    check('import rules (dependency-cruiser)', binCommand('depcruise'), [
       '--config',
       'build/testing/dependency-rules.cjs',
       'main',
       'app',
       'renderer',
     ]),
-  unused: () => check('dead code (knip)', bin('knip'), []),
+  unused: () => check('dead code (knip)', binCommand('knip'), []),
   unit: () =>
     vitest('unit and data-driven tests', 'unit', ['--project', 'unit', '--exclude', 'tests/simulation/**', allCores]),
   renderer: () => vitest('renderer tests', 'renderer', ['--project', 'renderer', allCores]),

@@ -2,7 +2,7 @@
 // looks like from outside (timeouts, fencing, elections, catching up) without running a broker. It is never shipped.
 
 import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
-import { fixtureFault } from './fixture-faults.ts';
+import { handleFixtureFaultRequest } from './fixture-faults.ts';
 import { FixtureData } from './fixture-data.ts';
 import { fixtureWorkspaces } from './fixture-workspaces.ts';
 import { FixturePreferences } from './fixture-preferences.ts';
@@ -12,10 +12,10 @@ import {
   electionTimeoutMs,
   FixtureRefusal,
   FixtureWorld,
-  type Group,
-  type Partition,
-  replicaOf,
-  type Scenario,
+  type FixtureGroup,
+  type FixturePartition,
+  findReplica,
+  type FixtureScenario,
   workloadTopic,
 } from './fixture-world.ts';
 
@@ -30,7 +30,7 @@ export class FixtureCluster {
   readonly #data: FixtureData;
   readonly #preferences = new FixturePreferences();
 
-  constructor(scenario: Scenario, wallMs: number) {
+  constructor(scenario: FixtureScenario, wallMs: number) {
     this.#world = new FixtureWorld(scenario, wallMs);
     this.#views = new FixtureViews(this.#world);
     this.#traffic = new FixtureTraffic(this.#world, this.#views);
@@ -106,7 +106,7 @@ export class FixtureCluster {
       return null;
     }
     if (endpoint === 'broker.powerLoss') return this.#kill(brokerId);
-    if (endpoint.startsWith('fault.')) return fixtureFault(this.#world, endpoint, input);
+    if (endpoint.startsWith('fault.')) return handleFixtureFaultRequest(this.#world, endpoint, input);
     if (/^(topic|partitions?|segment|messages)\./.test(endpoint)) return this.#data.request(endpoint, input);
     throw new FixtureRefusal({ code: 'UNKNOWN_ENDPOINT', message: `There is no ${endpoint}.`, advice: null });
   }
@@ -285,7 +285,7 @@ export class FixtureCluster {
     for (const group of this.#world.groups) this.#rebalance(group, `a member's coordinator moved`);
   }
 
-  #moveLeader(partition: Partition, leader: number, source: `broker-${number}`, cause: string): void {
+  #moveLeader(partition: FixturePartition, leader: number, source: `broker-${number}`, cause: string): void {
     const previousLeader = partition.leader;
     partition.leader = leader;
     partition.leaderEpoch += 1;
@@ -312,13 +312,13 @@ export class FixtureCluster {
           topic: partition.topic,
           partition: partition.partition,
           leaderEpoch: partition.leaderEpoch,
-          logEndOffset: replicaOf(partition, leader)?.leo ?? 0,
+          logEndOffset: findReplica(partition, leader)?.leo ?? 0,
         },
         cause,
       );
   }
 
-  #rebalance(group: Group, reason: string): void {
+  #rebalance(group: FixtureGroup, reason: string): void {
     if (group.state !== 'Stable') return;
     group.state = 'PreparingRebalance';
     const cause = this.#world.record(
@@ -405,7 +405,7 @@ export class FixtureCluster {
 
   #comeBack(id: number, cause: string, delayMs: number): void {
     for (const partition of this.#world.partitions) {
-      const replica = replicaOf(partition, id);
+      const replica = findReplica(partition, id);
       if (replica && partition.leader !== id && this.#world.chance() < 0.15 && partition.weight > 0) {
         this.#world.record(
           `broker-${id}`,

@@ -20,7 +20,7 @@ import { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../main/wire/records/record.ts';
 import type { Disk } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { FixtureRefusal, type FixtureWorld, type Partition, replicaOf } from './fixture-world.ts';
+import { FixtureRefusal, type FixtureWorld, type FixturePartition, findReplica } from './fixture-world.ts';
 
 const recordsPerBatch = 6;
 /** Number of most recent records that a partition's segment files contain. */
@@ -121,11 +121,11 @@ export class FixtureData {
     }
   }
 
-  #partitions(topic: string): readonly Partition[] {
+  #partitions(topic: string): readonly FixturePartition[] {
     return this.#world.partitions.filter((one) => one.topic === topic);
   }
 
-  #partition(topic: string, number: number): Partition {
+  #partition(topic: string, number: number): FixturePartition {
     const found = this.#partitions(topic).find((one) => one.partition === number);
     if (!found) throw refusal('UNKNOWN_TOPIC_OR_PARTITION', `There is no ${topic}-${number}.`);
     return found;
@@ -221,7 +221,7 @@ export class FixtureData {
       const one = this.#partition(topic, partition);
       const end = endOf(one);
       const before = one.replicas.filter(({ brokerId }) => one.move?.adding.includes(brokerId) !== true);
-      const settle = (after: Partition['replicas']): void => {
+      const settle = (after: FixturePartition['replicas']): void => {
         delete one.move;
         one.replicas = after;
         one.isr = after.map(({ brokerId }) => brokerId);
@@ -328,7 +328,7 @@ export class FixtureData {
   }
 
   #message(
-    partition: Partition,
+    partition: FixturePartition,
     offset: number,
     previewBytes: number,
     decoder: RecordDecoder,
@@ -338,7 +338,7 @@ export class FixtureData {
     return { ...view, decoded: decoder.view(record, previewBytes) };
   }
 
-  #record(partition: Partition, offset: number) {
+  #record(partition: FixturePartition, offset: number) {
     const base = offset - (offset % recordsPerBatch);
     const batch = new RecordBatch(this.#batch(partition, base));
     for (const record of recordsOf(batch)) if (record.offset === offset) return { batch, record };
@@ -348,7 +348,7 @@ export class FixtureData {
   /**
    * Generates the batch at `baseOffset`. Keys and values are derived from the offset, so they are stable across calls.
    */
-  #batch(partition: Partition, baseOffset: number): Buffer {
+  #batch(partition: FixturePartition, baseOffset: number): Buffer {
     const { topic } = partition;
     const records = Array.from({ length: recordsPerBatch }, (_, index) => {
       const offset = baseOffset + index;
@@ -407,7 +407,7 @@ export class FixtureData {
     throw refusal('UNKNOWN_ENDPOINT', `There is no ${endpoint}.`);
   }
 
-  #replicas(partition: Partition): SegmentOutputs['partition.replicas'] {
+  #replicas(partition: FixturePartition): SegmentOutputs['partition.replicas'] {
     for (const { brokerId } of partition.replicas) this.#write(partition, brokerId);
     const { topic } = partition;
     return {
@@ -431,10 +431,10 @@ export class FixtureData {
   /**
    * Writes a replica's directory on first access: up to three segments, their indexes and the leader epoch checkpoint.
    */
-  #write(partition: Partition, brokerId: number): void {
+  #write(partition: FixturePartition, brokerId: number): void {
     const directory = `/clusters/default/node-${brokerId}/${partition.topic}-${partition.partition}`;
     if (this.#written.has(directory)) return;
-    if (replicaOf(partition, brokerId) === null) return;
+    if (findReplica(partition, brokerId) === null) return;
     this.#written.add(directory);
     this.#disk.makeDirectory(directory);
     const end = endOf(partition) - (endOf(partition) % recordsPerBatch);
@@ -451,7 +451,7 @@ export class FixtureData {
     );
   }
 
-  #writeSegment(partition: Partition, directory: string, base: number, end: number): void {
+  #writeSegment(partition: FixturePartition, directory: string, base: number, end: number): void {
     const chunks: Buffer[] = [];
     const entries: number[][] = [];
     let position = 0;
@@ -478,8 +478,8 @@ export class FixtureData {
   }
 }
 
-function endOf(partition: Partition): number {
-  return Math.floor(replicaOf(partition, partition.leader)?.leo ?? partition.replicas[0]?.leo ?? 0);
+function endOf(partition: FixturePartition): number {
+  return Math.floor(findReplica(partition, partition.leader)?.leo ?? partition.replicas[0]?.leo ?? 0);
 }
 
 function decoderFor(topic: string, input: Input): RecordDecoder {

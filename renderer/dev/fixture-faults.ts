@@ -3,10 +3,14 @@
 import type { Fault } from '../../main/contract/views.ts';
 import { FixtureRefusal, type FixtureWorld } from './fixture-world.ts';
 
-export function fixtureFault(world: FixtureWorld, endpoint: string, input: Record<string, unknown>): unknown {
+export function handleFixtureFaultRequest(
+  world: FixtureWorld,
+  endpoint: string,
+  input: Record<string, unknown>,
+): unknown {
   if (endpoint === 'fault.replace') {
-    for (const faultId of input['clear'] as string[]) fixtureFault(world, 'fault.clear', { faultId });
-    for (const fault of input['add'] as Fault[]) fixtureFault(world, 'fault.add', { fault });
+    for (const faultId of input['clear'] as string[]) handleFixtureFaultRequest(world, 'fault.clear', { faultId });
+    for (const fault of input['add'] as Fault[]) handleFixtureFaultRequest(world, 'fault.add', { fault });
     return null;
   }
   if (endpoint === 'fault.add') {

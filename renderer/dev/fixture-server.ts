@@ -7,7 +7,7 @@ import { extname, join, normalize } from 'node:path';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { ClientMessage, HostMessage } from '../../main/contract/contract.ts';
 import { FixtureCluster } from './fixture-cluster.ts';
-import { FixtureRefusal, type Scenario } from './fixture-world.ts';
+import { FixtureRefusal, type FixtureScenario } from './fixture-world.ts';
 
 /** Matches the engine's highest push rate (main/host/cluster-publisher.ts). Each push triggers a redraw. */
 const tickMs = 100;
@@ -32,7 +32,7 @@ export type FixtureServer = {
 };
 
 export async function startFixtureServer(
-  scenario: Scenario,
+  scenario: FixtureScenario,
   options: { staticDir: string; port?: number; token?: string },
 ): Promise<FixtureServer> {
   const token = options.token ?? 'fixture';

@@ -1,7 +1,13 @@
 // Simulates the fixture cluster's traffic: the workload's records, replication, catching up and offset commits.
 
 import type { FixtureViews } from './fixture-views.ts';
-import { type FixtureWorld, type Group, type Partition, replicaOf, workloadTopic } from './fixture-world.ts';
+import {
+  type FixtureWorld,
+  type FixtureGroup,
+  type FixturePartition,
+  findReplica,
+  workloadTopic,
+} from './fixture-world.ts';
 
 export class FixtureTraffic {
   readonly #world: FixtureWorld;
@@ -70,8 +76,8 @@ export class FixtureTraffic {
     }
   }
 
-  #replicate(partition: Partition, stepMs: number, demoCount: number): void {
-    const leader = replicaOf(partition, partition.leader);
+  #replicate(partition: FixturePartition, stepMs: number, demoCount: number): void {
+    const leader = findReplica(partition, partition.leader);
     const leading = leader !== null && this.#world.alive(partition.leader);
     if (leading && partition.weight > 0) {
       const rate =
@@ -110,7 +116,7 @@ export class FixtureTraffic {
     }
   }
 
-  #consume(group: Group): void {
+  #consume(group: FixtureGroup): void {
     if (group.state !== 'Stable') return;
     for (const partition of this.#world.partitions) {
       if (partition.topic !== group.topic || !this.#world.alive(partition.leader)) continue;

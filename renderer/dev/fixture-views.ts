@@ -9,12 +9,12 @@ import type {
   WorkloadView,
 } from '../../main/contract/views.ts';
 import {
-  type Broker,
+  type FixtureBroker,
   electionTimeoutMs,
   type FixtureWorld,
-  type Group,
-  type Partition,
-  replicaOf,
+  type FixtureGroup,
+  type FixturePartition,
+  findReplica,
   workloadTopic,
 } from './fixture-world.ts';
 
@@ -33,7 +33,7 @@ export class FixtureViews {
     return this.#world.scenario === 'large';
   }
 
-  brokerView(broker: Broker): BrokerView {
+  brokerView(broker: FixtureBroker): BrokerView {
     const led = this.#world.partitions.filter((partition) => partition.leader === broker.id);
     const alive = this.#world.alive(broker.id);
     const messages = alive ? led.reduce((sum, partition) => sum + this.partitionRate(partition), 0) : 0;
@@ -56,20 +56,20 @@ export class FixtureViews {
       bytesOutPerSecond: messages * 2_140,
       messagesInPerSecond: messages,
       leaderCount: led.length,
-      replicaCount: this.#world.partitions.filter((partition) => replicaOf(partition, broker.id) !== null).length,
+      replicaCount: this.#world.partitions.filter((partition) => findReplica(partition, broker.id) !== null).length,
       startedWallMs: broker.startedWallMs,
       longestPauseMs: this.#isBusy ? 266 : null,
       problem: broker.problem,
     };
   }
 
-  partitionRate(partition: Partition): number {
+  partitionRate(partition: FixturePartition): number {
     if (!this.#world.alive(partition.leader)) return 0;
     return partition.topic === workloadTopic ? this.#world.workload.rate / 6 : partition.weight * 40;
   }
 
-  partitionView(partition: Partition): PartitionView {
-    const leaderEnd = replicaOf(partition, partition.leader)?.leo ?? null;
+  partitionView(partition: FixturePartition): PartitionView {
+    const leaderEnd = findReplica(partition, partition.leader)?.leo ?? null;
     return {
       topic: partition.topic,
       partition: partition.partition,
@@ -98,14 +98,14 @@ export class FixtureViews {
     };
   }
 
-  highWatermark(partition: Partition): number {
+  highWatermark(partition: FixturePartition): number {
     const ends = partition.replicas
       .filter((replica) => partition.isr.includes(replica.brokerId))
       .map((replica) => replica.leo);
     return ends.length === 0 ? 0 : Math.min(...ends);
   }
 
-  groupView(group: Group): GroupView {
+  groupView(group: FixtureGroup): GroupView {
     const partitions = this.#world.partitions
       .filter((partition) => partition.topic === group.topic)
       .map((partition) => {

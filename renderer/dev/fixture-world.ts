@@ -4,9 +4,9 @@
 import type { Refusal } from '../../main/contract/contract.ts';
 import type { ActiveFault, BrokerView, JournalEntry, JournalEvent, TopicView } from '../../main/contract/views.ts';
 
-export type Scenario = 'healthy' | 'empty' | 'large' | 'starting' | 'failed' | 'silent';
+export type FixtureScenario = 'healthy' | 'empty' | 'large' | 'starting' | 'failed' | 'silent';
 
-export type Broker = {
+export type FixtureBroker = {
   id: number;
   pid: number | null;
   process: BrokerView['process'];
@@ -17,21 +17,27 @@ export type Broker = {
   residentBytes: number;
   problem: string | null;
 };
-export type Replica = { brokerId: number; leo: number };
-export type Partition = {
+export type FixtureReplica = { brokerId: number; leo: number };
+export type FixturePartition = {
   topic: string;
   partition: number;
   leader: number;
   leaderEpoch: number;
   partitionEpoch: number;
-  replicas: Replica[];
+  replicas: FixtureReplica[];
   isr: number[];
   move?: { adding: number[]; removing: number[] };
   weight: number;
   changed: boolean;
 };
-export type Node = { id: number; role: string; epoch: number; votedFor: number | null; deadlineAtMs: number | null };
-export type Group = {
+export type FixtureQuorumNode = {
+  id: number;
+  role: string;
+  epoch: number;
+  votedFor: number | null;
+  deadlineAtMs: number | null;
+};
+export type FixtureGroup = {
   groupId: string;
   topic: string;
   members: string[];
@@ -53,15 +59,15 @@ export class FixtureRefusal extends Error {
 }
 
 export class FixtureWorld {
-  readonly scenario: Scenario;
+  readonly scenario: FixtureScenario;
   nowMs = 10_000;
   readonly wallStartMs: number;
   number = 0;
-  brokers: Broker[] = [];
+  brokers: FixtureBroker[] = [];
   topics: TopicView[] = [];
-  partitions: Partition[] = [];
-  nodes: Node[] = [];
-  groups: Group[] = [];
+  partitions: FixturePartition[] = [];
+  nodes: FixtureQuorumNode[] = [];
+  groups: FixtureGroup[] = [];
   events: JournalEvent[] = [];
   faults: readonly ActiveFault[] = [];
   faultCount = 0;
@@ -87,7 +93,7 @@ export class FixtureWorld {
   };
   random = 12_345;
 
-  constructor(scenario: Scenario, wallMs: number) {
+  constructor(scenario: FixtureScenario, wallMs: number) {
     this.scenario = scenario;
     this.wallStartMs = wallMs - this.nowMs;
     for (const id of [1, 2, 3]) {
@@ -126,7 +132,7 @@ export class FixtureWorld {
     this.newTopics = [];
   }
 
-  broker(id: number): Broker {
+  broker(id: number): FixtureBroker {
     const broker = this.brokers.find((other) => other.id === id);
     if (!broker)
       throw new FixtureRefusal({ code: 'UNKNOWN_BROKER', message: `There is no broker ${id}.`, advice: null });
@@ -294,10 +300,10 @@ export class FixtureWorld {
   }
 
   touchAll(id: number): void {
-    for (const partition of this.partitions) if (replicaOf(partition, id)) partition.changed = true;
+    for (const partition of this.partitions) if (findReplica(partition, id)) partition.changed = true;
   }
 }
 
-export function replicaOf(partition: Partition, brokerId: number): Replica | null {
+export function findReplica(partition: FixturePartition, brokerId: number): FixtureReplica | null {
   return partition.replicas.find((replica) => replica.brokerId === brokerId) ?? null;
 }

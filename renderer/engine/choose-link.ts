@@ -13,7 +13,7 @@ declare global {
   }
 }
 
-export async function chooseLink(page: Window): Promise<EngineLink> {
+export async function createEngineLink(page: Window): Promise<EngineLink> {
   if (page.highwater) return createElectronLink(page.highwater);
   const address = new URL('/api', page.location.href);
   address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';

@@ -4,7 +4,7 @@
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { Bridge, Refusal } from '../../main/contract/contract.ts';
 
-export type Connection =
+export type ConnectionState =
   | { readonly phase: 'connecting' }
   | { readonly phase: 'connected' }
   /** `retryAtMs` and `lostAtMs` are on the page's own monotonic clock. */
@@ -15,7 +15,7 @@ export type Connection =
 export type EngineLink = {
   readonly bridge: Bridge;
   /** Calls `receive` immediately with the current state, then on every change. Returns an unsubscribe function. */
-  watch(receive: (connection: Connection) => void): () => void;
+  watch(receive: (connection: ConnectionState) => void): () => void;
   /** Reconnects immediately instead of waiting until `retryAtMs`. */
   retry(): void;
 };

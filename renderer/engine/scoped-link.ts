@@ -6,7 +6,7 @@ import type { EngineLink } from './engine-link.ts';
  * Wraps `link` so that it addresses one workspace. A null `workspace` means the workspace that the app was started
  * with.
  */
-export function scopedLink(link: EngineLink, workspace: string | null): EngineLink {
+export function linkForWorkspace(link: EngineLink, workspace: string | null): EngineLink {
   if (workspace === null) return link;
   return {
     ...link,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClientMessage, HostMessage } from '../../main/contract/contract.ts';
-import { type Connection, RequestRefused } from './engine-link.ts';
+import { type ConnectionState, RequestRefused } from './engine-link.ts';
 import { createWebSocketLink } from './web-socket-link.ts';
 
 /** Fake WebSockets and a manually advanced clock. */
@@ -48,7 +48,7 @@ function fakeBrowser() {
 function connected() {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
-  const seen: Connection[] = [];
+  const seen: ConnectionState[] = [];
   link.watch((connection) => seen.push(connection));
   world.sockets[0]?.fire('open', {});
   const receive = (message: HostMessage, socket = 0): void =>
@@ -121,7 +121,7 @@ test('stops reconnecting when the host rejects the token', () => {
 test('reports that the page was rejected when the host serves HTTP but keeps refusing the WebSocket', async () => {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
-  const seen: Connection[] = [];
+  const seen: ConnectionState[] = [];
   link.watch((connection) => seen.push(connection));
   world.hostIsUp();
   for (const at of [0, 1]) {
@@ -137,7 +137,7 @@ test('reports that the page was rejected when the host serves HTTP but keeps ref
 test('retries immediately when the host starts just after a failed connection attempt', async () => {
   const world = fakeBrowser();
   const link = createWebSocketLink(world.around);
-  const seen: Connection[] = [];
+  const seen: ConnectionState[] = [];
   link.watch((connection) => seen.push(connection));
   // The host was down for the WebSocket attempt, but is up for the HTTP check that follows.
   world.hostIsUp();

@@ -11,7 +11,7 @@ import {
   type InputOf,
   type OutputOf,
 } from '../../main/contract/contract.ts';
-import { type Connection, type EngineLink, RequestRefused } from './engine-link.ts';
+import { type ConnectionState, type EngineLink, RequestRefused } from './engine-link.ts';
 
 const requestTimeoutMs = 30_000;
 const pendingRequestsMax = 64;
@@ -52,9 +52,9 @@ class WebSocketLink {
     (message) => this.#send(message),
     (refusal) => new RequestRefused(refusal),
   );
-  readonly #watchers = new Set<(connection: Connection) => void>();
+  readonly #watchers = new Set<(connection: ConnectionState) => void>();
   #socket: Socket | null = null;
-  #connection: Connection = { phase: 'connecting' };
+  #connection: ConnectionState = { phase: 'connecting' };
   #pendingCount = 0;
   #attempt = 0;
   #lostAtMs = 0;
@@ -101,7 +101,7 @@ class WebSocketLink {
     if (this.#connection.phase === 'reconnecting') this.open();
   }
 
-  watch(receive: (connection: Connection) => void): () => void {
+  watch(receive: (connection: ConnectionState) => void): () => void {
     this.#watchers.add(receive);
     receive(this.#connection);
     return () => this.#watchers.delete(receive);
@@ -194,7 +194,7 @@ class WebSocketLink {
     if (this.#connection.phase === 'connected') this.#socket?.send(text);
   }
 
-  #setConnection(connection: Connection): void {
+  #setConnection(connection: ConnectionState): void {
     this.#connection = connection;
     for (const receive of this.#watchers) receive(connection);
   }

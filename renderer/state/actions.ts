@@ -25,7 +25,7 @@ export const brokerActionTexts: Readonly<Record<BrokerAction, ActionText>> = {
 export const brokerActions: readonly BrokerAction[] = ['kill', 'pause', 'resume', 'stop', 'start', 'restart'];
 
 /** Returns the reason why `verb` is unavailable for the broker in its current state, or null if it is available. */
-export function brokerActionBlocker(verb: BrokerAction, broker: BrokerView): string | null {
+export function brokerActionDisabledReason(verb: BrokerAction, broker: BrokerView): string | null {
   if (isExternalBroker(broker)) return 'not our process';
   const standing = brokerStatus(broker);
   const down = standing === 'stopped' || standing === 'killed' || standing === 'crashed';
@@ -42,7 +42,7 @@ export function isExternalBroker({ logDir }: BrokerView): boolean {
   return logDir === null;
 }
 
-export class Actions {
+export class ClusterActions {
   readonly #bridge: Bridge;
   readonly #notices: Notifier;
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../main/contract/views.ts';
 import { eventFamilies } from '../../main/rehearsal/timeline/journal-sentences.ts';
-import { anEvent } from './fixtures.test-data.ts';
-import { burstSentence } from '../features/events/burst-sentences.ts';
-import { toBursts } from './bursts.ts';
-import { narrate } from '../features/events/narrator.ts';
+import { testEvent } from './fixtures.test-data.ts';
+import { describeEventBurst } from '../features/events/burst-sentences.ts';
+import { groupIntoBursts } from './bursts.ts';
+import { describeLatestEvent } from '../features/events/narrator.ts';
 
 const all = new Set(eventFamilies);
 const killed: JournalEntry = { kind: 'process.killed', brokerId: 2, pid: 7 };
@@ -29,38 +29,43 @@ const shrunk = (partition: number): JournalEntry => ({
 
 test('groups interleaved events into one burst per kind', () => {
   const events = [killed, shrunk(0), elected(0, 1), shrunk(1), elected(1, 3)].map((entry, index) =>
-    anEvent(index, index === 0 ? 0 : 1_000 + index, entry),
+    testEvent(index, index === 0 ? 0 : 1_000 + index, entry),
   );
-  const bursts = toBursts(events, all);
+  const bursts = groupIntoBursts(events, all);
   expect(bursts.map((burst) => [burst.events[0].entry.kind, burst.events.length])).toEqual([
     ['process.killed', 1],
     ['partition.isrShrunk', 2],
     ['partition.leaderElected', 2],
   ]);
-  expect(bursts.map(burstSentence).slice(1)).toEqual([
+  expect(bursts.map(describeEventBurst).slice(1)).toEqual([
     'Broker 2 left the ISR of 2 partitions.',
     '2 partitions have a new leader: broker 1 took 1 and broker 3 took 1.',
   ]);
 });
 
 test('starts a new burst for an event of the same kind that occurs much later', () => {
-  expect(toBursts([anEvent(0, 0, shrunk(0)), anEvent(1, 5_000, shrunk(1))], all)).toHaveLength(2);
+  expect(groupIntoBursts([testEvent(0, 0, shrunk(0)), testEvent(1, 5_000, shrunk(1))], all)).toHaveLength(2);
 });
 
 test('a burst of events keeps its key when more events are added', () => {
-  const first = anEvent(0, 0, shrunk(0));
-  const [alone] = toBursts([first], all);
-  const [grown] = toBursts([first, anEvent(1, 20, shrunk(1))], all);
+  const first = testEvent(0, 0, shrunk(0));
+  const [alone] = groupIntoBursts([first], all);
+  const [grown] = groupIntoBursts([first, testEvent(1, 20, shrunk(1))], all);
   expect(grown?.key).toBe(alone?.key);
 });
 
 test("reports each event's delay since the preceding fault, even when faults are filtered out", () => {
-  const bursts = toBursts([anEvent(0, 100, killed), anEvent(1, 712, elected(0, 1))], new Set(['leader'] as const));
+  const bursts = groupIntoBursts(
+    [testEvent(0, 100, killed), testEvent(1, 712, elected(0, 1))],
+    new Set(['leader'] as const),
+  );
   expect(bursts.map((burst) => burst.sinceFaultMs)).toEqual([612]);
 });
 
 test('reports no delay for an event long after the last fault', () => {
-  expect(toBursts([anEvent(0, 0, killed), anEvent(1, 60_000, elected(0, 1))], all)[1]?.sinceFaultMs).toBeNull();
+  expect(
+    groupIntoBursts([testEvent(0, 0, killed), testEvent(1, 60_000, elected(0, 1))], all)[1]?.sinceFaultMs,
+  ).toBeNull();
 });
 
 test('counts a crash as a fault, but not the exit of a killed process', () => {
@@ -73,8 +78,8 @@ test('counts a crash as a fault, but not the exit of a killed process', () => {
     wanted: false,
   };
   const after = (entries: readonly JournalEntry[]): (number | null)[] =>
-    toBursts(
-      entries.map((entry, index) => anEvent(index, index * 400, entry)),
+    groupIntoBursts(
+      entries.map((entry, index) => testEvent(index, index * 400, entry)),
       all,
     ).map((burst) => burst.sinceFaultMs);
   expect(after([killed, exit, elected(0, 1)])).toEqual([null, 400, 800]);
@@ -94,12 +99,12 @@ test('merges repeated errors of one client into one burst', () => {
     error: 'REQUEST_TIMED_OUT',
     detail: 'no answer.',
   };
-  const [burst, ...others] = toBursts(
-    [0, 600, 1_200].map((atMs, index) => anEvent(index, atMs, error)),
+  const [burst, ...others] = groupIntoBursts(
+    [0, 600, 1_200].map((atMs, index) => testEvent(index, atMs, error)),
     all,
   );
   expect(others).toEqual([]);
-  expect(burst && burstSentence(burst)).toBe('The producer got REQUEST_TIMED_OUT 3 times: no answer.');
+  expect(burst && describeEventBurst(burst)).toBe('The producer got REQUEST_TIMED_OUT 3 times: no answer.');
 });
 
 test('does not merge a granted vote with other vote responses', () => {
@@ -112,24 +117,24 @@ test('does not merge a granted vote with other vote responses', () => {
     granted,
     reason: 'log is older',
   });
-  expect(toBursts([anEvent(0, 0, vote(2, true)), anEvent(1, 1, vote(3, false))], all)).toHaveLength(2);
+  expect(groupIntoBursts([testEvent(0, 0, vote(2, true)), testEvent(1, 1, vote(3, false))], all)).toHaveLength(2);
 });
 
 test('narrate describes the latest significant event and its delay after the fault', () => {
   const events = [
-    anEvent(0, 0, killed),
-    anEvent(1, 1_012, elected(0, 1)),
-    anEvent(2, 1_013, elected(1, 1)),
-    anEvent(3, 1_014, { kind: 'replica.leading', topic: 'orders', partition: 0, leaderEpoch: 5, logEndOffset: 9 }),
+    testEvent(0, 0, killed),
+    testEvent(1, 1_012, elected(0, 1)),
+    testEvent(2, 1_013, elected(1, 1)),
+    testEvent(3, 1_014, { kind: 'replica.leading', topic: 'orders', partition: 0, leaderEpoch: 5, logEndOffset: 9 }),
   ];
-  expect(narrate(events)?.sentence).toBe(
+  expect(describeLatestEvent(events)?.sentence).toBe(
     'Broker 1 now leads 2 partitions more, which broker 2 led before, 1.0 s after broker 2 was killed.',
   );
-  expect(narrate([])).toBeNull();
+  expect(describeLatestEvent([])).toBeNull();
 });
 
 test('narrate describes a fault without mentioning the time since the previous fault', () => {
-  expect(narrate([anEvent(0, 0, killed), anEvent(1, 2_000, { ...killed, brokerId: 3 })])?.sentence).toBe(
-    'Broker 3 was killed (SIGKILL). The cluster finds out when its session ends.',
-  );
+  expect(
+    describeLatestEvent([testEvent(0, 0, killed), testEvent(1, 2_000, { ...killed, brokerId: 3 })])?.sentence,
+  ).toBe('Broker 3 was killed (SIGKILL). The cluster finds out when its session ends.');
 });

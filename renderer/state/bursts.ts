@@ -15,11 +15,11 @@ export const faultTimingWindowMs = 30_000;
  * Returns the time used to order events and compute intervals. It is the wall clock, which all processes on the machine
  * share and which the event list displays.
  */
-export function timeOf(event: JournalEvent): number {
+export function eventTimeMs(event: JournalEvent): number {
   return event.wallMs;
 }
 
-export type Burst = {
+export type EventBurst = {
   /** Id of the first event, so the key is stable while the burst grows. */
   readonly key: string;
   /** The events in time order. */
@@ -31,18 +31,21 @@ export type Burst = {
 type GrowingBurst = { key: string; events: [JournalEvent, ...JournalEvent[]]; sinceFaultMs: number | null };
 
 /** Groups `events` into bursts. Both the input and the result are ordered oldest first. */
-export function toBursts(events: readonly JournalEvent[], shown: ReadonlySet<EventFamily>): readonly Burst[] {
+export function groupIntoBursts(
+  events: readonly JournalEvent[],
+  shown: ReadonlySet<EventFamily>,
+): readonly EventBurst[] {
   const bursts: GrowingBurst[] = [];
   // Event kinds interleave (a new leader, its ISR, the next leader), so keep one open burst per grouping key.
   const open = new Map<string, GrowingBurst>();
-  const faults = new FaultFinder();
+  const faults = new LatestFaultTracker();
   for (const event of events) {
     const fault = faults.before(event);
     if (!shown.has(eventFamilyOf(event))) continue;
     const grouping = groupingOf(event);
     const last = grouping === null ? undefined : open.get(grouping.key);
     const newest = last?.events.at(-1);
-    if (grouping && last && newest && timeOf(event) - timeOf(newest) <= grouping.gapMs) {
+    if (grouping && last && newest && eventTimeMs(event) - eventTimeMs(newest) <= grouping.gapMs) {
       last.events.push(event);
       continue;
     }
@@ -59,12 +62,12 @@ export function toBursts(events: readonly JournalEvent[], shown: ReadonlySet<Eve
  */
 export function msSinceFault(fault: JournalEvent | null, event: JournalEvent): number | null {
   if (fault === null) return null;
-  const since = timeOf(event) - timeOf(fault);
+  const since = eventTimeMs(event) - eventTimeMs(fault);
   return since >= 0 && since <= faultTimingWindowMs ? since : null;
 }
 
 /** Tracks the latest fault in a stream of journal events. A fault is a kill, stop, freeze or crash of a broker. */
-export class FaultFinder {
+export class LatestFaultTracker {
   readonly #expectedToExit = new Set<number>();
   #newest: JournalEvent | null = null;
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { packPartitionMetrics } from '../../main/contract/partition-metrics.ts';
 import { eventsMax } from '../../main/contract/views.ts';
-import { modelOf, applyDelta } from './cluster-model.ts';
-import { anEvent, aPartition, aTopic, aView } from './fixtures.test-data.ts';
+import { buildClusterModel, applyDelta } from './cluster-model.ts';
+import { testEvent, testPartition, testTopic, testClusterView } from './fixtures.test-data.ts';
 
 test('sorts partitions by number, and user topics before drill, lab and internal topics', () => {
   const names = ['drill-payments', 'lab-compaction', 'orders', 'a'];
-  const topics = [aTopic('__consumer_offsets', 1, true), ...names.map((name) => aTopic(name, 1))];
-  const model = modelOf(aView({ topics }));
+  const topics = [testTopic('__consumer_offsets', 1, true), ...names.map((name) => testTopic(name, 1))];
+  const model = buildClusterModel(testClusterView({ topics }));
   expect(model.topics.map((topic) => topic.topic)).toEqual([
     'a',
     'orders',
@@ -19,13 +19,16 @@ test('sorts partitions by number, and user topics before drill, lab and internal
 });
 
 test('keeps the identity of objects that a delta does not change', () => {
-  const before = modelOf(
-    aView({
-      topics: [aTopic('orders', 2), aTopic('payments', 1)],
-      partitions: [aPartition('orders', 0), aPartition('orders', 1), aPartition('payments', 0)],
+  const before = buildClusterModel(
+    testClusterView({
+      topics: [testTopic('orders', 2), testTopic('payments', 1)],
+      partitions: [testPartition('orders', 0), testPartition('orders', 1), testPartition('payments', 0)],
     }),
   );
-  const after = applyDelta(before, { number: 1, partitions: [aPartition('orders', 1, { leader: 2, leaderEpoch: 1 })] });
+  const after = applyDelta(before, {
+    number: 1,
+    partitions: [testPartition('orders', 1, { leader: 2, leaderEpoch: 1 })],
+  });
   expect(after.partitions.get('orders')?.[1]?.leader).toBe(2);
   expect(after.partitions.get('orders')?.[0]).toBe(before.partitions.get('orders')?.[0]);
   expect(after.partitions.get('payments')).toBe(before.partitions.get('payments'));
@@ -34,8 +37,8 @@ test('keeps the identity of objects that a delta does not change', () => {
 });
 
 test("applies a partition's metrics update only to that partition, and ignores unknown topics", () => {
-  const before = modelOf(aView());
-  const moved = aPartition('orders', 1, { logEndOffset: 120, highWatermark: 110, messagesInPerSecond: 4.26 });
+  const before = buildClusterModel(testClusterView());
+  const moved = testPartition('orders', 1, { logEndOffset: 120, highWatermark: 110, messagesInPerSecond: 4.26 });
   const after = applyDelta(before, {
     number: 1,
     figures: [
@@ -49,10 +52,10 @@ test("applies a partition's metrics update only to that partition, and ignores u
 });
 
 test('does not mutate the previous model', () => {
-  const before = modelOf(aView());
+  const before = buildClusterModel(testClusterView());
   applyDelta(before, {
     number: 1,
-    partitions: [aPartition('orders', 0, { leader: 3 })],
+    partitions: [testPartition('orders', 0, { leader: 3 })],
     cluster: { state: 'degraded' },
   });
   expect(before.partitions.get('orders')?.[0]?.leader).toBe(1);
@@ -60,17 +63,17 @@ test('does not mutate the previous model', () => {
 });
 
 test('removes the partitions of a removed topic', () => {
-  const model = applyDelta(modelOf(aView()), { number: 1, removedTopics: ['orders'] });
+  const model = applyDelta(buildClusterModel(testClusterView()), { number: 1, removedTopics: ['orders'] });
   expect(model.topics).toEqual([]);
   expect(model.partitions.has('orders')).toBe(false);
 });
 
 test('keeps only the new partitions of a topic that is deleted and recreated in one delta', () => {
-  const model = applyDelta(modelOf(aView()), {
+  const model = applyDelta(buildClusterModel(testClusterView()), {
     number: 1,
     removedTopics: ['orders'],
-    topics: [aTopic('orders', 1)],
-    partitions: [aPartition('orders', 0, { leader: 3 })],
+    topics: [testTopic('orders', 1)],
+    partitions: [testPartition('orders', 0, { leader: 3 })],
   });
   expect(model.topics.map((topic) => topic.partitionCount)).toEqual([1]);
   expect(model.partitions.get('orders')?.map((partition) => partition.leader)).toEqual([3]);
@@ -78,27 +81,32 @@ test('keeps only the new partitions of a topic that is deleted and recreated in 
 
 test('removes a partition whose topic name contains dashes', () => {
   const model = applyDelta(
-    modelOf(aView({ topics: [aTopic('a-1', 2)], partitions: [aPartition('a-1', 0), aPartition('a-1', 1)] })),
+    buildClusterModel(
+      testClusterView({
+        topics: [testTopic('a-1', 2)],
+        partitions: [testPartition('a-1', 0), testPartition('a-1', 1)],
+      }),
+    ),
     { number: 1, removedPartitions: ['a-1-0'] },
   );
   expect(model.partitions.get('a-1')?.map((partition) => partition.partition)).toEqual([1]);
 });
 
 test('sorts partitions that arrive out of order', () => {
-  const model = applyDelta(modelOf(aView({ topics: [], partitions: [] })), {
+  const model = applyDelta(buildClusterModel(testClusterView({ topics: [], partitions: [] })), {
     number: 1,
-    partitions: [aPartition('x', 2), aPartition('x', 0), aPartition('x', 1)],
+    partitions: [testPartition('x', 2), testPartition('x', 0), testPartition('x', 1)],
   });
   expect(model.partitions.get('x')?.map((partition) => partition.partition)).toEqual([0, 1, 2]);
 });
 
 test('keeps only the newest eventsMax events', () => {
   const events = Array.from({ length: eventsMax }, (_, index) =>
-    anEvent(index, index, { kind: 'cluster.ready', readyMs: 1 }),
+    testEvent(index, index, { kind: 'cluster.ready', readyMs: 1 }),
   );
-  const model = applyDelta(modelOf(aView({ events })), {
+  const model = applyDelta(buildClusterModel(testClusterView({ events })), {
     number: 1,
-    events: [anEvent(eventsMax, eventsMax, { kind: 'cluster.ready', readyMs: 2 })],
+    events: [testEvent(eventsMax, eventsMax, { kind: 'cluster.ready', readyMs: 2 })],
   });
   expect(model.events).toHaveLength(eventsMax);
   expect(model.events[0]?.sequence).toBe(1);
@@ -107,10 +115,12 @@ test('keeps only the newest eventsMax events', () => {
 
 test('merges events from several processes in time order', () => {
   const ready = { kind: 'cluster.ready', readyMs: 1 } as const;
-  const model = modelOf(aView({ events: [anEvent(1, 100, ready, 'broker-1'), anEvent(2, 300, ready, 'broker-1')] }));
+  const model = buildClusterModel(
+    testClusterView({ events: [testEvent(1, 100, ready, 'broker-1'), testEvent(2, 300, ready, 'broker-1')] }),
+  );
   const after = applyDelta(model, {
     number: 1,
-    events: [anEvent(1, 200, ready, 'broker-2'), anEvent(2, 400, ready, 'broker-2')],
+    events: [testEvent(1, 200, ready, 'broker-2'), testEvent(2, 400, ready, 'broker-2')],
   });
   expect(after.events.map((event) => event.wallMs)).toEqual([100, 200, 300, 400]);
 });

@@ -15,7 +15,7 @@ import {
 import { applyPartitionMetrics } from '../../main/contract/partition-metrics.ts';
 import { isDrillOrLabResource } from '../../main/core/own-clients.ts';
 import { compareNames } from '../text/name-order.ts';
-import { timeOf } from './bursts.ts';
+import { eventTimeMs } from './bursts.ts';
 
 export type ClusterFacts = Omit<ClusterView, 'brokers' | 'topics' | 'partitions' | 'groups' | 'events'>;
 
@@ -33,7 +33,7 @@ export type ClusterModel = {
   readonly events: readonly JournalEvent[];
 };
 
-export function modelOf(view: ClusterView): ClusterModel {
+export function buildClusterModel(view: ClusterView): ClusterModel {
   const { brokers, topics, partitions, groups, events, ...facts } = view;
   return {
     facts,
@@ -58,10 +58,11 @@ export function applyDelta(model: ClusterModel, delta: ClusterDelta): ClusterMod
 
 /** Merges new events in time order. Processes report separately, so new events can be older than known ones. */
 function mergeEvents(known: readonly JournalEvent[], added: readonly JournalEvent[]): readonly JournalEvent[] {
-  const earliest = Math.min(...added.map(timeOf));
+  const earliest = Math.min(...added.map(eventTimeMs));
   let settled = known.length;
-  for (let newest = known[settled - 1]; newest && timeOf(newest) > earliest; newest = known[settled - 1]) settled -= 1;
-  const moving = [...known.slice(settled), ...added].sort((a, b) => timeOf(a) - timeOf(b));
+  for (let newest = known[settled - 1]; newest && eventTimeMs(newest) > earliest; newest = known[settled - 1])
+    settled -= 1;
+  const moving = [...known.slice(settled), ...added].sort((a, b) => eventTimeMs(a) - eventTimeMs(b));
   return [...known.slice(0, settled), ...moving].slice(-eventsMax);
 }
 

@@ -3,9 +3,9 @@
 
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
-import type { EngineLink, Connection } from '../engine/engine-link.ts';
+import type { EngineLink, ConnectionState } from '../engine/engine-link.ts';
 import { SnapshotSync, type SyncStep } from '../engine/snapshot-sync.ts';
-import { type ClusterModel, modelOf, applyDelta } from './cluster-model.ts';
+import { type ClusterModel, buildClusterModel, applyDelta } from './cluster-model.ts';
 import { isUnreachable } from './cluster-status.ts';
 import { ResponseCache } from './response-cache.ts';
 import { WorkloadHistory } from './workload-history.ts';
@@ -18,7 +18,7 @@ const snapshotRetryMs = 1_000;
 export class ClusterState {
   /** Null until the first snapshot arrives. */
   model = $state.raw<ClusterModel | null>(null);
-  connection = $state.raw<Connection>({ phase: 'connecting' });
+  connection = $state.raw<ConnectionState>({ phase: 'connecting' });
   paused = $state(false);
   /** Number of deltas received since the view was paused. */
   heldBack = $state(0);
@@ -108,7 +108,7 @@ export class ClusterState {
   #execute(step: SyncStep): void {
     if (step.do === 'request-snapshot') void this.#requestSnapshot();
     if (step.do === 'replace') {
-      this.#accept(step.deltas.reduce(applyDelta, modelOf(step.view)));
+      this.#accept(step.deltas.reduce(applyDelta, buildClusterModel(step.view)));
     }
     if (step.do === 'apply' && this.#latest) this.#accept(applyDelta(this.#latest, step.delta));
   }

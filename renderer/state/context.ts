@@ -2,20 +2,20 @@
 
 import { createContext } from 'svelte';
 import type { EngineLink } from '../engine/engine-link.ts';
-import type { Actions } from './actions.ts';
+import type { ClusterActions } from './actions.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { ClusterState } from './cluster-state.svelte.ts';
 import type { UnsavedInput } from './unsaved-input.svelte.ts';
 import type { Notices, Notifier } from './notices.svelte.ts';
 import type { DrillFeed } from './drill-feed.svelte.ts';
-import type { Generations } from './generation.svelte.ts';
+import type { GenerationRuns } from './generation.svelte.ts';
 import type { ProbeFeed } from './probe-feed.svelte.ts';
 import type { ProductionGuard } from './production-guard.svelte.ts';
 import type { PreferenceStore } from './preference-store.svelte.ts';
 import type { Preferences } from './preferences.svelte.ts';
 import type { Router } from './router.svelte.ts';
-import type { Schemas } from './schemas.svelte.ts';
-import type { Screen } from './screen.svelte.ts';
+import type { SavedSchemas } from './schemas.svelte.ts';
+import type { ClusterUiState } from './screen.svelte.ts';
 import type { WorkspaceActions } from './workspace-actions.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
 
@@ -26,7 +26,7 @@ export type AppState = {
   readonly preferences: Preferences;
   readonly notices: Notices;
   readonly router: Router;
-  readonly schemas: Schemas;
+  readonly schemas: SavedSchemas;
   readonly workspaces: WorkspacesState;
   readonly workspaceActions: WorkspaceActions;
 };
@@ -37,10 +37,10 @@ export type Page = Omit<AppState, 'notices'> & {
   readonly cluster: ClusterState;
   readonly clusterPreferences: PreferenceStore;
   readonly drills: DrillFeed;
-  readonly generations: Generations;
+  readonly generations: GenerationRuns;
   readonly probes: ProbeFeed;
-  readonly screen: Screen;
-  readonly actions: Actions;
+  readonly screen: ClusterUiState;
+  readonly actions: ClusterActions;
   readonly production: ProductionGuard;
 };
 

@@ -2,11 +2,11 @@
 
 import type { ClusterView, JournalEntry, JournalEvent, PartitionView, TopicView } from '../../main/contract/views.ts';
 
-export function aTopic(topic: string, partitionCount: number, internal = false): TopicView {
+export function testTopic(topic: string, partitionCount: number, internal = false): TopicView {
   return { topic, topicId: topic.padEnd(22, 'A'), internal, partitionCount, replicationFactor: 3 };
 }
 
-export function aPartition(topic: string, partition: number, changes: Partial<PartitionView> = {}): PartitionView {
+export function testPartition(topic: string, partition: number, changes: Partial<PartitionView> = {}): PartitionView {
   return {
     topic,
     partition,
@@ -29,7 +29,7 @@ export function aPartition(topic: string, partition: number, changes: Partial<Pa
   };
 }
 
-export function anEvent(
+export function testEvent(
   sequence: number,
   monotonicMs: number,
   entry: JournalEntry,
@@ -39,7 +39,7 @@ export function anEvent(
   return { id: `${source}:${sequence}`, source, sequence, wallMs: monotonicMs, monotonicMs, cause, entry };
 }
 
-export function aView(changes: Partial<ClusterView> = {}): ClusterView {
+export function testClusterView(changes: Partial<ClusterView> = {}): ClusterView {
   return {
     clusterId: 'c',
     bootstrap: '127.0.0.1:19092',
@@ -53,8 +53,8 @@ export function aView(changes: Partial<ClusterView> = {}): ClusterView {
     readyMs: 800,
     problem: null,
     brokers: [],
-    topics: [aTopic('orders', 2)],
-    partitions: [aPartition('orders', 1), aPartition('orders', 0)],
+    topics: [testTopic('orders', 2)],
+    partitions: [testPartition('orders', 1), testPartition('orders', 0)],
     quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [] },
     groups: [],
     workload: {

@@ -16,7 +16,7 @@ export type GenerationOptions = {
 
 const rateOverMs = 5000;
 
-export class Generation {
+export class GenerationRun {
   readonly choices: GenerationOptions;
   written = $state(0);
   failed = $state(0);
@@ -89,8 +89,8 @@ export class Generation {
   }
 }
 
-export class Generations {
-  runs = $state.raw<readonly Generation[]>([]);
+export class GenerationRuns {
+  runs = $state.raw<readonly GenerationRun[]>([]);
   readonly #bridge: Bridge;
 
   constructor(bridge: Bridge) {
@@ -99,14 +99,14 @@ export class Generations {
 
   /** Starts a run, replacing any existing run for the topic. Throws if the cluster refuses the first message. */
   async start(choices: GenerationOptions): Promise<void> {
-    const run = new Generation(this.#bridge, choices);
+    const run = new GenerationRun(this.#bridge, choices);
     await run.begin();
     for (const other of this.runs) if (other.choices.topic === choices.topic) this.remove(other);
     this.runs = [...this.runs, run];
     void run.run();
   }
 
-  remove(run: Generation): void {
+  remove(run: GenerationRun): void {
     run.stop();
     this.runs = this.runs.filter((each) => each !== run);
   }

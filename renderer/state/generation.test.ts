@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Bridge } from '../../main/contract/contract.ts';
-import { Generations, type GenerationOptions } from './generation.svelte.ts';
+import { GenerationRuns, type GenerationOptions } from './generation.svelte.ts';
 
 const plan: GenerationOptions['plan'] = {
   value: { kind: 'template', template: 'x' },
@@ -20,7 +20,7 @@ function engine(refuses: (call: number) => boolean = () => false) {
     await new Promise((resolve) => setTimeout(resolve, input.atLeastMs));
     return { written: input.count, failed: 0, bytes: input.count, problem: null };
   };
-  return { asked, generations: new Generations({ request } as unknown as Bridge) };
+  return { asked, generations: new GenerationRuns({ request } as unknown as Bridge) };
 }
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
-import { modelOf } from './cluster-model.ts';
-import { aPartition, aTopic, aView } from './fixtures.test-data.ts';
+import { buildClusterModel } from './cluster-model.ts';
+import { testPartition, testTopic, testClusterView } from './fixtures.test-data.ts';
 import {
   replicaLag,
   isLeaderless,
   matrixRows,
-  matrixShape,
-  misplacedPartitions,
+  matrixStructureKey,
+  partitionsWithoutPreferredLeader,
   emptyListTitle,
   type MatrixRowOptions,
 } from './matrix-rows.ts';
 
-const { topics, partitions } = modelOf(
-  aView({
-    topics: [aTopic('orders', 2), aTopic('payments', 1), aTopic('__consumer_offsets', 1, true)],
+const { topics, partitions } = buildClusterModel(
+  testClusterView({
+    topics: [testTopic('orders', 2), testTopic('payments', 1), testTopic('__consumer_offsets', 1, true)],
     partitions: [
-      aPartition('orders', 0),
-      aPartition('orders', 1, { inSyncReplicas: [1, 3] }),
-      aPartition('payments', 0, { leader: -1 }),
-      aPartition('__consumer_offsets', 0),
+      testPartition('orders', 0),
+      testPartition('orders', 1, { inSyncReplicas: [1, 3] }),
+      testPartition('payments', 0, { leader: -1 }),
+      testPartition('__consumer_offsets', 0),
     ],
   }),
 );
@@ -52,45 +52,48 @@ test('keeps only the partitions that match the selected health filter', () => {
 });
 
 test('shows offline partitions of internal topics even while internal topics are hidden', () => {
-  const lost = new Map(partitions).set('__consumer_offsets', [aPartition('__consumer_offsets', 0, { leader: -1 })]);
+  const lost = new Map(partitions).set('__consumer_offsets', [testPartition('__consumer_offsets', 0, { leader: -1 })]);
   const offline = matrixRows(topics, lost, { ...everything, condition: 'offline' }).map((row) => row.key);
   expect(offline).toEqual(['payments', 'payments-0', '__consumer_offsets', '__consumer_offsets-0']);
 });
 
 test('treats a partition as leaderless if the leader named in the metadata is offline', () => {
-  const [leader, ...followers] = aPartition('orders', 0).replicas;
+  const [leader, ...followers] = testPartition('orders', 0).replicas;
   const dead = { ...leader, brokerId: 1, state: 'offline', logEndOffset: 9, highWatermark: 9, sizeBytes: 0 } as const;
-  expect(isLeaderless(aPartition('orders', 0))).toBe(false);
-  expect(isLeaderless(aPartition('orders', 0, { replicas: [dead, ...followers] }))).toBe(true);
+  expect(isLeaderless(testPartition('orders', 0))).toBe(false);
+  expect(isLeaderless(testPartition('orders', 0, { replicas: [dead, ...followers] }))).toBe(true);
 });
 
 test('matrixShape changes with the partition count, but not with partition state', () => {
-  const moved = new Map(partitions).set('orders', [aPartition('orders', 0, { leader: 2 }), aPartition('orders', 1)]);
-  expect(matrixShape(topics, moved)).toBe(matrixShape(topics, partitions));
-  expect(matrixShape(topics, new Map(partitions).set('orders', [aPartition('orders', 0)]))).not.toBe(
-    matrixShape(topics, partitions),
+  const moved = new Map(partitions).set('orders', [
+    testPartition('orders', 0, { leader: 2 }),
+    testPartition('orders', 1),
+  ]);
+  expect(matrixStructureKey(topics, moved)).toBe(matrixStructureKey(topics, partitions));
+  expect(matrixStructureKey(topics, new Map(partitions).set('orders', [testPartition('orders', 0)]))).not.toBe(
+    matrixStructureKey(topics, partitions),
   );
 });
 
 test('matrixShape changes with the replication factor', () => {
   const grown = topics.map((topic) => ({ ...topic, replicationFactor: 2 }));
-  expect(matrixShape(grown, partitions)).not.toBe(matrixShape(topics, partitions));
+  expect(matrixStructureKey(grown, partitions)).not.toBe(matrixStructureKey(topics, partitions));
 });
 
 test("replicaLag returns a replica's lag in records, or null if its log end offset is unknown", () => {
   const replica = { brokerId: 2, state: 'lagging', logEndOffset: 60, highWatermark: 60, sizeBytes: 0 } as const;
-  expect(replicaLag(aPartition('orders', 0), replica)).toBe(40);
-  expect(replicaLag(aPartition('orders', 0), { ...replica, logEndOffset: null })).toBeNull();
+  expect(replicaLag(testPartition('orders', 0), replica)).toBe(40);
+  expect(replicaLag(testPartition('orders', 0), { ...replica, logEndOffset: null })).toBeNull();
 });
 
 test('misplacedPartitions finds partitions whose preferred leader is in sync but not leading', () => {
   const moved = { leader: 2, inSyncReplicas: [2, 1, 3] };
   const some = [
-    aPartition('orders', 0),
-    aPartition('orders', 1, moved),
-    aPartition('orders', 2, { ...moved, inSyncReplicas: [2, 3] }),
+    testPartition('orders', 0),
+    testPartition('orders', 1, moved),
+    testPartition('orders', 2, { ...moved, inSyncReplicas: [2, 3] }),
   ];
-  expect(misplacedPartitions(new Map([['orders', some]]))).toEqual(new Map([['orders', [1]]]));
+  expect(partitionsWithoutPreferredLeader(new Map([['orders', some]]))).toEqual(new Map([['orders', [1]]]));
 });
 
 test('the empty-list message names the text filter and the health filter', () => {

@@ -67,7 +67,7 @@ export function matrixRows(
  * Returns a key that changes when the topics, their partition counts or their replication factors change. Unless a
  * health filter is selected, the rows need recomputing only when this key changes.
  */
-export function matrixShape(
+export function matrixStructureKey(
   topics: readonly TopicView[],
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
 ): string {
@@ -92,7 +92,7 @@ export function isOffline(partition: PartitionView): boolean {
 
 /** Whether the partition is unavailable because it has no leader, or the leader named in the metadata is offline. */
 export function isLeaderless(partition: PartitionView): boolean {
-  return isOffline(partition) || replicaOn(partition, partition.leader)?.state === 'offline';
+  return isOffline(partition) || replicaOnBroker(partition, partition.leader)?.state === 'offline';
 }
 
 /** Uses Kafka's definition: replicas that a reassignment is adding do not count as missing. */
@@ -109,7 +109,7 @@ function lacksReplicas({ inSyncReplicas, inSyncMin }: PartitionView): boolean {
   return inSyncReplicas.length < (inSyncMin ?? 0);
 }
 
-export function replicaOn(partition: PartitionView, brokerId: number): ReplicaView | null {
+export function replicaOnBroker(partition: PartitionView, brokerId: number): ReplicaView | null {
   return partition.replicas.find((replica) => replica.brokerId === brokerId) ?? null;
 }
 
@@ -118,7 +118,7 @@ export function preferredLeader(partition: PartitionView): number {
 }
 
 /** Returns, per topic, the partitions whose preferred leader is in sync but is not the leader. */
-export function misplacedPartitions(
+export function partitionsWithoutPreferredLeader(
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
 ): ReadonlyMap<string, readonly number[]> {
   const found = new Map<string, readonly number[]>();
@@ -137,7 +137,9 @@ export function misplacedPartitions(
 }
 
 /** Returns the total replica size in bytes per broker. Brokers with no known sizes are omitted. */
-export function diskUse(partitions: ReadonlyMap<string, readonly PartitionView[]>): ReadonlyMap<number, number> {
+export function diskUsageByBroker(
+  partitions: ReadonlyMap<string, readonly PartitionView[]>,
+): ReadonlyMap<number, number> {
   const bytes = new Map<number, number>();
   for (const some of partitions.values()) {
     for (const { brokerId, sizeBytes } of some.flatMap(({ replicas }) => replicas)) {
@@ -149,7 +151,7 @@ export function diskUse(partitions: ReadonlyMap<string, readonly PartitionView[]
 
 /** Returns how many records a replica is behind the leader's log end offset, or null if either offset is unknown. */
 export function replicaLag(partition: PartitionView, replica: ReplicaView): number | null {
-  const leaderEnd = replicaOn(partition, partition.leader)?.logEndOffset ?? partition.logEndOffset;
+  const leaderEnd = replicaOnBroker(partition, partition.leader)?.logEndOffset ?? partition.logEndOffset;
   if (leaderEnd === null || replica.logEndOffset === null) return null;
   return Math.max(0, leaderEnd - replica.logEndOffset);
 }

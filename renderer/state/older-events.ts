@@ -2,15 +2,15 @@
 // events longer.
 
 import type { JournalEvent } from '../../main/contract/views.ts';
-import { timeOf } from './bursts.ts';
+import { eventTimeMs } from './bursts.ts';
 
 /** Merges the engine's older events with the page's events, in time order and without duplicates. */
-export function withOlderEvents(
+export function mergeOlderEvents(
   older: readonly JournalEvent[] | null,
   known: readonly JournalEvent[],
 ): readonly JournalEvent[] {
   if (older === null || older.length === 0) return known;
   const ids = new Set(known.map((event) => event.id));
   const missing = older.filter((event) => !ids.has(event.id));
-  return missing.length === 0 ? known : [...missing, ...known].sort((a, b) => timeOf(a) - timeOf(b));
+  return missing.length === 0 ? known : [...missing, ...known].sort((a, b) => eventTimeMs(a) - eventTimeMs(b));
 }

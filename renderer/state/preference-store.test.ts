@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Bridge } from '../../main/contract/contract.ts';
-import { type Connection, type EngineLink, RequestRefused } from '../engine/engine-link.ts';
+import { type ConnectionState, type EngineLink, RequestRefused } from '../engine/engine-link.ts';
 import { readBrowserPreferences } from './browser-preferences.ts';
 import { type PreferenceImport, PreferenceStore } from './preference-store.svelte.ts';
 import { Preferences } from './preferences.svelte.ts';
-import { Schemas } from './schemas.svelte.ts';
+import { SavedSchemas } from './schemas.svelte.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -13,7 +13,7 @@ afterEach(() => void vi.useRealTimers());
 function fakeEngine(isPersistent = true) {
   const stored = new Map<string, string>();
   const state = { writes: 0, refusal: '', reported: [] as string[] };
-  let notify = (_connection: Connection): void => undefined;
+  let notify = (_connection: ConnectionState): void => undefined;
   const request = async (endpoint: string, { name, value }: { name: string; value: string | null }) => {
     if (state.refusal !== '') throw new RequestRefused({ code: state.refusal, message: '', advice: null });
     if (endpoint === 'preferences.read') return { entries: [...stored], isPersistent };
@@ -89,10 +89,10 @@ test('localStorage values carry over once, and neither replace stored values nor
   const store = await openPage(readBrowserPreferences(browser));
   const { theme, density, timeZone } = new Preferences(store);
   expect([theme, density, timeZone]).toEqual(['light', 'comfortable', 'local']);
-  expect(new Schemas(await openPage()).list.map(({ name }) => name)).toEqual(['order']);
+  expect(new SavedSchemas(await openPage()).list.map(({ name }) => name)).toEqual(['order']);
 
-  new Schemas(store).remove('order');
-  expect(new Schemas(await openPage(readBrowserPreferences(browser))).list).toEqual([]);
+  new SavedSchemas(store).remove('order');
+  expect(new SavedSchemas(await openPage(readBrowserPreferences(browser))).list).toEqual([]);
 });
 
 test('an ephemeral run uses localStorage values and leaves them to be imported by a persistent one', async () => {

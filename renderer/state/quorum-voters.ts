@@ -2,7 +2,7 @@
 
 import type { ClusterModel } from './cluster-model.ts';
 
-export function votersOf({ brokers, facts }: Pick<ClusterModel, 'brokers' | 'facts'>): readonly number[] {
+export function quorumVoterIds({ brokers, facts }: Pick<ClusterModel, 'brokers' | 'facts'>): readonly number[] {
   const { nodes } = facts.quorum;
   const voting = nodes.filter(({ role }) => role !== 'observer').map(({ id }) => id);
   // An external quorum lists all its voters. Local nodes report only themselves, so add the voters that are down.

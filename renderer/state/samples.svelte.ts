@@ -3,7 +3,7 @@
 import type { Bridge } from '../../main/contract/contract.ts';
 import { samplesMax, type ClusterSample } from '../../main/contract/sample-views.ts';
 
-export class Samples<Sample> {
+export class MetricSamples<Sample> {
   list = $state.raw<readonly (Sample & { readonly wallMs: number })[]>([]);
 
   /** Loads the history and subscribes to new samples. Returns an unsubscribe function. */

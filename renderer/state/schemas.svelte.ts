@@ -15,7 +15,7 @@ const savedSchema = v.looseObject({
 
 export const schemaEntryName = (name: string): string => entryPrefix + name;
 
-export class Schemas {
+export class SavedSchemas {
   /** Sorted by name. */
   readonly list: readonly SavedSchema[];
   readonly #store: PreferenceStore;

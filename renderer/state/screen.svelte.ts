@@ -6,7 +6,7 @@ import { eventFamilies, type EventFamily } from '../../main/rehearsal/timeline/j
 /** The replicas to reassign: those of the named topics, or all replicas on one broker. */
 export type MoveRequest = { readonly topics: readonly string[] } | { readonly offBroker: number };
 
-export class Screen {
+export class ClusterUiState {
   /** Topics whose partitions are collapsed. */
   folded = $state.raw<ReadonlySet<string>>(new Set());
   families = $state.raw<ReadonlySet<EventFamily>>(new Set(eventFamilies));

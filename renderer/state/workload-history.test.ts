@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { aView } from './fixtures.test-data.ts';
+import { testClusterView } from './fixtures.test-data.ts';
 import { WorkloadHistory } from './workload-history.ts';
 
-const { workload } = aView();
+const { workload } = testClusterView();
 
 test('drops the oldest samples and keeps the rest in order', () => {
   const history = new WorkloadHistory();

@@ -88,7 +88,7 @@ export function environmentBadge(workspace: WorkspaceView): EnvironmentBadge {
 }
 
 /** Returns the reason why `verb` is unavailable for the workspace in its current state, or null if it is available. */
-export function workspaceActionBlocker(
+export function workspaceActionDisabledReason(
   verb: 'start' | 'stop' | 'edit' | 'duplicate' | 'reset' | 'delete',
   workspace: WorkspaceView,
 ): string | null {

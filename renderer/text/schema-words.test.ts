@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest';
-import { levelRemovedText, levelText, readReferences } from './schema-words.ts';
+import { compatibilityOverrideRemovedText, compatibilityLevelText, parseSchemaReferences } from './schema-words.ts';
 
 test('parses one NAME = SUBJECT VERSION reference per line', () => {
-  expect(readReferences('\n shop.Customer = customers 2 \na.proto=a.proto 1')).toEqual({
+  expect(parseSchemaReferences('\n shop.Customer = customers 2 \na.proto=a.proto 1')).toEqual({
     references: [
       { name: 'shop.Customer', subject: 'customers', version: 2 },
       { name: 'a.proto', subject: 'a.proto', version: 1 },
     ],
   });
-  expect(readReferences('customers 2')).toEqual({ problem: '“customers 2” is not NAME = SUBJECT VERSION.' });
+  expect(parseSchemaReferences('customers 2')).toEqual({ problem: '“customers 2” is not NAME = SUBJECT VERSION.' });
 });
 
 test('describes a subject as using the default compatibility level only if it has no settings of its own', () => {
-  expect(levelRemovedText('orders', { level: null })).toBe('orders follows the default now.');
+  expect(compatibilityOverrideRemovedText('orders', { level: null })).toBe('orders follows the default now.');
   const other = { level: null, builtInLevel: 'BACKWARD' };
-  expect(levelRemovedText('orders', other)).toBe(
+  expect(compatibilityOverrideRemovedText('orders', other)).toBe(
     'orders has no level of its own now. Since it has other settings, BACKWARD holds, whatever the default is.',
   );
-  expect(levelRemovedText('orders', {})).toBe('orders has no level of its own now.');
-  expect([{ level: null }, other, {}, { level: 'NONE' }].map((levels) => levelText(levels, 'FULL'))).toEqual([
-    ...['FULL (default)', 'BACKWARD (built-in default)', '—', 'NONE'],
-  ]);
+  expect(compatibilityOverrideRemovedText('orders', {})).toBe('orders has no level of its own now.');
+  expect(
+    [{ level: null }, other, {}, { level: 'NONE' }].map((levels) => compatibilityLevelText(levels, 'FULL')),
+  ).toEqual([...['FULL (default)', 'BACKWARD (built-in default)', '—', 'NONE']]);
 });

@@ -26,7 +26,7 @@ export function describeCompatibility(level: string): string {
 type Levels = Pick<SubjectView, 'level' | 'builtInLevel'>;
 
 /** Describes a subject's effective compatibility level. `forAll` is the registry's global level, or null if unknown. */
-export function levelText({ level, builtInLevel }: Levels, forAll: string | null): string {
+export function compatibilityLevelText({ level, builtInLevel }: Levels, forAll: string | null): string {
   if (level === undefined) return unknown;
   if (builtInLevel !== undefined) return `${builtInLevel} (built-in default)`;
   return level ?? `${forAll ?? ''} (default)`.trimStart();
@@ -36,7 +36,7 @@ export function levelText({ level, builtInLevel }: Levels, forAll: string | null
  * Returns the notice shown after a subject's own compatibility level is removed. `now` holds the levels that the
  * registry reports afterwards.
  */
-export function levelRemovedText(subject: string, now: Levels | null): string {
+export function compatibilityOverrideRemovedText(subject: string, now: Levels | null): string {
   if (now?.level === null && now.builtInLevel === undefined) return `${subject} follows the default now.`;
   const inForce = now?.level ?? now?.builtInLevel;
   const why = inForce === undefined ? '' : ` Since it has other settings, ${inForce} holds, whatever the default is.`;
@@ -44,7 +44,7 @@ export function levelRemovedText(subject: string, now: Levels | null): string {
 }
 
 /** Parses schema references, one `NAME = SUBJECT VERSION` per line, for example `customer.proto = customer.proto 1`. */
-export function readReferences(
+export function parseSchemaReferences(
   text: string,
 ):
   | { readonly references: readonly { name: string; subject: string; version: number }[] }

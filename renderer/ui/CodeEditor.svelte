@@ -1,7 +1,7 @@
 <!-- An editor for JSON, YAML or plain text. CodeMirror is loaded on demand. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Editor, Language, Problem } from './code-editor.ts';
+  import type { Editor, Language, EditorDiagnostic } from './code-editor.ts';
 
   type Props = {
     text: string;
@@ -11,7 +11,7 @@
     height?: number | 'fill';
     numbered?: boolean;
     readOnly?: boolean;
-    check?: (text: string) => readonly Problem[] | Promise<readonly Problem[]>;
+    check?: (text: string) => readonly EditorDiagnostic[] | Promise<readonly EditorDiagnostic[]>;
   };
   let {
     text = $bindable(),

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import Field from './Field.svelte';
-  import { numberProblem, describeRange } from './number-problem.ts';
+  import { numberValidationMessage, describeRange } from './number-problem.ts';
 
   /**
    * An inline field has no room for an error message. Its border marks an invalid value, and its tooltip explains why.
@@ -47,7 +47,7 @@
 
   function check(): void {
     if (input === undefined) return;
-    misfit = numberProblem(input);
+    misfit = numberValidationMessage(input);
     fits = misfit === null;
   }
   function read(): void {

@@ -12,7 +12,7 @@ import { tags } from '@lezer/highlight';
 
 export type Language = 'json' | 'yaml' | 'text';
 /** A diagnostic for a range of the text. */
-export type Problem = { readonly from: number; readonly to: number; readonly message: string };
+export type EditorDiagnostic = { readonly from: number; readonly to: number; readonly message: string };
 
 export type EditorOptions = {
   readonly text: string;
@@ -21,7 +21,7 @@ export type EditorOptions = {
   readonly hint: string;
   readonly numbered: boolean;
   readonly readOnly: boolean;
-  readonly check: ((text: string) => readonly Problem[] | Promise<readonly Problem[]>) | null;
+  readonly check: ((text: string) => readonly EditorDiagnostic[] | Promise<readonly EditorDiagnostic[]>) | null;
   readonly onchange: (text: string) => void;
 };
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { numberProblem } from './number-problem.ts';
+import { numberValidationMessage } from './number-problem.ts';
 
 const fine = { valid: false, badInput: false, valueMissing: false, rangeOverflow: false, rangeUnderflow: false };
 const problem = (wrong: Partial<typeof fine>, bounds: { min?: string; max?: string; step?: string } = {}) =>
-  numberProblem({ min: '', max: '', step: '', ...bounds, validity: { ...fine, ...wrong } });
+  numberValidationMessage({ min: '', max: '', step: '', ...bounds, validity: { ...fine, ...wrong } });
 
 test('numberProblem describes the accepted values when the input is invalid', () => {
   expect(problem({ valid: true })).toBeNull();

@@ -4,7 +4,7 @@ type NumberInput = Pick<HTMLInputElement, 'min' | 'max' | 'step'> & {
   readonly validity: Pick<ValidityState, 'valid' | 'badInput' | 'valueMissing' | 'rangeOverflow' | 'rangeUnderflow'>;
 };
 
-export function numberProblem({ validity, min, max, step }: NumberInput): string | null {
+export function numberValidationMessage({ validity, min, max, step }: NumberInput): string | null {
   if (validity.valid) return null;
   if (validity.rangeOverflow || validity.rangeUnderflow) return `${describeRange(bound(min), bound(max)) ?? ''}.`;
   if (step === '' || step === '1') return 'A whole number.';

@@ -7,8 +7,8 @@
   import { eventsMax, type JournalEvent } from '../../main/contract/views.ts';
   import { schemasTopic } from '../../main/core/internal-topics.ts';
   import EventInspector from '../features/events/EventInspector.svelte';
-  import { exportCsv, exportJson, filterEvents, isOfInternalTopic } from '../features/events/event-filter.ts';
-  import { FaultFinder, msSinceFault } from '../state/bursts.ts';
+  import { exportCsv, exportJson, filterEvents, isInternalTopicEvent } from '../features/events/event-filter.ts';
+  import { LatestFaultTracker, msSinceFault } from '../state/bursts.ts';
   import { getModel, getPage } from '../state/context.ts';
   import { formatTimestamp } from '../text/date-time.ts';
   import { formatCount, formatDuration, plural } from '../text/format.ts';
@@ -55,7 +55,7 @@
   const sources = $derived([...new Set(events.map((event) => event.source))].sort());
   const found = $derived(filterEvents(events, { text, families: shownFamilies, source, withInternal }));
   const rows = $derived.by((): readonly Row[] => {
-    const faults = new FaultFinder();
+    const faults = new LatestFaultTracker();
     const since = new Map<string, number | null>();
     for (const event of events) since.set(event.id, msSinceFault(faults.before(event), event));
     return found.map((event) => ({ event, sinceMs: since.get(event.id) ?? null })).toReversed();
@@ -99,7 +99,7 @@
     const event = events.find((each) => each.id === id);
     if (event === undefined) return;
     const isShown = found.includes(event);
-    if (!isShown && isOfInternalTopic(event)) preferences.showInternal = true;
+    if (!isShown && isInternalTopicEvent(event)) preferences.showInternal = true;
     router.setQuery(isShown ? { event: id } : { event: id, q: null, source: null, without: null });
   }
 </script>

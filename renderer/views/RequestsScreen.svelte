@@ -13,13 +13,13 @@
   import ClientTable from '../features/requests/ClientTable.svelte';
   import HeldMessages from '../features/requests/HeldMessages.svelte';
   import HoldDialog from '../features/requests/HoldDialog.svelte';
-  import { anyError, attemptsOf, filterRequests, isFailed } from '../features/requests/request-filter.ts';
+  import { anyErrorFilter, retryChain, filterRequests, isFailed } from '../features/requests/request-filter.ts';
   import RequestBar from '../features/requests/RequestBar.svelte';
   import RequestDetails from '../features/requests/RequestDetails.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import { RequestFeed } from '../features/requests/request-feed.svelte.ts';
   import { formatBytes, formatClock, formatCount, formatDuration, plural, unknown } from '../text/format.ts';
-  import { outcomeText, tookMs } from '../features/requests/request-words.ts';
+  import { outcomeText, requestDurationMs } from '../features/requests/request-words.ts';
   import Button from '../ui/Button.svelte';
   import DataTable, { type Column } from '../ui/DataTable.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
@@ -80,7 +80,7 @@
   const unlisted = $derived(clients.reduce((sum, client) => sum + client.unlisted, 0));
   const chosenId = $derived(Number(router.query('request')));
   const selected = $derived(feed.requests.find(({ id }) => id === chosenId) ?? null);
-  const attempts = $derived(selected === null ? [] : attemptsOf(selected, feed.requests));
+  const attempts = $derived(selected === null ? [] : retryChain(selected, feed.requests));
   const isNarrowed = $derived(Object.values(filter).some((value) => typeof value === 'string' && value !== ''));
   /** Key of the second client in a comparison, or an empty string. */
   const comparedWith = $derived(router.query('with'));
@@ -111,7 +111,7 @@
       }, scaleEveryMs);
   }
   const fromMs = $derived(Math.min(...inView.map(({ wallMs }) => wallMs)));
-  const toMs = $derived(Math.max(...inView.map((request) => request.wallMs + tookMs(request))));
+  const toMs = $derived(Math.max(...inView.map((request) => request.wallMs + requestDurationMs(request))));
 
   const clientColumn: Column<RequestView> = {
     id: 'client',
@@ -151,7 +151,7 @@
       label: 'Took',
       width: 74,
       align: 'end',
-      text: (row) => (row.state === 'under way' ? '…' : formatDuration(tookMs(row))),
+      text: (row) => (row.state === 'under way' ? '…' : formatDuration(requestDurationMs(row))),
       tip: 'From the complete request to the response leaving the broker; exact',
     },
     {
@@ -207,7 +207,7 @@
       <span class="visually-hidden">Outcome</span>
       <select value={filter.outcome} onchange={(event) => router.setQuery({ outcome: event.currentTarget.value })}>
         <option value="">Any outcome</option>
-        <option value={anyError}>Failed</option>
+        <option value={anyErrorFilter}>Failed</option>
         {#each errorNames as name (name)}<option value={name}>{name}</option>{/each}
       </select>
     </label>

@@ -5,13 +5,13 @@
   import { getPage } from '../state/context.ts';
   import { pageTitle } from '../features/shell/page-title.ts';
   import NeedsLocal from '../features/shell/NeedsLocal.svelte';
-  import { screenOf, screenViews } from './screens.ts';
+  import { screenByName, screenViews } from './screens.ts';
 
   const { cluster, router, workspaces } = getPage();
   let loaded = $state.raw<ReadonlyMap<string, Component>>(new Map());
   const keep = (name: string, view: Component): void => void (loaded = new Map(loaded).set(name, view));
   let problem = $state<string | null>(null);
-  const entry = $derived(screenOf(router.route.screen));
+  const entry = $derived(screenByName(router.route.screen));
   const needsLocal = $derived(cluster.model?.facts.external ? entry.needsLocal : undefined);
   // Derive the view synchronously, so that it never sees the route of another screen.
   const View = $derived.by(() => {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
   import { getPage } from '../state/context.ts';
-  import { workspaceActionBlocker, workspaceStatusStyle } from '../state/workspace-words.ts';
+  import { workspaceActionDisabledReason, workspaceStatusStyle } from '../state/workspace-words.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
   import PageHead from '../ui/PageHead.svelte';
@@ -25,7 +25,7 @@
     {#snippet actions()}
       <Button
         look="primary"
-        disabled={starting || workspaceActionBlocker('start', workspace) !== null}
+        disabled={starting || workspaceActionDisabledReason('start', workspace) !== null}
         onclick={() => void workspaceActions.start(workspace)}>{words[starting ? 'doing' : 'begin']}</Button
       >
       <Button onclick={() => router.go('workspaces')}>All clusters</Button>

@@ -36,7 +36,7 @@ export const screenViews: readonly ScreenEntry[] = screenDefinitions.map((facts)
   ...views[facts.name],
 }));
 
-export function screenOf(name: ScreenName): ScreenEntry {
+export function screenByName(name: ScreenName): ScreenEntry {
   const found = screenViews.find((screen) => screen.name === name);
   if (!found) throw new Error(`there is no screen ${name}`);
   return found;

@@ -8,7 +8,7 @@ import { describeQuorumApi } from '../../main/wire/protocol/messages/describe-qu
 import { listOffsetsApi } from '../../main/wire/protocol/messages/list-offsets.ts';
 import { metadataApi, type MetadataResponse } from '../../main/wire/protocol/messages/metadata.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { until, type Node } from './clusters/cluster.ts';
+import { pollUntil, type Node } from './clusters/cluster.ts';
 
 export type TopicView = {
   readonly topicId: string;
@@ -35,7 +35,7 @@ export async function connectClient(node: { host: string; port: number }, timeou
   });
 }
 
-export class Observer {
+export class ClusterObserver {
   readonly #nodes: readonly Node[];
   readonly #connections = new Map<number, RpcClient>();
 
@@ -45,7 +45,7 @@ export class Observer {
 
   /** Returns whether the node responds and lists `count` brokers. Never throws. */
   static async seesAll(node: Node, count: number): Promise<boolean> {
-    const observer = new Observer([node]);
+    const observer = new ClusterObserver([node]);
     try {
       return (await observer.metadata(null, node.id)).brokers.length === count;
     } catch {
@@ -85,7 +85,7 @@ export class Observer {
     await this.requestTopic(name, partitions, configs);
     const view = await this.untilInSync(name);
     // Kafka's metadata can name a leader shortly before that broker has taken over the partition.
-    await until(`leaders of ${name} that serve`, 30_000, () => this.endOffsets(name).catch(() => null));
+    await pollUntil(`leaders of ${name} that serve`, 30_000, () => this.endOffsets(name).catch(() => null));
     return view;
   }
 
@@ -116,7 +116,7 @@ export class Observer {
   async untilInSync(name: string, timeoutMs = 120_000): Promise<TopicView> {
     const isWhole = (view: TopicView | null): boolean =>
       view !== null && view.partitions.every((each) => each.isrNodes.length === each.replicaNodes.length);
-    return until(`every replica of ${name} in sync`, timeoutMs, async () => {
+    return pollUntil(`every replica of ${name} in sync`, timeoutMs, async () => {
       try {
         const views = await Promise.all(this.#nodes.map((node) => this.topic(name, node.id)));
         return views.every(isWhole) ? (views[0] ?? null) : null;
@@ -128,7 +128,7 @@ export class Observer {
 
   /** Fetches each partition's high watermark from its leader. */
   async endOffsets(name: string): Promise<Map<number, number>> {
-    const view = await until(`leaders of ${name}`, 30_000, () => this.topic(name));
+    const view = await pollUntil(`leaders of ${name}`, 30_000, () => this.topic(name));
     const ends = new Map<number, number>();
     for (const { id } of this.#nodes) {
       const led = view.partitions.filter((each) => each.leaderId === id);

@@ -6,41 +6,41 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { isProfileName, profiles, type ProfileName } from '../../main/cluster/supervisor/profiles.ts';
 import { startApacheKafka } from './clusters/apache-cluster.ts';
-import { writeFigures } from '../support/reports.ts';
+import { writeReportResults } from '../support/reports.ts';
 import { type Cluster, type ClusterName } from './clusters/cluster.ts';
 import { startHighwater } from './clusters/highwater-cluster.ts';
-import { Observer } from './observer.ts';
-import { compactionPart } from './parts/compaction.ts';
-import { failoverPart } from './parts/failover.ts';
-import type { Figure, Part, PartOptions, Samples } from './parts/figures.ts';
-import { hostilePart } from './parts/hostile.ts';
-import { idlePart } from './parts/idle.ts';
-import { latencyPart } from './parts/latency.ts';
-import { pausesPart } from './parts/pauses.ts';
-import { partitionsPart } from './parts/partitions.ts';
-import { recoveryPart } from './parts/recovery.ts';
-import { searchPart } from './parts/search.ts';
-import { startPart } from './parts/start.ts';
-import { steadyPart } from './parts/steady.ts';
-import { throughputPart } from './parts/throughput.ts';
+import { ClusterObserver } from './observer.ts';
+import { compactionBenchmark } from './parts/compaction.ts';
+import { failoverBenchmark } from './parts/failover.ts';
+import type { Metric, Benchmark, BenchmarkOptions, Samples } from './parts/figures.ts';
+import { hostileClientsBenchmark } from './parts/hostile.ts';
+import { idleClusterBenchmark } from './parts/idle.ts';
+import { latencyBenchmark } from './parts/latency.ts';
+import { brokerPausesBenchmark } from './parts/pauses.ts';
+import { manyPartitionsBenchmark } from './parts/partitions.ts';
+import { crashRecoveryBenchmark } from './parts/recovery.ts';
+import { messageSearchBenchmark } from './parts/search.ts';
+import { startupBenchmark } from './parts/start.ts';
+import { steadyLoadBenchmark } from './parts/steady.ts';
+import { throughputBenchmark } from './parts/throughput.ts';
 import { machineCpuPercent } from './processes.ts';
-import { asJson, resultTable } from './report.ts';
+import { resultsAsJson, resultTable } from './report.ts';
 
 // The benchmarks in the order in which they run on a cluster. Throughput runs before latency, so that the JVM is warm
 // for the latency measurement.
-const parts: readonly Part[] = [
-  idlePart,
-  throughputPart,
-  latencyPart,
-  startPart,
-  failoverPart,
-  partitionsPart,
-  pausesPart,
-  hostilePart,
-  steadyPart,
-  compactionPart,
-  recoveryPart,
-  searchPart,
+const parts: readonly Benchmark[] = [
+  idleClusterBenchmark,
+  throughputBenchmark,
+  latencyBenchmark,
+  startupBenchmark,
+  failoverBenchmark,
+  manyPartitionsBenchmark,
+  brokerPausesBenchmark,
+  hostileClientsBenchmark,
+  steadyLoadBenchmark,
+  compactionBenchmark,
+  crashRecoveryBenchmark,
+  messageSearchBenchmark,
 ];
 
 const usage = `usage: npm run bench -- [options]
@@ -81,7 +81,7 @@ const optionTypes = {
  * The machine's background load, measured before each cluster starts. Load during only Highwater's or only Kafka's run
  * would invalidate the ratio.
  */
-const backgroundLoad: Figure = {
+const backgroundLoad: Metric = {
   key: 'others',
   title: 'CPU that others used, before each start',
   unit: '% of a core',
@@ -101,7 +101,7 @@ async function main(): Promise<number> {
   const profile = values.profile;
   if (profile !== undefined && !isProfileName(profile)) throw new Error(`no such profile: ${profile}\n${usage}`);
   const chosen = partsNamed(values.only);
-  const options: PartOptions = {
+  const options: BenchmarkOptions = {
     megabytes: Number(values.megabytes),
     warmUpMegabytes: Number(values['warm-up']),
     idleSeconds: Number(values['idle-seconds']),
@@ -137,15 +137,15 @@ async function main(): Promise<number> {
   const table = resultTable(figures, results);
   console.log(`${circumstances}\n\n${table}`);
   if (failures > 0) console.log(`\n${failures} parts failed, see above`);
-  if (values.json !== undefined) writeFileSync(values.json, asJson(figures, results));
+  if (values.json !== undefined) writeFileSync(values.json, resultsAsJson(figures, results));
   const pages = new Set(chosen.map(({ report }) => report ?? 'benchmarks'));
   const report = pages.size === 1 ? ([...pages][0] ?? 'benchmarks') : 'benchmarks';
   if (values['write-docs'] === true)
-    writeFigures(report, `npm run bench -- ${shownArguments()}`, `${circumstances}\n\n${table}`);
+    writeReportResults(report, `npm run bench -- ${shownArguments()}`, `${circumstances}\n\n${table}`);
   return failures === 0 ? 0 : 1;
 }
 
-function partsNamed(only: string | undefined): readonly Part[] {
+function partsNamed(only: string | undefined): readonly Benchmark[] {
   if (only === undefined) return parts;
   const names = only.split(',');
   const unknown = names.find((name) => !parts.some((part) => part.name === name));
@@ -159,19 +159,19 @@ function partsNamed(only: string | undefined): readonly Part[] {
  */
 async function runOnce(
   start: () => Promise<Cluster>,
-  chosen: readonly Part[],
-  options: PartOptions,
+  chosen: readonly Benchmark[],
+  options: BenchmarkOptions,
   samples: Samples,
   say: (text: string) => void,
 ): Promise<number> {
-  const note = (figure: Figure, value: number): void => {
+  const note = (figure: Metric, value: number): void => {
     samples.set(figure.key, [...(samples.get(figure.key) ?? []), value]);
     say(`${figure.title}: ${value.toFixed(2)} ${figure.unit}`);
   };
   let failures = 0;
   note(backgroundLoad, await machineCpuPercent(othersSampleMs));
   const cluster = await start();
-  const observer = new Observer(cluster.nodes);
+  const observer = new ClusterObserver(cluster.nodes);
   try {
     for (const part of chosen) {
       try {

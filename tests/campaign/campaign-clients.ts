@@ -12,10 +12,10 @@ import { Producer } from '../simulation/clients/producer.ts';
 import { SimulatedClient } from '../simulation/clients/simulated-client.ts';
 import { TailReader } from '../simulation/clients/tail-reader.ts';
 import { HistoryRecorder } from '../simulation/history-recorder.ts';
-import type { RealWorld } from './real-world.ts';
+import type { RealClientEnvironment } from './real-world.ts';
 
 export type CampaignClientsOptions = {
-  readonly world: RealWorld;
+  readonly world: RealClientEnvironment;
   readonly brokerIds: readonly number[];
   readonly random: Random;
   readonly history: HistoryRecorder;

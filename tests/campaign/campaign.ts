@@ -13,7 +13,7 @@ import { checkHistory } from '../../main/rehearsal/delivery-checks/check-history
 import type { HistoryCounts } from '../../main/rehearsal/delivery-checks/history.ts';
 import { HistoryRecorder } from '../simulation/history-recorder.ts';
 import { CampaignClients } from './campaign-clients.ts';
-import { realWorld } from './real-world.ts';
+import { createRealClientEnvironment } from './real-world.ts';
 import { differingReplicas } from './replica-files.ts';
 import { FaultInjector, type CampaignFaultKind } from './fault-injector.ts';
 
@@ -75,7 +75,7 @@ class Campaign {
   readonly #supervisor: Supervisor;
   readonly #note: (text: string) => void;
   readonly #brokerIds: readonly number[];
-  readonly #world: ReturnType<typeof realWorld>;
+  readonly #world: ReturnType<typeof createRealClientEnvironment>;
   readonly #history: HistoryRecorder;
   readonly #clients: CampaignClients;
   readonly #injector: FaultInjector;
@@ -88,7 +88,7 @@ class Campaign {
     this.#note = note;
     const { host, brokers } = supervisor.topology;
     this.#brokerIds = brokers.map((broker) => broker.id);
-    this.#world = realWorld(brokers.map(({ id, port }) => ({ id, host, port })));
+    this.#world = createRealClientEnvironment(brokers.map(({ id, port }) => ({ id, host, port })));
     this.#history = new HistoryRecorder(
       () => this.#world.nowMs,
       () => undefined,

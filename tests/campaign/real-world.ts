@@ -4,9 +4,11 @@
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { ClientWorld } from '../simulation/clients/simulated-client.ts';
 
-export type RealWorld = ClientWorld & { sleep(ms: number): Promise<void> };
+export type RealClientEnvironment = ClientWorld & { sleep(ms: number): Promise<void> };
 
-export function realWorld(brokers: readonly { id: number; host: string; port: number }[]): RealWorld {
+export function createRealClientEnvironment(
+  brokers: readonly { id: number; host: string; port: number }[],
+): RealClientEnvironment {
   const { clock, network, random } = nodeRuntime();
   const beginMs = clock.monotonicMs();
   const endpoints = new Map(brokers.map(({ id, host, port }) => [id, { host, port }]));

@@ -10,7 +10,7 @@ export const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type Codec = (typeof codecs)[number];
 
 /** The command that starts a client's test program. The program implements the subcommands described in README.md. */
-export type Program = { readonly command: string; readonly args: readonly string[] };
+export type ClientCommand = { readonly command: string; readonly args: readonly string[] };
 
 export type InstallOptions = {
   readonly cache: string;
@@ -30,7 +30,7 @@ export type Client = {
    * Installs the client. Throws MissingPrerequisiteError if a prerequisite is missing that cannot be installed into the
    * cache.
    */
-  prepare(setting: InstallOptions): Promise<Program>;
+  prepare(setting: InstallOptions): Promise<ClientCommand>;
 };
 
 export class MissingPrerequisiteError extends Error {
@@ -109,7 +109,7 @@ export const clients: readonly Client[] = [
 ];
 
 /** Wraps a program so that its consumer uses the KIP-848 group protocol. */
-function inConsumerProtocol({ command, args }: Program): Program {
+function inConsumerProtocol({ command, args }: ClientCommand): ClientCommand {
   return { command: 'env', args: ['GROUP_PROTOCOL=consumer', command, ...args] };
 }
 
@@ -118,13 +118,13 @@ function hasZstd(): boolean {
   return major > 22 || (major === 22 && minor >= 15);
 }
 
-async function prepareKcat(): Promise<Program> {
+async function prepareKcat(): Promise<ClientCommand> {
   await requireCommand('kcat', ['-V'], 'apt-get install kcat');
   await requireCommand('bash', ['--version'], 'install bash');
   return { command: 'bash', args: [programOf('kcat', 'client.sh')] };
 }
 
-async function preparePython({ cache }: InstallOptions, name: string): Promise<Program> {
+async function preparePython({ cache }: InstallOptions, name: string): Promise<ClientCommand> {
   const directory = join(cache, 'python');
   const python = join(directory, 'bin/python');
   const done = join(directory, `installed-${pinnedVersions.python.join('-').replaceAll('=', '')}`);
@@ -137,7 +137,7 @@ async function preparePython({ cache }: InstallOptions, name: string): Promise<P
   return { command: python, args: ['-u', programOf(name, 'client.py')] };
 }
 
-async function prepareJava({ cache, kafkaLibs }: InstallOptions): Promise<Program> {
+async function prepareJava({ cache, kafkaLibs }: InstallOptions): Promise<ClientCommand> {
   await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
   const directory = join(cache, 'java');
   const jars = kafkaLibs ?? (await fetchJars(join(directory, `kafka-clients-${pinnedVersions.java}`)));
@@ -167,7 +167,7 @@ async function fetchJars(directory: string): Promise<string> {
   return jars;
 }
 
-async function prepareGo({ cache }: InstallOptions, name: string): Promise<Program> {
+async function prepareGo({ cache }: InstallOptions, name: string): Promise<ClientCommand> {
   await requireCommand('go', ['version'], 'install Go (go.dev)');
   const directory = join(cache, name);
   mkdirSync(directory, { recursive: true });
@@ -176,11 +176,11 @@ async function prepareGo({ cache }: InstallOptions, name: string): Promise<Progr
   return { command: join(directory, 'client'), args: [] };
 }
 
-function prepareKafkajs(): Promise<Program> {
+function prepareKafkajs(): Promise<ClientCommand> {
   return Promise.resolve({ command: process.execPath, args: [programOf('kafkajs', 'client.mjs')] });
 }
 
-async function preparePlatformatic({ cache }: InstallOptions): Promise<Program> {
+async function preparePlatformatic({ cache }: InstallOptions): Promise<ClientCommand> {
   const directory = join(cache, 'platformatic');
   const version = pinnedVersions.platformatic;
   mkdirSync(directory, { recursive: true });

@@ -3,7 +3,7 @@
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { Program } from './clients.ts';
+import type { ClientCommand } from './clients.ts';
 
 export type ReadRecord = {
   readonly partition: number;
@@ -17,7 +17,11 @@ const stderrCharsMax = 4000;
 const endTimeoutMs = 30_000;
 
 /** Runs one subcommand of a client's test program and returns its stdout. Throws with its stderr if it fails. */
-export async function runVerb(program: Program, args: readonly string[], timeoutMs = 60_000): Promise<string> {
+export async function runClientSubcommand(
+  program: ClientCommand,
+  args: readonly string[],
+  timeoutMs = 60_000,
+): Promise<string> {
   const child = start(program, args);
   child.stdin?.end();
   let stdout = '';
@@ -28,7 +32,7 @@ export async function runVerb(program: Program, args: readonly string[], timeout
   return stdout.trim();
 }
 
-export class Member {
+export class GroupMemberProcess {
   readonly records: ReadRecord[] = [];
   /** The assigned partitions, or null before the first assignment. */
   assigned: ReadonlySet<number> | null = null;
@@ -38,7 +42,7 @@ export class Member {
   readonly #stderr: () => string;
   #exitCode: number | string | null = null;
 
-  constructor(program: Program, bootstrap: string, topic: string, group: string) {
+  constructor(program: ClientCommand, bootstrap: string, topic: string, group: string) {
     this.#child = start(program, ['consume', bootstrap, topic, group]);
     this.#stderr = keepTail(this.#child);
     this.#child.on('exit', (code, signal) => (this.#exitCode = code ?? signal ?? 'unknown'));
@@ -85,7 +89,7 @@ export class Member {
   }
 }
 
-function start({ command, args }: Program, verb: readonly string[]): ChildProcess {
+function start({ command, args }: ClientCommand, verb: readonly string[]): ChildProcess {
   return spawn(command, [...args, ...verb], { stdio: ['pipe', 'pipe', 'pipe'] });
 }
 

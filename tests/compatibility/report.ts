@@ -5,18 +5,18 @@ import type { Difference } from './programs/differences.ts';
 import type { ProgramResult } from './programs/program.ts';
 import { steps, type Outcome, type Outcomes } from './scenario.ts';
 
-export type Row =
+export type ClientMatrixRow =
   | { readonly name: string; readonly version: string; readonly outcomes: Outcomes }
   | { readonly name: string; readonly version: null; readonly missing: string };
 
 const words: Record<Outcome['is'], string> = { ok: 'ok', failed: 'FAILED', without: '–', 'not-reached': '…' };
 
-function cells(row: Row): string[] {
+function cells(row: ClientMatrixRow): string[] {
   if ('missing' in row) return [row.name, 'not here', ...steps.map(() => '')];
   return [row.name, row.version, ...steps.map((step) => words[row.outcomes[step].is])];
 }
 
-export function matrixTable(rows: readonly Row[]): string {
+export function matrixTable(rows: readonly ClientMatrixRow[]): string {
   const lines = [['client', 'version', ...steps], ...rows.map(cells)];
   const widths = lines[0]?.map((_, column) => Math.max(...lines.map((line) => line[column]?.length ?? 0))) ?? [];
   const format = (line: readonly string[]): string =>
@@ -27,8 +27,8 @@ export function matrixTable(rows: readonly Row[]): string {
 }
 
 /** The data shown in docs/reports/clients.md. */
-export type Findings = {
-  readonly rows: readonly Row[];
+export type ClientReportData = {
+  readonly rows: readonly ClientMatrixRow[];
   readonly results: readonly ProgramResult[];
   /** Null when the programs were not run against Apache Kafka. */
   readonly differences: readonly Difference[] | null;
@@ -37,7 +37,7 @@ export type Findings = {
   readonly product: string;
 };
 
-export function renderReport({ rows, results, differences, comparedCases, product }: Findings): string {
+export function renderReport({ rows, results, differences, comparedCases, product }: ClientReportData): string {
   const cases = results.reduce((sum, each) => sum + ('cases' in each ? each.cases.length : 0), 0);
   const failures = [...rows.flatMap(failuresOfRow), ...results.flatMap(failuresOfProgram)];
   return `# Clients
@@ -99,7 +99,7 @@ function failuresOfProgram(result: ProgramResult): string[] {
   );
 }
 
-function failuresOfRow(row: Row): string[] {
+function failuresOfRow(row: ClientMatrixRow): string[] {
   if ('missing' in row) return [`- **${row.name}** is not here: ${oneLine(row.missing)}`];
   return steps.flatMap((step) => {
     const outcome = row.outcomes[step];

@@ -6,19 +6,19 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { projectRoot, type Cluster } from '../benchmarks/clusters/cluster.ts';
-import { Observer } from '../benchmarks/observer.ts';
+import { ClusterObserver } from '../benchmarks/observer.ts';
 import { profiles } from '../../main/cluster/supervisor/profiles.ts';
 import { clients, MissingPrerequisiteError, type InstallOptions } from './clients.ts';
-import { runVerb } from './member.ts';
+import { runClientSubcommand } from './member.ts';
 import { comparedCount, compareResults, type Difference } from './programs/differences.ts';
 import { kafkaJars } from './programs/jvm.ts';
 import type { Program, ProgramResult } from './programs/program.ts';
 import { allCasesPassed, mergeResults, programs, programSettings, runProgram } from './programs/run-programs.ts';
-import { differenceList, renderReport, matrixTable, type Row } from './report.ts';
+import { differenceList, renderReport, matrixTable, type ClientMatrixRow } from './report.ts';
 import { runSteps, type MatrixContext } from './scenario.ts';
 import { saveRequestedVersions } from './asked-versions.ts';
 import { VersionRecordingProxy } from './tap.ts';
-import { runningTarget, startTarget, type Product, type Target } from './target.ts';
+import { attachToRunningCluster, startTargetCluster, type BrokerImplementation, type TargetCluster } from './target.ts';
 
 const names = [...clients, ...programs].map(({ name }) => name);
 const usage = `usage: npm run clients -- [options]
@@ -66,7 +66,7 @@ async function main(): Promise<number> {
   mkdirSync(cache, { recursive: true });
   const kafkaLibs = values['kafka-libs'] === undefined ? null : resolve(values['kafka-libs']);
   const setting: InstallOptions = { cache, kafkaLibs, schemaRegistry: values['schema-registry'] ?? null };
-  const product: Product = values.kafka === true ? 'Apache Kafka' : 'Highwater';
+  const product: BrokerImplementation = values.kafka === true ? 'Apache Kafka' : 'Highwater';
 
   const earlier = (values.with?.split(',') ?? []).map(readOutcomes);
   const walked = await walkMatrix(only, setting, product, values.bootstrap ?? null, values.versions);
@@ -75,7 +75,7 @@ async function main(): Promise<number> {
     if (values.json === undefined) return;
     writeFileSync(values.json, `${JSON.stringify({ product, rows, results, differences }, null, 2)}\n`);
   };
-  const answers = async (whose: Product): Promise<readonly ProgramResult[]> => {
+  const answers = async (whose: BrokerImplementation): Promise<readonly ProgramResult[]> => {
     const wanted = programs.filter(({ name }) => only.includes(name));
     if (values.bootstrap !== undefined) return [];
     const found: ProgramResult[] = [];
@@ -138,26 +138,28 @@ async function noteVersions(
 }
 
 /** Keeps only the last row of each client when several runs are merged. */
-const lastOfEach = (rows: readonly Row[]): Row[] => [...new Map(rows.map((row) => [row.name, row])).values()];
+const lastOfEach = (rows: readonly ClientMatrixRow[]): ClientMatrixRow[] => [
+  ...new Map(rows.map((row) => [row.name, row])).values(),
+];
 
-type SavedOutcomes = { readonly rows: readonly Row[]; readonly results: readonly ProgramResult[] };
+type SavedOutcomes = { readonly rows: readonly ClientMatrixRow[]; readonly results: readonly ProgramResult[] };
 
 const readOutcomes = (file: string): SavedOutcomes => JSON.parse(readFileSync(file, 'utf8')) as SavedOutcomes;
 
 async function walkMatrix(
   only: readonly string[],
   setting: InstallOptions,
-  product: Product,
+  product: BrokerImplementation,
   bootstrap: string | null,
   notesVersions: boolean,
-): Promise<Row[]> {
+): Promise<ClientMatrixRow[]> {
   const wanted = clients.filter(({ name }) => only.includes(name));
   if (wanted.length === 0) return [];
   const configs = { ...profiles.laptop, 'num.partitions': '4' };
-  const target = bootstrap === null ? await start(product, setting, configs) : await runningTarget(bootstrap);
-  const observer = new Observer(target.nodes);
+  const target = bootstrap === null ? await start(product, setting, configs) : await attachToRunningCluster(bootstrap);
+  const observer = new ClusterObserver(target.nodes);
   const tap = notesVersions ? await VersionRecordingProxy.before(target.nodes) : null;
-  const rows: Row[] = [];
+  const rows: ClientMatrixRow[] = [];
   try {
     for (const client of wanted) {
       const startedMs = performance.now();
@@ -181,21 +183,21 @@ async function walkMatrix(
 }
 
 async function start(
-  product: Product,
+  product: BrokerImplementation,
   setting: InstallOptions,
   configs: Readonly<Record<string, string>>,
-): Promise<Target> {
-  return startTarget(product, product === 'Highwater' ? null : await kafkaJars(setting), configs);
+): Promise<TargetCluster> {
+  return startTargetCluster(product, product === 'Highwater' ? null : await kafkaJars(setting), configs);
 }
 
 async function rowOf(
   client: (typeof clients)[number],
   setting: InstallOptions,
   around: Omit<MatrixContext, 'suffix'>,
-): Promise<Row> {
+): Promise<ClientMatrixRow> {
   try {
     const program = await client.prepare(setting);
-    const version = await runVerb(program, ['version']);
+    const version = await runClientSubcommand(program, ['version']);
     const suffix = String(Date.now() % 1_000_000_000);
     return { name: client.name, version, outcomes: await runSteps(client, program, { ...around, suffix }) };
   } catch (error) {
@@ -208,10 +210,10 @@ async function rowOf(
   }
 }
 
-const isWhole = (row: Row): boolean =>
+const isWhole = (row: ClientMatrixRow): boolean =>
   'outcomes' in row && Object.values(row.outcomes).every(({ is }) => is === 'ok' || is === 'without');
 
-function complaints(row: Row): string[] {
+function complaints(row: ClientMatrixRow): string[] {
   if ('missing' in row) return [`not here: ${row.missing}`];
   return Object.entries(row.outcomes).flatMap(([step, outcome]) =>
     outcome.is === 'failed' ? [`${step} FAILED: ${outcome.why}`] : [],

@@ -1,10 +1,10 @@
 // The steps that every client must pass. All assertions are here, and the client programs only act and print.
 
 import { Kafka, logLevel } from 'kafkajs';
-import { until } from '../benchmarks/clusters/cluster.ts';
-import type { Observer } from '../benchmarks/observer.ts';
-import { codecs, type Client, type Codec, type Program } from './clients.ts';
-import { Member, runVerb, type ReadRecord } from './member.ts';
+import { pollUntil } from '../benchmarks/clusters/cluster.ts';
+import type { ClusterObserver } from '../benchmarks/observer.ts';
+import { codecs, type Client, type Codec, type ClientCommand } from './clients.ts';
+import { GroupMemberProcess, runClientSubcommand, type ReadRecord } from './member.ts';
 import { checkTransactions } from './transactions.ts';
 
 export const steps = ['create', ...codecs, 'read', 'join', 'commit', 'resume', 'transactions', 'delete'] as const;
@@ -29,12 +29,12 @@ export type MatrixContext = {
   readonly bootstrap: string;
   /** The bootstrap address given to the client program: the brokers themselves, or a proxy in front of them. */
   readonly programBootstrap: string;
-  readonly observer: Observer;
+  readonly observer: ClusterObserver;
   /** Makes topic and group names unique on a reused cluster. */
   readonly suffix: string;
 };
 
-export async function runSteps(client: Client, program: Program, around: MatrixContext): Promise<Outcomes> {
+export async function runSteps(client: Client, program: ClientCommand, around: MatrixContext): Promise<Outcomes> {
   const outcomes = Object.fromEntries(steps.map((step) => [step, { is: 'not-reached' }])) as Outcomes;
   const journey = new Journey(client, program, around);
   /** Runs a step, records its outcome, and returns whether it passed. */
@@ -78,15 +78,15 @@ export async function runSteps(client: Client, program: Program, around: MatrixC
 class Journey {
   readonly topic: string;
   readonly #group: string;
-  readonly #program: Program;
+  readonly #program: ClientCommand;
   readonly #around: MatrixContext;
-  readonly #members: Member[] = [];
+  readonly #members: GroupMemberProcess[] = [];
   /** The codec that each record number was written with. */
   readonly #written = new Map<number, Codec>();
   #nextNumber = 0;
   #partitions = partitionCount;
 
-  constructor({ name }: Client, program: Program, around: MatrixContext) {
+  constructor({ name }: Client, program: ClientCommand, around: MatrixContext) {
     this.topic = `matrix-${name}-${around.suffix}`;
     this.#group = `group-of-${this.topic}`;
     this.#program = program;
@@ -95,7 +95,7 @@ class Journey {
 
   async create(): Promise<void> {
     const { programBootstrap, observer } = this.#around;
-    await runVerb(this.#program, ['create', programBootstrap, this.topic, String(partitionCount), '3']);
+    await runClientSubcommand(this.#program, ['create', programBootstrap, this.topic, String(partitionCount), '3']);
     const view = await observer.untilInSync(this.topic, 20_000);
     this.#partitions = view.partitions.length;
     if (this.#partitions !== partitionCount) throw new Error(`the topic has ${this.#partitions} partitions`);
@@ -114,7 +114,7 @@ class Journey {
       String(first),
       String(recordsPerProduce),
     ];
-    await runVerb(this.#program, args);
+    await runClientSubcommand(this.#program, args);
     for (let n = first; n < this.#nextNumber; n++) this.#written.set(n, codec);
   }
 
@@ -183,8 +183,8 @@ class Journey {
 
   async delete(): Promise<void> {
     const { programBootstrap, observer } = this.#around;
-    await runVerb(this.#program, ['delete', programBootstrap, this.topic]);
-    await until(`${this.topic} to be gone`, 20_000, async () =>
+    await runClientSubcommand(this.#program, ['delete', programBootstrap, this.topic]);
+    await pollUntil(`${this.topic} to be gone`, 20_000, async () =>
       (await observer.topic(this.topic)) === null ? true : null,
     );
   }
@@ -193,13 +193,13 @@ class Journey {
     for (const member of this.#members) member.abandon();
   }
 
-  #start(): Member {
-    const member = new Member(this.#program, this.#around.programBootstrap, this.topic, this.#group);
+  #start(): GroupMemberProcess {
+    const member = new GroupMemberProcess(this.#program, this.#around.programBootstrap, this.topic, this.#group);
     this.#members.push(member);
     return member;
   }
 
-  async #untilRead(members: readonly Member[]): Promise<void> {
+  async #untilRead(members: readonly GroupMemberProcess[]): Promise<void> {
     const count = (): number => members.reduce((sum, member) => sum + member.records.length, 0);
     await this.#until(
       () => `${this.#written.size} records to be read, ${count()} are`,
@@ -209,7 +209,7 @@ class Journey {
 
   async #until(what: string | (() => string), isSo: () => boolean | Promise<boolean>): Promise<void> {
     try {
-      await until('', patienceMs, async () => {
+      await pollUntil('', patienceMs, async () => {
         for (const member of this.#members) member.check();
         return (await isSo()) ? true : null;
       });

@@ -4,9 +4,9 @@
 import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
 import type { Cluster, Node } from '../benchmarks/clusters/cluster.ts';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';
-import { Observer } from '../benchmarks/observer.ts';
+import { ClusterObserver } from '../benchmarks/observer.ts';
 
-export type Target = {
+export type TargetCluster = {
   readonly label: string;
   readonly nodes: readonly Node[];
   readonly bootstrap: string;
@@ -15,13 +15,13 @@ export type Target = {
   stop(): Promise<void>;
 };
 
-export type Product = 'Highwater' | 'Apache Kafka';
+export type BrokerImplementation = 'Highwater' | 'Apache Kafka';
 
-export async function startTarget(
-  product: Product,
+export async function startTargetCluster(
+  product: BrokerImplementation,
   jars: string | null,
   configs: Readonly<Record<string, string>>,
-): Promise<Target> {
+): Promise<TargetCluster> {
   const started = async (): Promise<Cluster> => {
     if (product === 'Highwater') return startHighwater({ configs });
     if (jars === null) throw new Error('Apache Kafka needs its jars');
@@ -37,7 +37,7 @@ export async function startTarget(
   };
 }
 
-export async function runningTarget(bootstrap: string): Promise<Target> {
+export async function attachToRunningCluster(bootstrap: string): Promise<TargetCluster> {
   return { label: bootstrap, bootstrap, nodes: await nodesOf(bootstrap), cluster: null, stop: async () => {} };
 }
 
@@ -46,7 +46,7 @@ async function nodesOf(bootstrap: string): Promise<Node[]> {
     const [host = '', port = ''] = address.split(':');
     return { id: -1 - index, host, port: Number(port), controllerPort: 0 };
   });
-  const observer = new Observer(seeds);
+  const observer = new ClusterObserver(seeds);
   try {
     const { brokers } = await observer.metadata(null);
     return brokers.map(({ nodeId, host, port }) => ({ id: nodeId, host, port, controllerPort: 0 }));

@@ -3,9 +3,9 @@
 // are not committed, and that a producer is fenced when another one takes its transactional id.
 
 import { Kafka, logLevel } from 'kafkajs';
-import { until } from '../benchmarks/clusters/cluster.ts';
-import type { Program } from './clients.ts';
-import { runVerb } from './member.ts';
+import { pollUntil } from '../benchmarks/clusters/cluster.ts';
+import type { ClientCommand } from './clients.ts';
+import { runClientSubcommand } from './member.ts';
 import type { MatrixContext } from './scenario.ts';
 
 const patienceMs = 60_000;
@@ -15,7 +15,7 @@ const committedCount = 71;
 const committedOffsets = '0:10 1:-1 2:9';
 
 export async function checkTransactions(
-  program: Program,
+  program: ClientCommand,
   { bootstrap, programBootstrap, observer, topic }: MatrixContext & { readonly topic: string },
 ): Promise<void> {
   const kafka = new Kafka({ brokers: bootstrap.split(','), logLevel: logLevel.NOTHING });
@@ -26,7 +26,7 @@ export async function checkTransactions(
   await observer.untilInSync(topic, 20_000);
   try {
     const id = `id-of-${topic}`;
-    const lines = (await runVerb(program, ['transact', programBootstrap, topic, id])).split('\n');
+    const lines = (await runClientSubcommand(program, ['transact', programBootstrap, topic, id])).split('\n');
     const said = lines.filter((line) => line.startsWith('committed ')).map((line) => line.slice('committed '.length));
     if (said.length !== committedCount) throw new Error(`${said.length} records committed, not ${committedCount}`);
     if (!lines.includes('fenced')) throw new Error(`the older producer was not fenced: ${lines.at(-2)}`);
@@ -51,7 +51,7 @@ async function untilOffsets(kafka: Kafka, groupId: string, topic: string): Promi
   await admin.connect();
   let found = '';
   try {
-    await until('', patienceMs, async () => {
+    await pollUntil('', patienceMs, async () => {
       const [answer] = await admin.fetchOffsets({ groupId, topics: [topic] });
       const partitions = (answer?.partitions ?? []).toSorted((a, b) => a.partition - b.partition);
       found = partitions.map(({ partition, offset }) => `${partition}:${offset}`).join(' ');
@@ -89,7 +89,7 @@ async function read(kafka: Kafka, topic: string, readUncommitted: boolean, count
         return Promise.resolve();
       },
     });
-    await until(`${count} records of ${topic}`, patienceMs, () =>
+    await pollUntil(`${count} records of ${topic}`, patienceMs, () =>
       Promise.resolve(values.length >= count ? true : null),
     );
   } finally {

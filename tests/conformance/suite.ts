@@ -1,12 +1,12 @@
-// A conformance suite reads one part of a vector directory and reports each case. `readLines` parses the JSON lines,
+// A conformance suite reads one part of a vector directory and reports each case. `readGzippedJsonLines` parses the JSON lines,
 // keeping integers beyond ±(2^53−1) as bigint.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 
-export type Report = (ok: boolean, name: string, detail?: string) => void;
+export type CaseReporter = (ok: boolean, name: string, detail?: string) => void;
 
-export type Suite = { readonly name: string; run(directory: string, report: Report): void };
+export type Suite = { readonly name: string; run(directory: string, report: CaseReporter): void };
 
 /** A JSON value in which integers beyond ±(2^53−1) are bigint. */
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject;
@@ -26,7 +26,7 @@ export function parseJson(text: string): Json {
 }
 
 /** Parses a gzipped JSON Lines file. Returns an empty list if the file is missing. */
-export function readLines(path: string): readonly JsonObject[] {
+export function readGzippedJsonLines(path: string): readonly JsonObject[] {
   if (!existsSync(path)) return [];
   const text = gunzipSync(readFileSync(path)).toString('utf8');
   return text
@@ -54,7 +54,7 @@ export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
 }
 
 /** Formats a value for a failure message. */
-export function show(value: Json | undefined, charactersMax = 400): string {
+export function formatJsonForFailure(value: Json | undefined, charactersMax = 400): string {
   const text =
     JSON.stringify(value, (_name, part: unknown) => (typeof part === 'bigint' ? `${part}n` : part)) ?? 'nothing';
   return text.length > charactersMax ? `${text.slice(0, charactersMax)}…` : text;

@@ -8,7 +8,7 @@ import { recordSuites } from './records/suite.ts';
 import type { Suite } from './suite.ts';
 import { wireSuite } from './wire/suite.ts';
 
-export type { Report, Suite } from './suite.ts';
+export type { CaseReporter, Suite } from './suite.ts';
 
 export const suites: readonly Suite[] = [
   wireSuite,

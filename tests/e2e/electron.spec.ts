@@ -8,7 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { eventually, isAlive, temporaryDirectory } from '../support/cluster.ts';
-import { launchFor, type ShellApp } from '../support/electron-double/launch.ts';
+import { launcherForProject, type ShellApp } from '../support/electron-double/launch.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 const temporary = temporaryDirectory();
@@ -25,7 +25,7 @@ test.setTimeout(120_000);
 
 test.beforeAll(async ({}, testInfo) => {
   const userData = join(temporary.path, 'user-data');
-  app = await launchFor(testInfo.project.name)({
+  app = await launcherForProject(testInfo.project.name)({
     args: [`--user-data-dir=${userData}`, `--data=${data}`, '--cluster-port=0'],
   });
   page = await app.window();

@@ -8,7 +8,7 @@ import { DrillLibrary } from '../../main/rehearsal/drills/drill-library.ts';
 import { chooseIncident } from '../../main/rehearsal/drills/choose-incident.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { expectAccessible } from '../support/accessible.ts';
-import { goInPage } from '../support/go-in-page.ts';
+import { navigateToHash } from '../support/go-in-page.ts';
 import { test } from '../support/ui-cluster.ts';
 
 /** Finds the first seed that selects the named incident at the easy level. */
@@ -33,7 +33,7 @@ test('an incident is noticed from another screen, diagnosed, fixed and explained
   await expectAccessible(page, 'on call');
 
   // Other screens look as usual, except for the on-call bar.
-  await goInPage(page, '#/events');
+  await navigateToHash(page, '#/events');
   const bar = page.getByRole('region', { name: 'On call' });
   await bar.getByRole('button', { name: 'Something is wrong' }).click();
   await expect(page.getByRole('row', { name: /max\.message\.bytes/ }).first()).toBeVisible();
@@ -49,7 +49,7 @@ test('an incident is noticed from another screen, diagnosed, fixed and explained
   await diagnosis.getByRole('button', { name: 'Submit diagnosis' }).click();
   await expect(page.getByRole('status')).toContainText('The report shows whether it is right');
 
-  await goInPage(page, '#/topics/drill-payments?tab=configs');
+  await navigateToHash(page, '#/topics/drill-payments?tab=configs');
   await page.getByRole('row', { name: /max\.message\.bytes/ }).click();
   await page.getByRole('button', { name: 'Back to 1048588' }).click();
   await bar.getByRole('button', { name: 'Diagnosis and repairs' }).click();

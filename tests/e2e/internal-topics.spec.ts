@@ -4,7 +4,7 @@ import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { countFrames } from '../support/count-frames.ts';
-import { goInPage } from '../support/go-in-page.ts';
+import { navigateToHash } from '../support/go-in-page.ts';
 import { createTopic, kafkaFor } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
@@ -18,13 +18,13 @@ test('_schemas is never the default topic, and writing to it requires confirmati
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/topics`);
     await expect(page.getByRole('row', { name: /invoices/ })).toBeVisible();
     await expect(page.getByRole('row', { name: /_schemas/ })).toBeHidden();
-    await goInPage(page, '#/messages');
+    await navigateToHash(page, '#/messages');
     await expect(page.getByRole('grid', { name: 'Messages of invoices' })).toBeVisible();
-    await goInPage(page, '#/settings?section=snippets');
+    await navigateToHash(page, '#/settings?section=snippets');
     await expect(page.getByRole('main')).toContainText('"invoices"');
     await expect(page.getByRole('main')).not.toContainText('_schemas');
 
-    await goInPage(page, '#/messages/_schemas');
+    await navigateToHash(page, '#/messages/_schemas');
     const dialog = page.getByRole('dialog');
     const consent = dialog.getByRole('checkbox', { name: 'Write to _schemas anyway' });
     for (const action of ['Generate', 'Import']) {

@@ -7,7 +7,7 @@
 
 import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
-import { goInPage } from '../support/go-in-page.ts';
+import { navigateToHash } from '../support/go-in-page.ts';
 import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
 import { test } from '../support/ui-cluster.ts';
 
@@ -63,7 +63,7 @@ test('the key skew lab predicts a skew, reproduces it on the cluster and fixes i
   expect((await admin.listGroups()).groups.map(({ groupId }) => groupId)).not.toContain('highwater-lab-keys');
   await admin.disconnect();
   // The members left the group explicitly instead of timing out.
-  await goInPage(page, '#/events');
+  await navigateToHash(page, '#/events');
   const gone = page.getByRole('row', { name: /highwater-lab-keys lost member worker-1/ });
   await expect(gone.first()).toContainText('left the group');
 });

@@ -2,12 +2,12 @@
 // here. real-cluster.spec.ts covers real brokers.
 
 import { expect, test as base } from '@playwright/test';
-import type { Scenario } from '../../renderer/dev/fixture-world.ts';
+import type { FixtureScenario } from '../../renderer/dev/fixture-world.ts';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
 import { expectAccessible, expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-type Fixtures = { start: (scenario: Scenario) => Promise<FixtureServer>; clusterPage: ClusterPage };
+type Fixtures = { start: (scenario: FixtureScenario) => Promise<FixtureServer>; clusterPage: ClusterPage };
 
 const test = base.extend<Fixtures>({
   start: async ({}, use) => {

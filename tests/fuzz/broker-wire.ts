@@ -24,7 +24,7 @@ import { SimulatedBrokers } from '../simulation/simulated-brokers.ts';
 import { singleBrokerSettings } from './answers/single-broker.ts';
 import { Finding, oneOf, type FuzzTarget } from './fuzz-target.ts';
 import { mutate } from './mutate.ts';
-import { randomStruct, type Vocabulary } from './schema-values.ts';
+import { randomStruct, type KnownFieldValues } from './schema-values.ts';
 
 const brokerId = 1;
 const goodNode = 50;
@@ -51,7 +51,7 @@ class RequestFrames {
     this.#random = random;
   }
 
-  next(vocabulary: Vocabulary): Buffer {
+  next(vocabulary: KnownFieldValues): Buffer {
     const random = this.#random;
     const api = oneOf(random, attackable);
     const version = api.versions.min + random.below(latestStableVersion(api) - api.versions.min + 1);
@@ -91,7 +91,7 @@ class HostileSession {
   readonly #frames: RequestFrames;
   #sent = 0;
   answers = 0;
-  vocabulary: Vocabulary = { texts: ['fuzzed', 'group', 'consumer', 'range', 'other'], uuids: [], blobs: [] };
+  vocabulary: KnownFieldValues = { texts: ['fuzzed', 'group', 'consumer', 'range', 'other'], uuids: [], blobs: [] };
 
   constructor(random: Random) {
     this.#random = random;
@@ -264,4 +264,4 @@ class HostileSession {
   }
 }
 
-export const brokerWire: FuzzTarget = { name: 'wire:broker', run: (random) => new HostileSession(random).run() };
+export const brokerWireTarget: FuzzTarget = { name: 'wire:broker', run: (random) => new HostileSession(random).run() };

@@ -146,7 +146,7 @@ async function judge(broker: LoneBroker, list: List): Promise<number> {
   return asked;
 }
 
-export const doubledLists: FuzzTarget = {
+export const requestSizeScalingTarget: FuzzTarget = {
   name: 'cost:doubled-lists',
   run: async (random: Random) => {
     const broker = new LoneBroker();

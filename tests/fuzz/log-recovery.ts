@@ -156,10 +156,10 @@ export function overwriteFile(disk: Disk, path: string, bytes: Uint8Array): void
   file.close();
 }
 
-export type Damage = { readonly path: string; readonly how: string };
+export type FileCorruption = { readonly path: string; readonly how: string };
 
 /** Corrupts or removes one file, or swaps it with another. */
-export function damage(disk: Disk, path: string, random: Random): Damage {
+export function corruptFile(disk: Disk, path: string, random: Random): FileCorruption {
   const files = listFilesRecursively(disk, path);
   const target = oneOf(random, files);
   switch (random.below(12)) {
@@ -181,7 +181,7 @@ export function damage(disk: Disk, path: string, random: Random): Damage {
   }
 }
 
-function isLogDamage({ path, how }: Damage): boolean {
+function isLogDamage({ path, how }: FileCorruption): boolean {
   return path.endsWith('.log') || /swapped with .*\.log$/.test(how);
 }
 
@@ -190,7 +190,7 @@ function isExpected(error: unknown): boolean {
 }
 
 /** Checks what a log serves after its directory was opened with corrupted files. */
-function examine(log: PartitionLog, written: Written, corruption: Damage, random: Random): void {
+function examine(log: PartitionLog, written: Written, corruption: FileCorruption, random: Random): void {
   if (log.logStartOffset > log.logEndOffset || log.highWatermark > log.logEndOffset) {
     throw new Finding(`${log.name}: ${log.logStartOffset} ≤ ${log.highWatermark} ≤ ${log.logEndOffset} does not hold`);
   }
@@ -294,7 +294,7 @@ function runOnce(random: Random): number {
   first.checkpointNow();
   if (random.below(2) === 0) first.close(5);
   else first.abandon();
-  const corruption = damage(runtime.disk, root, random);
+  const corruption = corruptFile(runtime.disk, root, random);
   try {
     openAndExamine(runtime, segmentBytes, written, corruption, random);
   } catch (error) {
@@ -308,7 +308,7 @@ function openAndExamine(
   runtime: Runtime,
   segmentBytes: number,
   written: Written,
-  corruption: Damage,
+  corruption: FileCorruption,
   random: Random,
 ): void {
   let directory: LogDirectory;
@@ -337,7 +337,7 @@ function openAndExamine(
   again.abandon();
 }
 
-export const logRecovery: FuzzTarget = {
+export const logRecoveryTarget: FuzzTarget = {
   name: 'recovery:log-directory',
   run: async (random) => {
     await prepareCompression('zstd');

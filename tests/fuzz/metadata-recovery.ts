@@ -7,7 +7,7 @@ import { RaftGroup, type Member } from '../../main/broker/raft/raft-group.test-k
 import { RecordsError } from '../../main/wire/records/errors.ts';
 import type { Disk, Random } from '../../main/runtime/runtime.ts';
 import { Finding, isBug, oneOf, type FuzzTarget } from './fuzz-target.ts';
-import { damage, listFilesRecursively, overwriteFile, type Damage } from './log-recovery.ts';
+import { corruptFile, listFilesRecursively, overwriteFile, type FileCorruption } from './log-recovery.ts';
 
 const root = '/data';
 const nodeId = 1;
@@ -72,7 +72,7 @@ async function runOnce(random: Random): Promise<number> {
     retentionBytes: oneOf(random, [400, 2000, -1]),
   };
   const { files, committed } = await make(random, config);
-  let corruption: Damage | null = null;
+  let corruption: FileCorruption | null = null;
   const errors: unknown[] = [];
   const group = new RaftGroup({
     seed: random.below(1e9),
@@ -81,7 +81,7 @@ async function runOnce(random: Random): Promise<number> {
     isContinued: true,
     prepareDisk: (disk) => {
       put(disk, files);
-      corruption = damage(disk, root, random);
+      corruption = corruptFile(disk, root, random);
     },
     onFailure: (_, error) => errors.push(error),
   });
@@ -123,4 +123,4 @@ async function startAndExamine(group: RaftGroup, committed: Committed, errors: r
   if (listener.records.get(last) !== 'after') throw new Finding(`what was appended at ${last} is not there`);
 }
 
-export const metadataRecovery: FuzzTarget = { name: 'recovery:metadata', run: runOnce };
+export const metadataRecoveryTarget: FuzzTarget = { name: 'recovery:metadata', run: runOnce };

@@ -36,20 +36,20 @@ const primitives: Readonly<Record<string, (random: Random) => unknown>> = {
 };
 
 /** Names and ids that exist on the broker, so that a request gets past the first validation. */
-export type Vocabulary = {
+export type KnownFieldValues = {
   readonly texts: readonly string[];
   readonly uuids: readonly string[];
   /** Values for `bytes` and `records` fields. */
   readonly blobs: readonly Buffer[];
 };
 
-const noWords: Vocabulary = { texts: [], uuids: [], blobs: [] };
+const noWords: KnownFieldValues = { texts: [], uuids: [], blobs: [] };
 
 export function randomStruct(
   fields: Fields,
   version: number,
   random: Random,
-  words: Vocabulary = noWords,
+  words: KnownFieldValues = noWords,
   depth = 0,
 ): Record<string, unknown> {
   const values: Record<string, unknown> = {};
@@ -61,7 +61,7 @@ export function randomStruct(
   return values;
 }
 
-function randomValue(field: Field, version: number, random: Random, words: Vocabulary, depth: number): unknown {
+function randomValue(field: Field, version: number, random: Random, words: KnownFieldValues, depth: number): unknown {
   const mayBeNull = existsIn(field.nullable, version);
   if (mayBeNull && random.below(4) === 0) return null;
   if (random.below(5) === 0 && (field.default !== null || mayBeNull)) return fieldDefault(field);
@@ -72,7 +72,7 @@ function randomValue(field: Field, version: number, random: Random, words: Vocab
   return randomElement(field, version, random, words, depth);
 }
 
-function randomElement(field: Field, version: number, random: Random, words: Vocabulary, depth: number): unknown {
+function randomElement(field: Field, version: number, random: Random, words: KnownFieldValues, depth: number): unknown {
   const { element, kind } = field;
   if (element !== null && typeof element !== 'string') return randomStruct(element, version, random, words, depth);
   const wanted = element ?? kind;

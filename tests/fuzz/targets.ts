@@ -3,15 +3,15 @@
 import { externalClusterTarget } from './answers/app.ts';
 import { interBrokerTarget } from './answers/brokers.ts';
 import { doctorTarget } from './answers/doctor.ts';
-import { drillClients } from './answers/drill-clients.ts';
-import { kafkajsClients } from './answers/kafkajs.ts';
-import { brokerWire } from './broker-wire.ts';
-import { doubledLists } from './doubling.ts';
+import { drillClientsTarget } from './answers/drill-clients.ts';
+import { kafkajsTarget } from './answers/kafkajs.ts';
+import { brokerWireTarget } from './broker-wire.ts';
+import { requestSizeScalingTarget } from './doubling.ts';
 import { decoderTargets } from './decoders.ts';
 import type { FuzzTarget } from './fuzz-target.ts';
 import { importTargets } from './import-files.ts';
-import { logRecovery } from './log-recovery.ts';
-import { metadataRecovery } from './metadata-recovery.ts';
+import { logRecoveryTarget } from './log-recovery.ts';
+import { metadataRecoveryTarget } from './metadata-recovery.ts';
 import { recordTargets } from './record-bytes.ts';
 import { textTargets } from './text-forms.ts';
 
@@ -20,13 +20,13 @@ export const targets: readonly FuzzTarget[] = [
   ...recordTargets,
   ...textTargets,
   ...importTargets,
-  logRecovery,
-  metadataRecovery,
-  brokerWire,
+  logRecoveryTarget,
+  metadataRecoveryTarget,
+  brokerWireTarget,
   externalClusterTarget,
-  drillClients,
+  drillClientsTarget,
   interBrokerTarget,
   doctorTarget,
-  kafkajsClients,
-  doubledLists,
+  kafkajsTarget,
+  requestSizeScalingTarget,
 ];

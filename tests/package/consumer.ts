@@ -25,7 +25,7 @@ type LockFile = { readonly packages: Readonly<Record<string, { readonly dev?: bo
  * The environment for a command in `directory`. It drops the variables through which `npm run` would point a child at
  * this checkout, and keeps the user's npm settings, such as the registry and the cache.
  */
-export function environment(directory: string, node: string): NodeJS.ProcessEnv {
+export function commandEnvironment(directory: string, node: string): NodeJS.ProcessEnv {
   const ofCheckout = /^npm_(?!config_)|^npm_config_local_prefix$|^NODE_PATH$|^INIT_CWD$/i;
   const inherited = Object.entries(process.env).filter(([name]) => !ofCheckout.test(name));
   return {
@@ -43,7 +43,7 @@ export async function run(
   node = process.execPath,
 ): Promise<string> {
   try {
-    const options = { cwd, env: environment(cwd, node), timeout: commandTimeoutMs, maxBuffer: 64 * 2 ** 20 };
+    const options = { cwd, env: commandEnvironment(cwd, node), timeout: commandTimeoutMs, maxBuffer: 64 * 2 ** 20 };
     return (await promisify(execFile)(command, args, options)).stdout.trim();
   } catch (cause) {
     const { stdout = '' } = cause as { stdout?: string };

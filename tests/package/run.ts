@@ -14,7 +14,7 @@ import {
   createProject,
   drillArguments,
   drillSummary,
-  environment,
+  commandEnvironment,
   install,
   moduleResolutions,
   pack,
@@ -51,7 +51,7 @@ async function whileRunning(
 ): Promise<string> {
   const child = spawn(node, [join(cwd, 'node_modules/highwater/dist/cli/main.js'), ...args], {
     cwd,
-    env: environment(cwd, node),
+    env: commandEnvironment(cwd, node),
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const exited = new Promise<number | null>((resolve) => child.on('exit', resolve));

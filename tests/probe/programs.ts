@@ -8,7 +8,7 @@ import { projectRoot } from '../benchmarks/clusters/cluster.ts';
 import { clients, requireCommand, run, type InstallOptions } from '../compatibility/clients.ts';
 import { kafkaJars } from '../compatibility/programs/jvm.ts';
 
-export type KnownProgram = {
+export type SampleProgram = {
   readonly client: keyof typeof commands;
   readonly way: string;
   readonly promise: DeliveryGuarantee;
@@ -18,7 +18,7 @@ export type KnownProgram = {
 
 const [once, exactly] = ['at-least-once', 'exactly-once'] as const;
 
-export const knownPrograms: readonly KnownProgram[] = [
+export const samplePrograms: readonly SampleProgram[] = [
   { client: 'kafkajs', way: 'commits-first', promise: once, cause: 'commits-first' },
   { client: 'kafkajs', way: 'writes-first', promise: once, cause: null },
   { client: 'kafkajs', way: 'writes-first', promise: exactly, cause: 'two-writes' },
@@ -54,7 +54,10 @@ const commands = {
   'franz-go': async (way, setting) => [await goProgram(setting), bootstrap, way],
 } satisfies Readonly<Record<string, Command>>;
 
-export function commandOf({ client, way }: KnownProgram, setting: InstallOptions): Promise<readonly string[]> {
+export function sampleProgramCommand(
+  { client, way }: SampleProgram,
+  setting: InstallOptions,
+): Promise<readonly string[]> {
   return commands[client](way, setting);
 }
 

@@ -8,8 +8,8 @@ import { parseArgs } from 'node:util';
 import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { MissingPrerequisiteError, type InstallOptions } from '../compatibility/clients.ts';
 import { cliPath } from '../support/cluster.ts';
-import { rowKey, readReportRows, writeFigures } from '../support/reports.ts';
-import { commandOf, knownPrograms, type KnownProgram } from './programs.ts';
+import { rowKey, readReportRows, writeReportResults } from '../support/reports.ts';
+import { sampleProgramCommand, samplePrograms, type SampleProgram } from './programs.ts';
 
 const { values } = parseArgs({
   options: {
@@ -21,9 +21,9 @@ const { values } = parseArgs({
 
 type Outcome = { readonly isRight: boolean; readonly found: string; readonly figures: string };
 
-async function probe(program: KnownProgram, setting: InstallOptions): Promise<Outcome> {
+async function probe(program: SampleProgram, setting: InstallOptions): Promise<Outcome> {
   const what = ['--in', 'orders', '--out', 'invoices', '--expect', program.promise, '--for', values.for, '--json'];
-  const command = await commandOf(program, setting);
+  const command = await sampleProgramCommand(program, setting);
   const report = await probed([cliPath, 'probe', ...what, '--', ...command]);
   const found = report.findings.map(({ cause }) => cause).join(', ');
   return {
@@ -49,7 +49,7 @@ let wrong = 0;
 /** The number of leading columns that identify a row of the report: client, program variant and delivery guarantee. */
 const keyColumns = 3;
 const rows = readReportRows('probes', keyColumns);
-for (const program of knownPrograms.filter(({ client, way }) => `${client} ${way}`.includes(values.only))) {
+for (const program of samplePrograms.filter(({ client, way }) => `${client} ${way}`.includes(values.only))) {
   const name = `${program.client} ${program.way}, ${program.promise}`;
   try {
     const { isRight, found, figures } = await probe(program, { cache, kafkaLibs: null, schemaRegistry: null });
@@ -64,5 +64,5 @@ for (const program of knownPrograms.filter(({ client, way }) => `${client} ${way
   }
 }
 const head = '| client | program | expected of it | known | found | |\n|---|---|---|---|---|---|';
-writeFigures('probes', `npm run probes -- --for ${values.for}`, [head, ...rows.values()].join('\n'));
+writeReportResults('probes', `npm run probes -- --for ${values.for}`, [head, ...rows.values()].join('\n'));
 process.exitCode = wrong === 0 ? 0 : 1;

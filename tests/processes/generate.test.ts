@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { highwater, temporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, kafkaFor } from '../support/kafkajs.ts';
-import { messagesOf, readPartition } from '../support/messages.ts';
+import { connectMessageHandlers, readPartition } from '../support/messages.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
 const directory = temporaryDirectory();
@@ -29,7 +29,7 @@ afterAll(async () => {
 const generate = (...args: string[]) => highwater('generate', ...args, '--data', join(directory.path, 'data'));
 
 async function valuesOf(topic: string): Promise<readonly string[]> {
-  const { messages, close } = messagesOf(cluster);
+  const { messages, close } = connectMessageHandlers(cluster);
   const records = await readPartition(messages, topic);
   close();
   return records.map(({ key, value }) => `${textOf(key)} ${Buffer.from(value ?? []).toString('hex')}`);

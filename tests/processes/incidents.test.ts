@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
-import { statusOf } from '../../app/cli/commands/status.ts';
+import { clusterStatusJson } from '../../app/cli/commands/status.ts';
 import { runningClusterView } from '../../app/cli/running.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import { Engine } from '../../main/host/engine.ts';
@@ -97,7 +97,7 @@ test('drill incident reads commands from stdin and reveals the cause at the end'
   const dataDir = /--data (\S+)/.exec(output)?.[1] ?? '';
   const gone = async (): Promise<number | undefined> => {
     const view = await runningClusterView(dataDir);
-    return statusOf(view).brokers.find(({ alive }) => !alive)?.id;
+    return clusterStatusJson(view).brokers.find(({ alive }) => !alive)?.id;
   };
   await eventually('a broker is missing', async () => (await gone()) !== undefined, 60_000);
   const id = String(await gone());

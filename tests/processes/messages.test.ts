@@ -12,7 +12,7 @@ import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { bytesOfPart, draftOf } from '../../renderer/features/messages/record-draft.ts';
 import { highwater, TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
-import { type MessageHandlers, messagesOf, readPartition } from '../support/messages.ts';
+import { type MessageHandlers, connectMessageHandlers, readPartition } from '../support/messages.ts';
 
 let cluster: TestCluster;
 let messages: MessageHandlers;
@@ -20,7 +20,7 @@ let close: () => void;
 
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
-  ({ messages, close } = messagesOf(cluster));
+  ({ messages, close } = connectMessageHandlers(cluster));
 });
 
 afterAll(async () => {

@@ -4,7 +4,14 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Random } from '../../main/runtime/runtime.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { avroRecord, everywhere, placesFound, type Readers, startReaders, type Written } from './readers.ts';
+import {
+  avroRecordSchema,
+  sameOffsetsForAllClients,
+  offsetsFoundByClient,
+  type Readers,
+  startReaders,
+  type RecordToWrite,
+} from './readers.ts';
 
 /** Every value is derived from a small integer, its rank, in a way that preserves order. */
 type FieldType = {
@@ -79,7 +86,8 @@ function randomFilter(random: Random, fields: readonly Field[], depth = 2): Filt
 }
 
 function schemaText(kind: 'AVRO' | 'PROTOBUF', fields: readonly Field[]): string {
-  if (kind === 'AVRO') return avroRecord('Row', Object.fromEntries(fields.map(({ name, type }) => [name, type.avro])));
+  if (kind === 'AVRO')
+    return avroRecordSchema('Row', Object.fromEntries(fields.map(({ name, type }) => [name, type.avro])));
   const lines = fields.map(({ name, number, type }) => `${type.proto} ${name} = ${number};`);
   return `syntax = "proto3"; import "google/protobuf/timestamp.proto"; message Row { ${lines.join(' ')} }`;
 }
@@ -109,7 +117,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
     }
 
     const ends = [0, 0, 0];
-    const written: (Written & { readonly place: string; readonly ranks: Ranks })[] = [];
+    const written: (RecordToWrite & { readonly place: string; readonly ranks: Ranks })[] = [];
     for (let count = 0; count < 90; count++) {
       const { own, write } = pick(random, versions);
       const values = own.map((field) => ({ field, rank: random.below(ranks) }));
@@ -129,7 +137,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
       const filter = randomFilter(random, fields);
       const expected = written.filter((record) => filter.holds(record.ranks)).map(({ place }) => place);
       const found = await readers.search(topic, filter.text);
-      expect(placesFound(found), filter.text).toEqual(everywhere(expected));
+      expect(offsetsFoundByClient(found), filter.text).toEqual(sameOffsetsForAllClients(expected));
       expect([found.feed.undecoded, found.exported.undecoded, found.mcp.undecoded.reasons]).toEqual([[], [], []]);
     }
   },

@@ -1,7 +1,13 @@
 // Example searches that must return the same correct result in the UI, in an export and over MCP.
 
 import { beforeAll, expect, test } from 'vitest';
-import { avroRecord, everywhere, placesFound, type Readers, startReaders } from './readers.ts';
+import {
+  avroRecordSchema,
+  sameOffsetsForAllClients,
+  offsetsFoundByClient,
+  type Readers,
+  startReaders,
+} from './readers.ts';
 
 let readers: Readers;
 const hex = (digits: string): Uint8Array => Buffer.from(digits, 'hex');
@@ -9,20 +15,26 @@ const range = (from: number, to: number): number[] => Array.from({ length: to - 
 
 async function expectOffsets(topic: string, expression: string, offsets: readonly number[], timeZone?: string) {
   const found = await readers.search(topic, expression, timeZone);
-  expect(placesFound(found), expression).toEqual(everywhere(offsets.map((offset) => `0-${offset}`)));
+  expect(offsetsFoundByClient(found), expression).toEqual(
+    sameOffsetsForAllClients(offsets.map((offset) => `0-${offset}`)),
+  );
   return found;
 }
 
 beforeAll(async () => {
   readers = await startReaders();
   // Schema 1 of the default context.
-  await readers.register('refunds-value', 'AVRO', avroRecord('Refund', { refundId: 'long', reason: 'string' }));
+  await readers.register('refunds-value', 'AVRO', avroRecordSchema('Refund', { refundId: 'long', reason: 'string' }));
 });
 
 test('a search finds records of every schema version', async () => {
   const fields = { id: 'long', country: 'string' };
-  const first = await readers.register('evolve-value', 'AVRO', avroRecord('Customer', fields));
-  const second = await readers.register('evolve-value', 'AVRO', avroRecord('Customer', { ...fields, vip: 'boolean' }));
+  const first = await readers.register('evolve-value', 'AVRO', avroRecordSchema('Customer', fields));
+  const second = await readers.register(
+    'evolve-value',
+    'AVRO',
+    avroRecordSchema('Customer', { ...fields, vip: 'boolean' }),
+  );
   const records = range(0, 800).map((id) => {
     const customer = { id, country: id % 100 === 7 ? 'NO' : 'DE' };
     return { value: id < 500 ? first(customer) : second({ ...customer, vip: false }) };
@@ -40,8 +52,12 @@ test('a search finds records of every schema version', async () => {
 
 test('an export decodes records of every schema version', async () => {
   const fields = { id: 'long', city: 'string' };
-  const first = await readers.register('evolved-value', 'AVRO', avroRecord('Order', fields));
-  const second = await readers.register('evolved-value', 'AVRO', avroRecord('Order', { ...fields, note: 'string' }));
+  const first = await readers.register('evolved-value', 'AVRO', avroRecordSchema('Order', fields));
+  const second = await readers.register(
+    'evolved-value',
+    'AVRO',
+    avroRecordSchema('Order', { ...fields, note: 'string' }),
+  );
   const orders = range(0, 600).map((id) => ({
     id,
     city: id % 100 === 7 ? 'Oslo' : 'Rome',
@@ -73,7 +89,7 @@ test('proto3 fields with their default value are present', async () => {
 test('decimals are compared as numbers, and timestamps as instants', async () => {
   const decimal = { type: 'bytes', logicalType: 'decimal', precision: 9, scale: 2 };
   const fields = { at: { type: 'long', logicalType: 'timestamp-millis' }, amount: decimal, limit: decimal };
-  const write = await readers.register('logical-value', 'AVRO', avroRecord('L', fields));
+  const write = await readers.register('logical-value', 'AVRO', avroRecordSchema('L', fields));
   const values = [
     { at: '2024-08-13T09:00:00Z', amount: '9.00', limit: '100.00' },
     { at: '2024-08-13T10:00:00Z', amount: '250.00', limit: '100.00' },
@@ -100,7 +116,7 @@ test('a date in a filter uses the UI’s time zone, not the machine’s', async 
 });
 
 test('a schema id is resolved in the context of the topic’s subject', async () => {
-  const schema = avroRecord('Payment', { amountCents: 'long', currency: 'string' });
+  const schema = avroRecordSchema('Payment', { amountCents: 'long', currency: 'string' });
   const value = (await readers.register(':.staging:ctx-payments-value', 'AVRO', schema))({
     amountCents: 1999,
     currency: 'EUR',
@@ -148,7 +164,7 @@ test('a search completes when every record appears to have a different schema id
 });
 
 test('a request that includes the obsolete `registered` decoder field is still accepted', async () => {
-  const write = await readers.register('old-value', 'AVRO', avroRecord('Old', { id: 'int' }));
+  const write = await readers.register('old-value', 'AVRO', avroRecordSchema('Old', { id: 'int' }));
   await readers.createTopic('old', [{ value: write({ id: 1 }) }]);
   const auto = { id: 'auto', schema: null };
   const decoders = { key: auto, value: auto, registered: [] };

@@ -26,7 +26,7 @@ import { ResponseCache } from '../../renderer/state/response-cache.ts';
 const identity = <Value>(value: Value): Value => value;
 vi.stubGlobal('$state', Object.assign(identity, { raw: identity }));
 
-export type Written = {
+export type RecordToWrite = {
   readonly key?: Uint8Array;
   readonly value: Uint8Array | null;
   readonly partition?: number;
@@ -66,7 +66,7 @@ export async function startReaders() {
     return (value: unknown): Uint8Array => framed(id, writer.places, writeJson(writer, JSON.stringify(value)));
   }
 
-  async function createTopic(topic: string, written: readonly Written[], numPartitions = 1): Promise<void> {
+  async function createTopic(topic: string, written: readonly RecordToWrite[], numPartitions = 1): Promise<void> {
     const topics = [{ name: topic, numPartitions, replicationFactor: 1 }];
     await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
     await cluster.until(1, topic, (all) => all.every(({ leaderId }) => leaderId === 1));
@@ -112,17 +112,17 @@ export async function startReaders() {
 }
 
 /** Returns the sorted "partition-offset" names of the records that each client found. */
-export function placesFound({ feed, lines, mcp }: Awaited<ReturnType<Readers['search']>>) {
+export function offsetsFoundByClient({ feed, lines, mcp }: Awaited<ReturnType<Readers['search']>>) {
   const placesOf = (records: readonly { readonly partition: number; readonly offset: number }[]) =>
     records.map(({ partition, offset }) => `${partition}-${offset}`).sort();
   return { page: placesOf(feed.messages), export: placesOf(lines), mcp: placesOf(mcp.records) };
 }
 
-export function everywhere(places: readonly string[]): ReturnType<typeof placesFound> {
+export function sameOffsetsForAllClients(places: readonly string[]): ReturnType<typeof offsetsFoundByClient> {
   return { page: places.toSorted(), export: places.toSorted(), mcp: places.toSorted() };
 }
 
-export function avroRecord(name: string, fields: Readonly<Record<string, unknown>>): string {
+export function avroRecordSchema(name: string, fields: Readonly<Record<string, unknown>>): string {
   const list = Object.entries(fields).map(([field, type]) => ({ name: field, type }));
   return JSON.stringify({ type: 'record', name, fields: list });
 }

@@ -1,7 +1,7 @@
 // The screens that get a screenshot, with the steps that open each one and wait for its content.
 
 import type { Page } from '@playwright/test';
-import { goInPage } from '../support/go-in-page.ts';
+import { navigateToHash } from '../support/go-in-page.ts';
 
 export type Screen = {
   readonly name: string;
@@ -17,7 +17,7 @@ function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>)
   return {
     name,
     show: async (page) => {
-      await goInPage(page, hash);
+      await navigateToHash(page, hash);
       await ready(page);
     },
   };
@@ -39,7 +39,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'failover',
     show: async (page) => {
-      await goInPage(page, '#/cluster');
+      await navigateToHash(page, '#/cluster');
       await ask(page, 'Kill');
       await page.locator('.narrator p').filter({ hasText: 'Writes resumed' }).waitFor();
     },
@@ -51,7 +51,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'network',
     show: async (page) => {
-      await goInPage(page, '#/cluster?network=shown');
+      await navigateToHash(page, '#/cluster?network=shown');
       await page.getByRole('button', { name: 'Presets' }).click();
       await page.getByRole('menuitem', { name: /^Isolate the controller/ }).click();
       await page.getByRole('status', { name: 'What follows' }).getByText('loses its majority').waitFor();
@@ -66,7 +66,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'segments',
     show: async (page) => {
-      await goInPage(page, '#/topics/balances/0');
+      await navigateToHash(page, '#/topics/balances/0');
       await page
         .locator('main')
         .getByRole('row', { name: /none|gzip/ })
@@ -81,7 +81,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'messages',
     show: async (page) => {
-      await goInPage(page, '#/messages/transfers');
+      await navigateToHash(page, '#/messages/transfers');
       await row(page, /debit/);
       await page.locator('main').getByRole('row', { name: /debit/ }).first().click();
       await page.getByRole('complementary', { name: 'Chosen message' }).waitFor();
@@ -97,7 +97,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'transactions',
     show: async (page) => {
-      await goInPage(page, '#/producers?tab=transactions');
+      await navigateToHash(page, '#/producers?tab=transactions');
       await page.getByRole('row', { name: /settlement-us/ }).click();
       await page.getByRole('grid', { name: 'Partitions of the transaction' }).getByRole('row').nth(1).waitFor();
     },
@@ -108,7 +108,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'requests',
     show: async (page) => {
-      await goInPage(page, '#/requests');
+      await navigateToHash(page, '#/requests');
       // The list stops scrolling only while the pointer is over it. Move the mouse directly, because Playwright's hover
       // and click first wait for the row to be stable.
       const list = await page.getByRole('grid', { name: 'Requests, newest first' }).boundingBox();
@@ -124,7 +124,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'held-message',
     show: async (page) => {
-      await goInPage(page, '#/requests');
+      await navigateToHash(page, '#/requests');
       await row(page, /Produce.*ok/);
       await page.getByRole('button', { name: 'Hold a message' }).click();
       await page.getByRole('button', { name: 'Hold the next one' }).click();
@@ -139,7 +139,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'drill-run',
     show: async (page) => {
-      await goInPage(page, '#/drills/leader-crash');
+      await navigateToHash(page, '#/drills/leader-crash');
       await page.getByRole('radio').first().check();
       await page.getByRole('button', { name: 'Run it' }).click();
       await page.getByTestId('verdict').waitFor({ timeout: 90_000 });
@@ -155,7 +155,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'drill-transactions',
     show: async (page) => {
-      await goInPage(page, '#/drills/zombie-fenced');
+      await navigateToHash(page, '#/drills/zombie-fenced');
       await page.getByRole('button', { name: 'Run it' }).click();
       await page.getByTestId('verdict').waitFor({ timeout: 90_000 });
       await page.getByRole('slider', { name: 'Moment of the run' }).waitFor();
@@ -164,7 +164,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'on-call',
     show: async (page) => {
-      await goInPage(page, '#/drills/on-call');
+      await navigateToHash(page, '#/drills/on-call');
       await page.getByRole('button', { name: 'Easy' }).click();
       // This seed selects a hung consumer, whose only symptom is growing lag.
       await page.getByLabel('Seed').fill('5');
@@ -198,7 +198,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'labs-run',
     show: async (page) => {
-      await goInPage(page, '#/labs');
+      await navigateToHash(page, '#/labs');
       await page.getByRole('button', { name: 'Run it on this cluster' }).click();
       await text(page, /^lag 1,\d\d\d$/);
       await page.getByRole('button', { name: 'Apply' }).click();
@@ -210,7 +210,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'labs-delivery',
     show: async (page) => {
-      await goInPage(page, '#/labs/delivery?cell=answers-lost/retries');
+      await navigateToHash(page, '#/labs/delivery?cell=answers-lost/retries');
       const last = page.getByRole('button', { name: /^One transaction for both, Consumer killed/ });
       await page.getByRole('table').waitFor();
       if ((await last.count()) === 0) await page.getByRole('button', { name: 'Run all five faults' }).click();
@@ -221,7 +221,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'labs-rebalances',
     show: async (page) => {
-      await goInPage(page, '#/labs/rebalances');
+      await navigateToHash(page, '#/labs/rebalances');
       const start = page.getByRole('button', { name: 'Run it on this cluster' });
       await start.click();
       // Wait for the run to start and then to end. Otherwise the previous run's result would be captured.
@@ -233,7 +233,7 @@ export const screens: readonly Screen[] = [
   {
     name: 'labs-log',
     show: async (page) => {
-      await goInPage(page, '#/labs/log');
+      await navigateToHash(page, '#/labs/log');
       const write = page.getByRole('button', { name: 'Write 1,000 updates' });
       for (let count = 0; count < 3; count++) await write.click();
       await page.getByRole('status').filter({ hasText: 'A cleaning ran since' }).waitFor({ timeout: 60_000 });

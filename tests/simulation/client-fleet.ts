@@ -12,7 +12,7 @@ import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-worl
 import type { FinalLog, HistoryEvent, IsrSnapshot } from '../../main/rehearsal/delivery-checks/history.ts';
 import { Admin } from './clients/admin.ts';
 import { applyClientQuotas } from './clients/client-quotas.ts';
-import { Copier } from './clients/copier.ts';
+import { TransactionalCopier } from './clients/copier.ts';
 import { ConsumerMember } from './clients/consumer-member.ts';
 import { GroupMember } from './clients/group-member.ts';
 import { Producer } from './clients/producer.ts';
@@ -76,8 +76,8 @@ const jobsTopic = 'jobs';
 /** The topics that the share group depends on. */
 export const shareGroupTopics: readonly string[] = [jobsTopic, '__share_group_state', '__consumer_offsets'];
 const internalTopics: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
-export const groupName = 'readers';
-export const modernGroupName = 'modern-readers';
+export const classicGroupName = 'readers';
+export const consumerProtocolGroupName = 'modern-readers';
 export const firstClientNodeId = 100;
 const clientCountMax = 60;
 /** Half of the producers send uncompressed batches. */
@@ -97,7 +97,7 @@ export class ClientFleet {
   readonly #admin: Admin;
   readonly #adminClient: SimulatedClient;
   readonly #copierClients: SimulatedClient[] = [];
-  readonly #copiers: Copier[] = [];
+  readonly #copiers: TransactionalCopier[] = [];
   #copierLoops: Promise<void>[] = [];
   /** A separate random stream, so that choosing a compression type does not change the other draws of a seed. */
   readonly #compressionRandom: Random;
@@ -245,7 +245,7 @@ export class ClientFleet {
     this.#memberClients.push(client);
     const options = {
       topic: topics[0],
-      group: groupName,
+      group: classicGroupName,
       sessionTimeoutMs: 1000 + random.below(1000),
       pauseMs: 60 + random.below(120),
       pollsPerCommit: 1 + random.below(3),
@@ -258,7 +258,12 @@ export class ClientFleet {
     const { random, history } = this.#options;
     const start = (): void => {
       const client = this.#client(`modern-${this.#modern.length}`);
-      const options = { group: modernGroupName, topic: topics[1], pauseMs: 60 + random.below(100), pollsPerCommit: 2 };
+      const options = {
+        group: consumerProtocolGroupName,
+        topic: topics[1],
+        pauseMs: 60 + random.below(100),
+        pollsPerCommit: 2,
+      };
       const member = new ConsumerMember(client, options, history);
       this.#modernClients.push(client);
       this.#modern.push(member);
@@ -318,7 +323,7 @@ export class ClientFleet {
         transactionTimeoutMs: random.below(3) === 0 ? 1500 : 20_000,
         pauseMs: 60 + random.below(100),
       } as const;
-      const copier = new Copier(client, options, history);
+      const copier = new TransactionalCopier(client, options, history);
       this.#copierClients.push(client);
       this.#copiers.push(copier);
       this.#copierLoops.push(copier.run());

@@ -61,7 +61,7 @@ export type Fault = {
   readonly delayMs?: number;
 };
 
-export type Episode = readonly Fault[];
+export type FaultEpisode = readonly Fault[];
 
 /**
  * How the quorum's voters behave (KIP-853):
@@ -71,12 +71,12 @@ export type Episode = readonly Fault[];
  */
 export type VotersPlan = 'fixed' | 'changing' | 'joining';
 
-export type Plan = {
+export type FaultPlan = {
   readonly brokerCount: number;
   /** The rate of each broker's clock. The worst drift here is a hundred times that of a real quartz clock. */
   readonly clockRates: readonly number[];
   /** After each episode, all faults are cleared and the cluster must recover fully. */
-  readonly episodes: readonly Episode[];
+  readonly episodes: readonly FaultEpisode[];
   readonly hasBlackout: boolean;
   readonly hasTwoDirectories: boolean;
   /** Throttles moves between log directories, so that they take seconds. */
@@ -90,7 +90,7 @@ export type Plan = {
   /** Optional topics (see side-topics.ts) that this run needs in addition to the randomly drawn ones. */
   readonly sideTopics: readonly string[];
   /** Faults applied one at a time after the episodes, each to a fully recovered cluster. */
-  readonly exercises: Episode;
+  readonly exercises: FaultEpisode;
 };
 
 const usualKinds: readonly FaultKind[] = [
@@ -157,7 +157,7 @@ const stopAllOneIn = 4;
 const directoryGoneOneIn = 3;
 const momentKinds: readonly FaultKind[] = ['split-decision', 'split-decision', 'drop-connections', 'kill', 'kill'];
 
-export function planFaults(seed: number): Plan {
+export function planFaults(seed: number): FaultPlan {
   const random = seededRandom(seed, 'plan');
   const brokerCount = random.below(singleOneIn) === 0 ? 1 : random.below(fiveOneIn) === 0 ? 5 : 3;
   const hasBlackout = random.below(blackoutOneIn) === 0;
@@ -209,7 +209,7 @@ export function planFaults(seed: number): Plan {
 function planExercises(
   random: Random,
   brokerCount: number,
-  can: Pick<Plan, 'hasTwoDirectories' | 'voters'> & { readonly hasLedger: boolean },
+  can: Pick<FaultPlan, 'hasTwoDirectories' | 'voters'> & { readonly hasLedger: boolean },
 ): Fault[] {
   const broker = 1 + random.below(brokerCount);
   const forMs = 1300 + random.below(900);
@@ -251,7 +251,7 @@ function large(random: Random, kind: FaultKind, brokerCount: number, forMsMax: n
  * A controlled shutdown and restart, followed soon by a power loss of the same node. The clean shutdown marker that the
  * restart removed must not reappear.
  */
-function stopAndLoss(random: Random, brokerCount: number, others: Episode): Fault[] {
+function stopAndLoss(random: Random, brokerCount: number, others: FaultEpisode): Fault[] {
   const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
   const atMs = random.below(1500);
   const stop: Fault = { atMs, forMs: random.below(200), kind: 'stop', broker, other: broker, on: null };
@@ -259,7 +259,7 @@ function stopAndLoss(random: Random, brokerCount: number, others: Episode): Faul
 }
 
 /** Plans faults that are triggered by short-lived events, such as a DeleteRecords response or an EndTxn request. */
-function atMoments(random: Random, brokerCount: number, others: Episode): Fault[] {
+function atMoments(random: Random, brokerCount: number, others: FaultEpisode): Fault[] {
   if (brokerCount < 3 || random.below(momentsOneIn) > 0) return [];
   const faults: Fault[] = [];
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 400 + random.below(1200)) {
@@ -291,7 +291,7 @@ function atRequests(random: Random, brokerCount: number): Fault[] {
 }
 
 /** Plans faults around voter changes, including a node that returns with an empty disk. */
-function atVoterChanges(random: Random, brokerCount: number, voters: VotersPlan, others: Episode): Fault[] {
+function atVoterChanges(random: Random, brokerCount: number, voters: VotersPlan, others: FaultEpisode): Fault[] {
   if (voters === 'joining') {
     // Use the same broker as the power loss, because two copies only tolerate data loss on one disk.
     const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);

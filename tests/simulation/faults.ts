@@ -3,12 +3,12 @@
 import type { JournalEvent } from '../../main/core/journal.ts';
 import type { Random, Timer } from '../../main/runtime/runtime.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { describeFault, type Episode, type Fault, type TriggerEvent } from './fault-plan.ts';
+import { describeFault, type FaultEpisode, type Fault, type TriggerEvent } from './fault-plan.ts';
 import { secondDirectory } from './log-directories.ts';
 import { ledgerTopicName } from './side-topics.ts';
 import type { SimulatedBrokers } from './simulated-brokers.ts';
 
-export type FaultsOptions = {
+export type FaultApplierOptions = {
   readonly world: SimulatedWorld;
   readonly brokers: SimulatedBrokers;
   readonly clientNodeIds: readonly number[];
@@ -28,8 +28,8 @@ const splitMs = 12;
 
 const diskFaults = { 'disk-full': 'no-space', 'disk-error': 'io', 'no-descriptors': 'too-many-files' } as const;
 
-export class Faults {
-  readonly #options: FaultsOptions;
+export class FaultApplier {
+  readonly #options: FaultApplierOptions;
   #timers: Timer[] = [];
   /** Faults that are waiting for their triggering event. */
   #armed: Fault[] = [];
@@ -42,7 +42,7 @@ export class Faults {
   /** The broker that most recently became the leader of the ledger topic. */
   #leader: number | null = null;
 
-  constructor(options: FaultsOptions) {
+  constructor(options: FaultApplierOptions) {
     this.#options = options;
   }
 
@@ -56,7 +56,7 @@ export class Faults {
     return this.#withoutDirectory.has(broker);
   }
 
-  begin(episode: Episode): void {
+  begin(episode: FaultEpisode): void {
     const { world } = this.#options;
     const startMs = world.nowMs;
     for (const fault of episode) {

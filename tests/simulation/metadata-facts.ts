@@ -32,7 +32,7 @@ const momentMs = 1e-6;
 const leaderUnchanged = -2;
 const directory = `${mainDirectory}/__cluster_metadata-0`;
 
-export class MetadataFacts {
+export class PartitionStateHistory {
   /** Records by batch base offset. They are collected during the run, before the log is trimmed. */
   readonly #records = new Map<number, MetadataRecord[]>();
   readonly #passed: { readonly highWatermark: number; readonly atMs: number }[] = [];

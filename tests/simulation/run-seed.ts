@@ -13,24 +13,24 @@ import {
   copiersGroupName,
   copierTopics,
   firstClientNodeId,
-  groupName,
+  classicGroupName,
   consumerGroupTopics,
-  modernGroupName,
+  consumerProtocolGroupName,
   shareGroupTopics,
 } from './client-fleet.ts';
 import { CommittedMetadata } from './committed-metadata.ts';
 import { describeEntry } from './describe-entry.ts';
-import { planFaults, type Fault, type Plan } from './fault-plan.ts';
-import { Faults } from './faults.ts';
+import { planFaults, type Fault, type FaultPlan } from './fault-plan.ts';
+import { FaultApplier } from './faults.ts';
 import { HistoryRecorder } from './history-recorder.ts';
 import { Journal } from './journal.ts';
 import { isReplicaOffline, mainDirectory, secondDirectory } from './log-directories.ts';
 import { checkMarkers } from './marker-checks.ts';
-import { MetadataFacts } from './metadata-facts.ts';
+import { PartitionStateHistory } from './metadata-facts.ts';
 import { requestTriggerOf } from './request-triggers.ts';
 import { QuorumTracker } from './quorum-tracker.ts';
 import { offsetsPartitionCount, SimulatedBrokers } from './simulated-brokers.ts';
-import { compareReplicas, logEnds, WorldChecks } from './world-checks.ts';
+import { compareReplicas, logEndOffsetsOnDisk, ClusterInvariantChecks } from './world-checks.ts';
 
 export type Violation = { readonly rule: string; readonly message: string };
 
@@ -51,7 +51,7 @@ export type SeedOutcome = {
 export type SeedOptions = {
   readonly seed: number;
   /** Overrides the plan generated from the seed, for example with a shrunk one. */
-  readonly plan?: Plan;
+  readonly plan?: FaultPlan;
   /** Keeps the journal's text, not only its hash. */
   readonly isTraced?: boolean;
 };
@@ -87,16 +87,16 @@ export function runSeed(options: SeedOptions): Promise<SeedOutcome> {
 
 class SeedRun {
   readonly #seed: number;
-  readonly #plan: Plan;
+  readonly #plan: FaultPlan;
   readonly #journal: Journal;
   readonly #world: SimulatedWorld;
   readonly #brokers: SimulatedBrokers;
   readonly #history: HistoryRecorder;
   readonly #clients: ClientFleet;
-  readonly #faults: Faults;
-  readonly #checks: WorldChecks;
+  readonly #faults: FaultApplier;
+  readonly #checks: ClusterInvariantChecks;
   readonly #starts: { readonly broker: number; readonly isClean: boolean; readonly atMs: number }[] = [];
-  readonly #metadata = new MetadataFacts();
+  readonly #metadata = new PartitionStateHistory();
   readonly #quorum: QuorumTracker;
   readonly #committed: CommittedMetadata;
   readonly #violations: Violation[] = [];
@@ -112,7 +112,7 @@ class SeedRun {
     const world = this.#world;
     const note = (actor: string, text: string): void => this.#journal.add(world.nowMs, actor, text);
     const report = (rule: string, message: string): void => this.#violation(rule, message);
-    this.#checks = new WorldChecks(report, (broker) => (world.isAlive(broker) ? world.disk(broker) : null));
+    this.#checks = new ClusterInvariantChecks(report, (broker) => (world.isAlive(broker) ? world.disk(broker) : null));
     this.#committed = new CommittedMetadata(report);
     this.#quorum = new QuorumTracker(
       (highWatermark) => this.#metadata.onHighWatermark(highWatermark, world.nowMs),
@@ -174,7 +174,7 @@ class SeedRun {
       },
     });
     this.#history = new HistoryRecorder(() => world.nowMs, note);
-    for (const group of [groupName, copiersGroupName, modernGroupName]) {
+    for (const group of [classicGroupName, copiersGroupName, consumerProtocolGroupName]) {
       this.#history.groupPartitions.set(group, coordinatorPartition(group, offsetsPartitionCount));
     }
     this.#history.onAcknowledged = ({ acks }, leader, partition, startMs) => {
@@ -194,7 +194,7 @@ class SeedRun {
     const quorumOptions = { voters, isVoterAdminPatient, quorumEpoch: () => this.#quorum.epoch, onVoterLeaving };
     const clientOptions = { random, history: this.#history, note, directories, sideTopics, ...quorumOptions };
     this.#clients = new ClientFleet({ world, brokerIds: this.#brokers.ids, ...clientOptions });
-    this.#faults = new Faults({
+    this.#faults = new FaultApplier({
       world,
       brokers: this.#brokers,
       clientNodeIds: this.#clients.nodeIds,
@@ -429,7 +429,7 @@ class SeedRun {
   /** Adds each broker's state to the journal, to help diagnose a stalled run. */
   #noteState(): void {
     for (const id of this.#brokers.ids) {
-      const ends = [...logEnds(this.#world.disk(id))].map(([name, end]) => `${name} ${end}`);
+      const ends = [...logEndOffsetsOnDisk(this.#world.disk(id))].map(([name, end]) => `${name} ${end}`);
       const state = this.#brokers.isRunning(id) ? 'runs' : 'does not run';
       this.#journal.add(this.#world.nowMs, 'supervisor', `broker ${id} ${state}; log ends: ${ends.join(', ')}`);
     }

@@ -4,10 +4,10 @@
 
 import { parseArgs } from 'node:util';
 import { NodeStopped } from '../../main/runtime/simulated/node-life.ts';
-import { describeFault, planFaults, type Plan } from './fault-plan.ts';
+import { describeFault, planFaults, type FaultPlan } from './fault-plan.ts';
 import { regressionSeeds } from './found-seeds.ts';
 import { runSeed, type SeedOutcome } from './run-seed.ts';
-import { shrink } from './shrink.ts';
+import { shrinkFaultPlan } from './shrink.ts';
 
 const { values } = parseArgs({
   options: {
@@ -31,10 +31,10 @@ function withStrayErrors(outcome: SeedOutcome): SeedOutcome {
   return stray.length === 0 ? outcome : { ...outcome, violations: [...outcome.violations, ...stray] };
 }
 
-const run = async (seed: number, plan?: Plan, isTraced = false): Promise<SeedOutcome> =>
+const run = async (seed: number, plan?: FaultPlan, isTraced = false): Promise<SeedOutcome> =>
   withStrayErrors(await runSeed({ seed, isTraced, ...(plan === undefined ? {} : { plan }) }));
 
-function printPlan(plan: Plan): void {
+function printPlan(plan: FaultPlan): void {
   plan.episodes.forEach((episode, index) => {
     console.log(`  episode ${index + 1}`);
     for (const fault of episode) console.log(`    ${describeFault(fault)}`);
@@ -47,7 +47,7 @@ async function runOne(seed: number): Promise<number> {
   if (values.shrink) {
     const first = await run(seed);
     const rules = new Set(first.violations.map((violation) => violation.rule));
-    if (rules.size > 0) plan = await shrink(full, async (each) => failsAlike(await run(seed, each), rules));
+    if (rules.size > 0) plan = await shrinkFaultPlan(full, async (each) => failsAlike(await run(seed, each), rules));
   }
   const outcome = await run(seed, plan, values.trace);
   for (const line of outcome.journal.lines) console.log(line);

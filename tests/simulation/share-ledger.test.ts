@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { IsrSnapshot } from '../../main/rehearsal/delivery-checks/history.ts';
-import { ShareLedger, type SharedRecord } from './share-ledger.ts';
+import { ShareLedger, type ShareGroupRecord } from './share-ledger.ts';
 
 const topic = 'jobs';
-const record: SharedRecord = { producer: 'p', number: 7, partition: 0, offset: 12 };
+const record: ShareGroupRecord = { producer: 'p', number: 7, partition: 0, offset: 12 };
 const led = (leader: number, atMs: number): IsrSnapshot => {
   return { topic, partition: 0, leader, atMs, inSyncReplicas: [1, 2, 3] };
 };

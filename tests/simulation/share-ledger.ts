@@ -4,9 +4,9 @@
 import type { IsrSnapshot, RecordName } from '../../main/rehearsal/delivery-checks/history.ts';
 
 /** A record's name together with its position, because a truncated offset can later hold a different record. */
-export type SharedRecord = RecordName & { readonly partition: number; readonly offset: number };
+export type ShareGroupRecord = RecordName & { readonly partition: number; readonly offset: number };
 
-type Delivery = { readonly record: SharedRecord; readonly startMs: number; readonly leader: number };
+type Delivery = { readonly record: ShareGroupRecord; readonly startMs: number; readonly leader: number };
 
 export class ShareLedger {
   /** The time at which each record's acceptance or rejection was confirmed. */
@@ -17,17 +17,17 @@ export class ShareLedger {
   readonly #again: Delivery[] = [];
   readonly #handled = new Set<string>();
 
-  done(record: SharedRecord, atMs: number): void {
+  done(record: ShareGroupRecord, atMs: number): void {
     const key = placeOf(record);
     if (!this.#doneMs.has(key)) this.#doneMs.set(key, atMs);
     this.#handled.add(nameOf(record));
   }
 
-  unsure(record: SharedRecord): void {
+  unsure(record: ShareGroupRecord): void {
     this.#unsure.add(nameOf(record));
   }
 
-  given(record: SharedRecord, startMs: number, leader: number): void {
+  given(record: ShareGroupRecord, startMs: number, leader: number): void {
     this.#unsure.delete(nameOf(record));
     if ((this.#doneMs.get(placeOf(record)) ?? Infinity) < startMs) this.#again.push({ record, startMs, leader });
   }
@@ -56,6 +56,6 @@ function nameOf({ producer, number }: RecordName): string {
   return `${producer}#${number}`;
 }
 
-function placeOf(record: SharedRecord): string {
+function placeOf(record: ShareGroupRecord): string {
   return `${record.partition}:${record.offset}:${nameOf(record)}`;
 }

@@ -1,11 +1,14 @@
 // Shrinks a failing plan to a minimal set of faults, by removing ever smaller groups of them while it still fails
 // (delta debugging).
 
-import type { Fault, Plan } from './fault-plan.ts';
+import type { Fault, FaultPlan } from './fault-plan.ts';
 
 type Placed = { readonly episode: number; readonly fault: Fault };
 
-export async function shrink(plan: Plan, stillFails: (plan: Plan) => Promise<boolean>): Promise<Plan> {
+export async function shrinkFaultPlan(
+  plan: FaultPlan,
+  stillFails: (plan: FaultPlan) => Promise<boolean>,
+): Promise<FaultPlan> {
   let faults: Placed[] = plan.episodes.flatMap((episode, index) => episode.map((fault) => ({ episode: index, fault })));
   let partCount = 2;
   while (faults.length > 0) {
@@ -33,14 +36,17 @@ async function firstThatFails<T>(list: readonly T[], fails: (each: T) => Promise
   return null;
 }
 
-function planOf(plan: Plan, faults: readonly Placed[]): Plan {
+function planOf(plan: FaultPlan, faults: readonly Placed[]): FaultPlan {
   const episodes = plan.episodes.map((_, index) =>
     faults.filter((each) => each.episode === index).map((each) => each.fault),
   );
   return { ...plan, episodes };
 }
 
-async function withoutEmptyTail(plan: Plan, stillFails: (plan: Plan) => Promise<boolean>): Promise<Plan> {
+async function withoutEmptyTail(
+  plan: FaultPlan,
+  stillFails: (plan: FaultPlan) => Promise<boolean>,
+): Promise<FaultPlan> {
   if (plan.episodes.length < 2 || plan.episodes.at(-1)?.length !== 0) return plan;
   const shorter = { ...plan, episodes: plan.episodes.slice(0, -1) };
   return (await stillFails(shorter)) ? shorter : plan;

@@ -2,10 +2,10 @@
 // (see seed-tests.ts).
 
 import { expect, it } from 'vitest';
-import { planFaults, type Plan } from './fault-plan.ts';
+import { planFaults, type FaultPlan } from './fault-plan.ts';
 import { seedsTimeoutMs } from './seed-tests.ts';
 import { runSeed } from './run-seed.ts';
-import { shrink } from './shrink.ts';
+import { shrinkFaultPlan } from './shrink.ts';
 import { repeatedSeed } from './tested-seeds.ts';
 
 it(
@@ -24,13 +24,13 @@ it(
 it('shrink reduces a failing plan to the faults that cause the failure', async () => {
   const plan = planFaults(5);
   const fault = { atMs: 1, forMs: 1, kind: 'kill', broker: 1, other: 2, on: null } as const;
-  const noisy: Plan = {
+  const noisy: FaultPlan = {
     ...plan,
     episodes: [[fault, { ...fault, kind: 'freeze' }, { ...fault, kind: 'cut' }], [fault]],
   };
-  const kinds = (each: Plan): string[] => each.episodes.flat().map(({ kind }) => kind);
+  const kinds = (each: FaultPlan): string[] => each.episodes.flat().map(({ kind }) => kind);
   let tries = 0;
-  const least = await shrink(noisy, (each) => {
+  const least = await shrinkFaultPlan(noisy, (each) => {
     tries++;
     return Promise.resolve(kinds(each).includes('freeze'));
   });

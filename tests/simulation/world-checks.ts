@@ -15,10 +15,10 @@ type IsrExpanded = Extract<JournalEvent['entry'], { kind: 'partition.isrShrunk' 
 const lateMs = 100;
 const compactedTopic = 'table';
 type InSync = { readonly sinceMs: number; readonly size: number };
-export type Report = (rule: string, message: string) => void;
+export type ViolationReporter = (rule: string, message: string) => void;
 
-export class WorldChecks {
-  readonly #report: Report;
+export class ClusterInvariantChecks {
+  readonly #report: ViolationReporter;
   readonly #quorumLeaders = new Map<number, number>();
   readonly #votes = new Map<string, number>();
   readonly #partitionLeaders = new Map<string, number>();
@@ -51,7 +51,7 @@ export class WorldChecks {
   /** Returns the disk of a running broker, or null if the broker is down. */
   readonly #diskInUse: (broker: number) => SimulatedDisk | null;
 
-  constructor(report: Report, diskInUse: (broker: number) => SimulatedDisk | null) {
+  constructor(report: ViolationReporter, diskInUse: (broker: number) => SimulatedDisk | null) {
     this.#report = report;
     this.#diskInUse = diskInUse;
   }
@@ -231,7 +231,7 @@ type Directory = SimulatedDisk['root'];
 export function compareReplicas(
   disks: ReadonlyMap<number, SimulatedDisk>,
   logStarts: ReadonlyMap<string, number>,
-  report: Report,
+  report: ViolationReporter,
 ): number {
   const batches = new Map<string, Map<number, { readonly broker: number; readonly bytes: Buffer }>>();
   let compared = 0;
@@ -254,7 +254,7 @@ export function compareReplicas(
 }
 
 /** The end offset of each log on a broker's disk. */
-export function logEnds(disk: SimulatedDisk): Map<string, number> {
+export function logEndOffsetsOnDisk(disk: SimulatedDisk): Map<string, number> {
   const ends = new Map<string, number>();
   for (const [name, directory] of partitionDirectories(disk)) {
     let end = 0;

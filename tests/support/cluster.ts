@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { statusOf } from '../../app/cli/commands/status.ts';
+import { clusterStatusJson } from '../../app/cli/commands/status.ts';
 import { requestRunningCluster, runningClusterView } from '../../app/cli/running.ts';
 import { present } from '../../main/core/assert.ts';
 import { isRunning } from '../../main/runtime/node/process-table.ts';
@@ -39,7 +39,7 @@ export type ReadyLine = {
   }[];
 };
 
-export type Status = ReturnType<typeof statusOf>;
+export type Status = ReturnType<typeof clusterStatusJson>;
 
 export const cliPath = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
 
@@ -101,7 +101,7 @@ export class TestCluster {
   }
 
   async status(): Promise<Status> {
-    return statusOf(await runningClusterView(this.ready.dataDir));
+    return clusterStatusJson(await runningClusterView(this.ready.dataDir));
   }
 
   /** Polls the status until it satisfies the condition. */

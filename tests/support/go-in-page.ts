@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test';
 
-export async function goInPage(page: Page, hash: string): Promise<void> {
+export async function navigateToHash(page: Page, hash: string): Promise<void> {
   const to = new URL(page.url());
   to.hash = hash;
   await page.goto(to.href);

@@ -10,7 +10,7 @@ import type { TestCluster } from './cluster.ts';
 
 export type MessageHandlers = ReturnType<Messages['handlers']>;
 
-export function messagesOf({ brokerAddresses }: TestCluster): {
+export function connectMessageHandlers({ brokerAddresses }: TestCluster): {
   readonly messages: MessageHandlers;
   readonly close: () => void;
 } {

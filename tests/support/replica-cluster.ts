@@ -238,12 +238,12 @@ export class ReplicaCluster {
     nodeId: number,
     values: readonly string[],
     options: { acks?: number; timeoutMs?: number; index?: number } = {},
-  ): Promise<ProducedRow> {
+  ): Promise<ProducePartitionResult> {
     const { acks = -1, timeoutMs = 30_000, index = 0 } = options;
     const response = await this.send(nodeId, produceApi, {
       acks,
       timeoutMs,
-      topicData: [{ topicId: testTopicId, partitionData: [{ index, records: batchOf(values) }] }],
+      topicData: [{ topicId: testTopicId, partitionData: [{ index, records: buildTestBatch(values) }] }],
     });
     const row = response.responses[0]?.partitionResponses[0];
     if (row === undefined) throw new Error('the answer names no partition');
@@ -256,7 +256,7 @@ export class ReplicaCluster {
   }
 }
 
-export type ProducedRow = {
+export type ProducePartitionResult = {
   readonly errorCode: number;
   readonly baseOffset: number;
   readonly errorMessage: string | null;
@@ -266,7 +266,7 @@ function portOf(nodeId: number): number {
   return 9000 + nodeId;
 }
 
-export function batchOf(
+export function buildTestBatch(
   values: readonly string[],
   more: { producerId?: number; producerEpoch?: number; baseSequence?: number } = {},
 ): Buffer {

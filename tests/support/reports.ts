@@ -40,7 +40,7 @@ export function rowKey(row: string, columns: number): string {
     .join('|');
 }
 
-export function writeFigures(name: string, command: string, figures: string): void {
+export function writeReportResults(name: string, command: string, figures: string): void {
   const path = reportPath(name);
   const text = readFileSync(path, 'utf8');
   const [begin, end] = [text.indexOf(marks.begin), text.indexOf(marks.end)];

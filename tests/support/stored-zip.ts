@@ -2,13 +2,13 @@
 
 import { crc32 } from '@node-rs/crc32';
 
-export type StoredFile = { readonly name: string; readonly text: string; readonly isExecutable?: boolean };
+export type ZipEntry = { readonly name: string; readonly text: string; readonly isExecutable?: boolean };
 
 const [localMark, centralMark, endMark] = [0x04034b50, 0x02014b50, 0x06054b50];
 const localBytes = 30;
 const madeOnUnix = 3 << 8;
 
-export function storedZip(files: readonly StoredFile[]): Buffer {
+export function buildUncompressedZip(files: readonly ZipEntry[]): Buffer {
   const parts: Buffer[] = [];
   const directory: Buffer[] = [];
   let offset = 0;

@@ -86,7 +86,7 @@ export function produceFrame(correlationId: number, records: Buffer = Buffer.all
 }
 
 /** Builds a request header followed by the raw bytes `rest`, for requests that the codecs cannot encode. */
-export function bareFrame(
+export function rawRequestFrame(
   apiKey: number,
   apiVersion: number,
   correlationId: number,

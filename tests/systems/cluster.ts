@@ -3,17 +3,17 @@
 import { connect } from 'node:net';
 import { eventually, type ReadyLine, type Status } from '../support/cluster.ts';
 import { kafkaFor, readAll } from '../support/kafkajs.ts';
-import { run, start, type RunningCommand, type System } from './system.ts';
+import { run, start, type RunningCommand, type SystemUnderTest } from './system.ts';
 
 const startMsMax = 120_000;
 
 export class SystemCluster {
   readonly ready: ReadyLine;
-  readonly #system: System;
+  readonly #system: SystemUnderTest;
   readonly #data: string;
   readonly #running: RunningCommand;
 
-  private constructor(system: System, data: string, ready: ReadyLine, running: RunningCommand) {
+  private constructor(system: SystemUnderTest, data: string, ready: ReadyLine, running: RunningCommand) {
     this.#system = system;
     this.#data = data;
     this.ready = ready;
@@ -21,7 +21,7 @@ export class SystemCluster {
   }
 
   /** Starts a cluster in `data`, a directory name below the system's folder. Existing data is resumed. */
-  static async up(system: System, data: string): Promise<SystemCluster> {
+  static async up(system: SystemUnderTest, data: string): Promise<SystemCluster> {
     const directory = `${system.folder.there}${system.folder.there.includes('\\') ? '\\' : '/'}${data}`;
     const settings = ['--config', 'log.cleaner.backoff.ms=200'];
     const running = start(system, ['up', '--json', '--ui', '--port', '0', '--data', directory, ...settings]);

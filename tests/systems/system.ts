@@ -5,7 +5,7 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-export type System = {
+export type SystemUnderTest = {
   readonly name: string;
   /** The command that starts Highwater's CLI. */
   readonly command: readonly [string, ...string[]];
@@ -14,7 +14,7 @@ export type System = {
   readonly folder: { readonly here: string; readonly there: string };
 };
 
-export function thisSystem(): System {
+export function thisSystem(): SystemUnderTest {
   const here = mkdtempSync(join(tmpdir(), 'highwater-systems-'));
   return {
     name: `${process.platform} ${process.arch}, Node.js ${process.version}`,
@@ -34,7 +34,7 @@ export type RunningCommand = {
 let count = 0;
 
 /** Starts a Highwater command. Its output goes to a file, because Node.js under Wine cannot write to a pipe. */
-export function start({ command, environment, folder }: System, args: readonly string[]): RunningCommand {
+export function start({ command, environment, folder }: SystemUnderTest, args: readonly string[]): RunningCommand {
   const [program, ...first] = command;
   const file = join(folder.here, `output-${(count += 1)}`);
   const descriptor = openSync(file, 'w');
@@ -54,13 +54,13 @@ export function start({ command, environment, folder }: System, args: readonly s
 }
 
 /** Runs a Highwater command and returns its output. Throws with the output if the command fails. */
-export async function run(system: System, ...args: string[]): Promise<string> {
+export async function run(system: SystemUnderTest, ...args: string[]): Promise<string> {
   const running = start(system, args);
   const code = await running.ended;
   if (code !== 0) throw new Error(`highwater ${args.join(' ')} ended with ${code}: ${running.output()}`);
   return running.output();
 }
 
-export function removeData({ folder }: System): void {
+export function removeData({ folder }: SystemUnderTest): void {
   rmSync(folder.here, { recursive: true, force: true, maxRetries: 20 });
 }

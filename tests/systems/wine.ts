@@ -5,7 +5,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
-import type { System } from './system.ts';
+import type { SystemUnderTest } from './system.ts';
 
 export const defaultWineFolder = join(
   process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'),
@@ -17,7 +17,7 @@ const nodeVersion = '22';
 const randomLibrary = 'bcryptprimitives.dll';
 const compiler = 'x86_64-w64-mingw32-gcc';
 
-export function wineSystem(given: string): System {
+export function wineSystem(given: string): SystemUnderTest {
   const folder = resolve(given);
   const prefix = join(folder, 'prefix');
   const node = join(folder, 'node', 'node.exe');

@@ -15,8 +15,8 @@ import { pause } from '../benchmarks/clusters/cluster.ts';
 import { cpuSeconds, machineCpuPercent } from '../benchmarks/processes.ts';
 import { chromiumArguments, chromiumPath } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
-import { goInPage } from '../support/go-in-page.ts';
-import { writeFigures } from '../support/reports.ts';
+import { navigateToHash } from '../support/go-in-page.ts';
+import { writeReportResults } from '../support/reports.ts';
 import { ContractClient } from '../support/contract-client.ts';
 import {
   addClients,
@@ -104,7 +104,7 @@ try {
   row('Page, heap', `${(after.heapBytes / 1024 / 1024).toFixed(0)} MB`);
 
   for (const { name, hash, scroller } of longLists) {
-    await goInPage(page, hash);
+    await navigateToHash(page, hash);
     await page.locator(`${scroller} .row`).nth(10).waitFor({ state: 'attached' });
     await scrolling(page, session, `Scrolling ${name}`, scroller);
   }
@@ -119,7 +119,7 @@ try {
   app.process.kill('SIGTERM');
   await ended;
 }
-if (values['write-docs'] === true) writeFigures('ui-scale', 'npm run ui-scale', rows.join('\n'));
+if (values['write-docs'] === true) writeReportResults('ui-scale', 'npm run ui-scale', rows.join('\n'));
 
 async function scrolling(page: Page, session: CDPSession, name: string, selector: string): Promise<void> {
   await untilScrollable(page, selector);

@@ -7,27 +7,27 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { commands } from '../command-table.ts';
-import { integer, rendererDir } from '../options.ts';
-import { parse, type Parsed } from '../parse-options.ts';
+import { integerOption, rendererDir } from '../options.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import {
   isEphemeral,
   prepareClusters,
-  processFields,
-  readyLine,
-  readyText,
+  readyLineProcessFields,
+  formatReadyJson,
+  formatReadyText,
   shutdownSignal,
-  withFailureLine,
+  withJsonErrorLine,
 } from './up.ts';
 
 const demoMessagesPerSecond = 200;
 
 export function run(args: string[]): Promise<number> {
-  return withFailureLine(args, () => runApp(parse(args, commands.app)));
+  return withJsonErrorLine(args, () => runApp(parseArguments(args, commands.app)));
 }
 
-async function runApp(parsed: Parsed): Promise<number> {
+async function runApp(parsed: ParsedArguments): Promise<number> {
   const asJson = parsed.values['json'] === true;
-  const port = integer(parsed, 'port') ?? 0;
+  const port = integerOption(parsed, 'port') ?? 0;
   const end = shutdownSignal(parsed);
   // For this command, --port is the UI's port and --cluster-port is the brokers'.
   const { port: _uiPort, ...values } = parsed.values;
@@ -53,7 +53,9 @@ async function runApp(parsed: Parsed): Promise<number> {
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
       forgetEntry = open('#/workspaces');
       console.log(
-        asJson ? JSON.stringify({ ...processFields(), uiUrl: ui.url }) : `Highwater is at ${ui.url}#/workspaces`,
+        asJson
+          ? JSON.stringify({ ...readyLineProcessFields(), uiUrl: ui.url })
+          : `Highwater is at ${ui.url}#/workspaces`,
       );
       await end.whenRequested;
       return 0;
@@ -66,7 +68,9 @@ async function runApp(parsed: Parsed): Promise<number> {
     if (ready !== null) {
       const { readyMs } = ready;
       console.log(
-        asJson ? readyLine(engine, readyMs, ui.url) : readyText(engine, readyMs, ui.url, isEphemeral(parsed)),
+        asJson
+          ? formatReadyJson(engine, readyMs, ui.url)
+          : formatReadyText(engine, readyMs, ui.url, isEphemeral(parsed)),
       );
       if (parsed.values['no-demo'] !== true) {
         await engine

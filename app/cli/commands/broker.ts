@@ -4,8 +4,8 @@
 import { requestRunningCluster } from '../running.ts';
 import { commands } from '../command-table.ts';
 import { dataDir, text } from '../options.ts';
-import { parse, type Parsed } from '../parse-options.ts';
-import { unknownSubcommand, UsageError } from '../usage.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
+import { unknownSubcommandError, UsageError } from '../usage.ts';
 
 const past = {
   start: 'started',
@@ -18,14 +18,14 @@ const past = {
 const verbs = Object.keys(past) as readonly (keyof typeof past)[];
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, commands.broker);
+  const parsed = parseArguments(args, commands.broker);
   const [verbName, idText, ...rest] = parsed.positionals;
   if (verbName === 'add') {
     if (idText !== undefined) throw new UsageError(`broker add takes options only, not "${idText}"`);
     return add(parsed);
   }
   const verb = verbs.find((each) => each === verbName);
-  if (verb === undefined) throw unknownSubcommand('broker', verbName, ['add', ...verbs]);
+  if (verb === undefined) throw unknownSubcommandError('broker', verbName, ['add', ...verbs]);
   if (idText === undefined || rest.length > 0 || !/^\d+$/.test(idText)) {
     throw new UsageError(`broker ${verb} needs the id of one broker`);
   }
@@ -41,7 +41,7 @@ export async function run(args: string[]): Promise<number> {
   return 0;
 }
 
-async function add(parsed: Parsed): Promise<number> {
+async function add(parsed: ParsedArguments): Promise<number> {
   const takesShare = parsed.values['empty'] !== true;
   const input = { rack: text(parsed, 'rack') ?? null, takesShare, waitsForMoves: true };
   const { brokerId } = await requestRunningCluster(dataDir(parsed), 'broker.add', input);

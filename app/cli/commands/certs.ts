@@ -18,18 +18,18 @@ import {
 } from '../../../main/cluster/security/tls-material.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
-import { dataDir, hostNames, ownHostName, text, texts } from '../options.ts';
-import { parse } from '../parse-options.ts';
+import { dataDir, validateHostNames, ownHostName, text, repeatedOptionValues } from '../options.ts';
+import { parseArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, commands.certs);
+  const parsed = parseArguments(args, commands.certs);
   const { disk, clock } = nodeRuntime();
   const out = text(parsed, 'out');
   const directory =
     out === undefined ? new ClusterDirectory(dataDir(parsed), disk).tls : new TlsDirectory(resolve(out));
-  const clients = clientNames(texts(parsed, 'client'));
-  const hosts = [...hostNames(texts(parsed, 'host'), '--host'), ...ownHostName()];
+  const clients = clientNames(repeatedOptionValues(parsed, 'client'));
+  const hosts = [...validateHostNames(repeatedOptionValues(parsed, 'host'), '--host'), ...ownHostName()];
   const options = { disk, clock, directory, hosts, clients };
   const isNew = parsed.values['force'] === true || !directory.isFilled(disk);
   let made: readonly string[];

@@ -18,17 +18,17 @@ import { textOfFile } from '../../../main/serde/file-text.ts';
 import type { PasswordCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
-import { integer, text } from '../options.ts';
-import { parse, type Parsed } from '../parse-options.ts';
+import { integerOption, text } from '../options.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, commands.doctor);
+  const parsed = parseArguments(args, commands.doctor);
   const isJson = parsed.values['json'] === true;
-  const timeoutMs = integer(parsed, 'timeout');
+  const timeoutMs = integerOption(parsed, 'timeout');
   const report = await testConnection({
     runtime: nodeRuntime(),
-    settings: settingsOf(parsed),
+    settings: parseConnectionSettings(parsed),
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
     ...(isJson ? {} : { onStep: (step) => console.log(stepText(step)) }),
   });
@@ -40,7 +40,9 @@ export async function run(args: string[]): Promise<number> {
  * Builds the connection settings from the command line. Throws UsageError for invalid options, or ClusterError for an
  * invalid address.
  */
-export function settingsOf(parsed: Parsed): ConnectionSettings & { readonly credentials: PasswordCredentials | null } {
+export function parseConnectionSettings(
+  parsed: ParsedArguments,
+): ConnectionSettings & { readonly credentials: PasswordCredentials | null } {
   const bootstrap = text(parsed, 'bootstrap');
   if (bootstrap === undefined) throw new UsageError('doctor needs --bootstrap host:port');
   const user = text(parsed, 'user');
@@ -72,7 +74,7 @@ export function settingsOf(parsed: Parsed): ConnectionSettings & { readonly cred
 }
 
 /** The password comes from a file or the environment, because other accounts can read the command line. */
-function credentialsOf(parsed: Parsed, user: string): PasswordCredentials {
+function credentialsOf(parsed: ParsedArguments, user: string): PasswordCredentials {
   const given = text(parsed, 'mechanism') ?? 'SCRAM-SHA-512';
   const mechanism = passwordMechanisms.find((each) => each === given);
   if (mechanism === undefined) throw new UsageError(`--mechanism must be one of ${passwordMechanisms.join(', ')}`);
@@ -82,7 +84,11 @@ function credentialsOf(parsed: Parsed, user: string): PasswordCredentials {
   return { mechanism, user, password };
 }
 
-function fromFile(parsed: Parsed, name: string, read: (bytes: Uint8Array, file: string) => string): string | null {
+function fromFile(
+  parsed: ParsedArguments,
+  name: string,
+  read: (bytes: Uint8Array, file: string) => string,
+): string | null {
   const file = text(parsed, name);
   if (file === undefined) return null;
   let bytes: Uint8Array;

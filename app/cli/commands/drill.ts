@@ -15,17 +15,17 @@ import { parseRunFile, serializeRun } from '../../../main/rehearsal/drills/run-f
 import { runLogText, verdictText } from '../../../main/rehearsal/drills/report/verdict-text.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { endSignal } from '../end-signal.ts';
+import { listenForShutdownSignals } from '../end-signal.ts';
 import { OnCallPrompt } from '../on-call-prompt.ts';
 import { commands } from '../command-table.ts';
-import { brokerScript, drillDirectory, integer, text } from '../options.ts';
-import { parse, type Parsed } from '../parse-options.ts';
-import { table } from '../output/table.ts';
+import { brokerScript, drillDirectory, integerOption, text } from '../options.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
+import { formatTable } from '../output/table.ts';
 import { writeFile } from '../output/write-file.ts';
-import { unknownSubcommand, UsageError } from '../usage.ts';
+import { unknownSubcommandError, UsageError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, commands.drill);
+  const parsed = parseArguments(args, commands.drill);
   const [verb, subject, ...rest] = parsed.positionals;
   if (rest.length > 0)
     throw new UsageError(`drill ${verb ?? ''} takes one name or file; unexpected: "${rest.join(' ')}"`);
@@ -41,7 +41,7 @@ export async function run(args: string[]): Promise<number> {
       if (subject === undefined) throw new UsageError('drill replay needs the journal file of a run');
       return replay(subject, parsed);
     default:
-      throw unknownSubcommand('drill', verb, ['list', 'run', 'incident', 'replay']);
+      throw unknownSubcommandError('drill', verb, ['list', 'run', 'incident', 'replay']);
   }
 }
 
@@ -49,7 +49,7 @@ function library(): DrillLibrary {
   return new DrillLibrary(nodeRuntime().disk, drillDirectory);
 }
 
-function list(parsed: Parsed): number {
+function list(parsed: ParsedArguments): number {
   const plans = parsed.values['incidents'] === true ? library().incidents() : library().drills();
   if (parsed.values['json'] === true) {
     console.log(
@@ -58,7 +58,7 @@ function list(parsed: Parsed): number {
     return 0;
   }
   console.log(
-    table(
+    formatTable(
       ['drill', 'teaches'],
       plans.map(({ name, teaches }) => [name, teaches]),
     ),
@@ -66,11 +66,11 @@ function list(parsed: Parsed): number {
   return 0;
 }
 
-async function runOne(subject: string, parsed: Parsed): Promise<number> {
+async function runOne(subject: string, parsed: ParsedArguments): Promise<number> {
   const plan = library().find(subject);
   const asJson = parsed.values['json'] === true;
-  const seed = integer(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
-  const end = endSignal();
+  const seed = integerOption(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
+  const end = listenForShutdownSignals();
   const printer = asJson ? null : new StepPrinter(plan, seed);
   const record = await runDrillOnFreshCluster({
     plan,
@@ -85,7 +85,7 @@ async function runOne(subject: string, parsed: Parsed): Promise<number> {
 }
 
 /** Prints the verdict before writing the reports, so that an unwritable path cannot lose it. Returns the exit code. */
-function reportResult(record: DrillRunRecord, parsed: Parsed): number {
+function reportResult(record: DrillRunRecord, parsed: ParsedArguments): number {
   if (parsed.values['json'] === true) console.log(JSON.stringify(summaryOf(record)));
   else if (record.verdict !== null) console.log(`\n${verdictText(record.verdict)}`);
   writeReports(record, parsed);
@@ -93,8 +93,8 @@ function reportResult(record: DrillRunRecord, parsed: Parsed): number {
 }
 
 /** Runs an incident interactively: the user finds the hidden cause with any tools they like. */
-async function incident(subject: string | undefined, parsed: Parsed): Promise<number> {
-  const seed = integer(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
+async function incident(subject: string | undefined, parsed: ParsedArguments): Promise<number> {
+  const seed = integerOption(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
   const level = text(parsed, 'level') ?? null;
   if (level !== null && !difficultyLevels.includes(level))
     throw new UsageError(`--level must be one of ${difficultyLevels.join(', ')}`);
@@ -107,7 +107,7 @@ async function incident(subject: string | undefined, parsed: Parsed): Promise<nu
     );
   }
   const dataDir = makeTemporaryDirectory('highwater-incident-');
-  const end = endSignal();
+  const end = listenForShutdownSignals();
   const desk = new OnCallPrompt((line) => console.log(line));
   console.log('Starting a cluster and its clients …');
   const record = await runDrillOnFreshCluster({
@@ -127,7 +127,7 @@ async function incident(subject: string | undefined, parsed: Parsed): Promise<nu
   return reportResult(record, parsed);
 }
 
-function replay(path: string, parsed: Parsed): number {
+function replay(path: string, parsed: ParsedArguments): number {
   let content: string;
   try {
     content = textOfFile(readFileSync(path));
@@ -146,7 +146,7 @@ function summaryOf(record: DrillRunRecord) {
   return { runId, drill, title, seed, state, startedWallMs, elapsedMs, profile, steps, verdict };
 }
 
-function writeReports(record: DrillRunRecord, parsed: Parsed): void {
+function writeReports(record: DrillRunRecord, parsed: ParsedArguments): void {
   const files: [string, () => string][] = [
     ['report', () => htmlReport(record)],
     ['junit', () => junitReport([record])],

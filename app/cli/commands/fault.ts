@@ -3,16 +3,16 @@
 import { describeActiveFault, describeFault } from '../../../main/core/fault-text.ts';
 import type { ActiveFault } from '../../../main/contract/views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import { faultOf, kindOf } from '../fault-options.ts';
+import { buildFaultFromOptions, parseFaultKind } from '../fault-options.ts';
 import { requestRunningCluster, runningClusterView } from '../running.ts';
 import { commands } from '../command-table.ts';
 import { dataDir, text } from '../options.ts';
-import { parse, type Parsed } from '../parse-options.ts';
-import { table } from '../output/table.ts';
-import { unknownSubcommand, UsageError } from '../usage.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
+import { formatTable } from '../output/table.ts';
+import { unknownSubcommandError, UsageError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, commands.fault);
+  const parsed = parseArguments(args, commands.fault);
   const [verb, ...rest] = parsed.positionals;
   const asJson = parsed.values['json'] === true;
   switch (verb) {
@@ -27,23 +27,23 @@ export async function run(args: string[]): Promise<number> {
     case 'drop':
       return drop(parsed, rest, asJson);
     default:
-      throw unknownSubcommand('fault', verb, ['add', 'list', 'heal', 'drop']);
+      throw unknownSubcommandError('fault', verb, ['add', 'list', 'heal', 'drop']);
   }
 }
 
-async function add(parsed: Parsed, rest: readonly string[], asJson: boolean): Promise<number> {
+async function add(parsed: ParsedArguments, rest: readonly string[], asJson: boolean): Promise<number> {
   const [name, ...more] = rest;
   if (name === undefined) throw new UsageError('fault add needs a kind of fault');
   if (more.length > 0) throw new UsageError(`fault add takes one kind of fault, not "${rest.join(' ')}"`);
-  const kind = kindOf(name, parsed);
+  const kind = parseFaultKind(name, parsed);
   if (kind === 'power-loss') return losePower(parsed, asJson);
-  const fault = faultOf(kind, brokerOf(parsed), parsed);
+  const fault = buildFaultFromOptions(kind, brokerOf(parsed), parsed);
   const active = await requestRunningCluster(dataDir(parsed), 'fault.add', { fault });
   console.log(asJson ? JSON.stringify(active) : `${active.id}  ${describeFault(fault)}`);
   return 0;
 }
 
-async function losePower(parsed: Parsed, asJson: boolean): Promise<number> {
+async function losePower(parsed: ParsedArguments, asJson: boolean): Promise<number> {
   const given = text(parsed, 'broker');
   const directory = dataDir(parsed);
   const torn = parsed.values['torn'] === true;
@@ -61,7 +61,7 @@ async function losePower(parsed: Parsed, asJson: boolean): Promise<number> {
   return 0;
 }
 
-async function list(parsed: Parsed, rest: readonly string[], asJson: boolean): Promise<number> {
+async function list(parsed: ParsedArguments, rest: readonly string[], asJson: boolean): Promise<number> {
   if (rest.length > 0) throw new UsageError(`fault list takes options only, not "${rest.join(' ')}"`);
   const { faults } = await runningClusterView(dataDir(parsed));
   console.log(asJson ? JSON.stringify(faults) : faults.length === 0 ? 'no fault is active' : faultTable(faults));
@@ -69,7 +69,12 @@ async function list(parsed: Parsed, rest: readonly string[], asJson: boolean): P
 }
 
 /** `clear` keeps its original output, "cleared", for compatibility. */
-async function heal(parsed: Parsed, ids: readonly string[], asJson: boolean, verb: 'heal' | 'clear'): Promise<number> {
+async function heal(
+  parsed: ParsedArguments,
+  ids: readonly string[],
+  asJson: boolean,
+  verb: 'heal' | 'clear',
+): Promise<number> {
   const all = parsed.values['all'] === true || (ids.length === 1 && ids[0] === 'all');
   if (!all && ids.length === 0) throw new UsageError('which fault? Give its id, or --all');
   const directory = dataDir(parsed);
@@ -82,7 +87,7 @@ async function heal(parsed: Parsed, ids: readonly string[], asJson: boolean, ver
 }
 
 /** Discards the protocol message that a hold fault has intercepted. */
-async function drop(parsed: Parsed, ids: readonly string[], asJson: boolean): Promise<number> {
+async function drop(parsed: ParsedArguments, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
   if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give the id of one');
   await requestRunningCluster(dataDir(parsed), 'fault.drop', { faultId });
@@ -91,13 +96,13 @@ async function drop(parsed: Parsed, ids: readonly string[], asJson: boolean): Pr
 }
 
 export function faultTable(faults: readonly ActiveFault[]): string {
-  return table(
+  return formatTable(
     ['fault', 'what', 'since'],
     faults.map((active) => [active.id, describeActiveFault(active), new Date(active.sinceWallMs).toISOString()]),
   );
 }
 
-function brokerOf(parsed: Parsed): number {
+function brokerOf(parsed: ParsedArguments): number {
   const given = text(parsed, 'broker');
   if (given === undefined) throw new UsageError('fault add needs --broker ID');
   return wholeNumber(given);

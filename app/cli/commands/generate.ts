@@ -10,18 +10,18 @@ import { keySkews } from '../../../main/serde/generator/key-skews.ts';
 import { templateExample } from '../../../main/serde/generator/text-template.ts';
 import { savedKindOf, schemaFileBytesMax, schemaFileLimit } from '../../../main/serde/schemas/schema-files.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
-import { endSignal } from '../end-signal.ts';
+import { listenForShutdownSignals } from '../end-signal.ts';
 import { openCluster, type OpenedCluster } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
-import { integer, text } from '../options.ts';
-import { parse, type Parsed } from '../parse-options.ts';
+import { integerOption, text } from '../options.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
 type Plan = InputOf<'messages.generate'>['plan'];
 type Result = { written: number; failed: number; problem: string | null; tookMs: number };
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, commands.generate);
+  const parsed = parseArguments(args, commands.generate);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('generate needs the name of one topic');
   if (countsAsInternal(topic) && parsed.values['allow-internal'] !== true) {
@@ -30,7 +30,7 @@ export async function run(args: string[]): Promise<number> {
   const pace = { perSecond: atLeastOne(parsed, 'rate') ?? 100, total: atLeastOne(parsed, 'count') ?? null };
   const rest = keysOf(parsed);
   const fromFile = filePart(parsed);
-  const end = endSignal();
+  const end = listenForShutdownSignals();
   const opened = await openCluster(parsed, { readOnly: false, registryUrl: text(parsed, 'registry') });
   try {
     const value = fromFile ?? (await registryPart(parsed, topic, opened));
@@ -42,13 +42,13 @@ export async function run(args: string[]): Promise<number> {
   }
 }
 
-function atLeastOne(parsed: Parsed, name: string): number | undefined {
-  const value = integer(parsed, name);
+function atLeastOne(parsed: ParsedArguments, name: string): number | undefined {
+  const value = integerOption(parsed, name);
   if (value === 0) throw new UsageError(`--${name} must be at least 1`);
   return value;
 }
 
-function keysOf(parsed: Parsed): Omit<Plan, 'value'> {
+function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
   const field = text(parsed, 'key-field');
   const given = text(parsed, 'skew') ?? 'even';
   const skew = keySkews.find((each) => each === given);
@@ -62,7 +62,7 @@ function keysOf(parsed: Parsed): Omit<Plan, 'value'> {
 }
 
 /** Returns how to generate record values according to --template or --schema, or null if neither was given. */
-function filePart(parsed: Parsed): Plan['value'] | null {
+function filePart(parsed: ParsedArguments): Plan['value'] | null {
   const given = ['subject', 'schema', 'template'].filter((name) => text(parsed, name) !== undefined);
   if (given.length > 1) throw new UsageError(`--${given.join(' and --')} exclude each other`);
   const template = contentOf(parsed, 'template');
@@ -78,7 +78,7 @@ function filePart(parsed: Parsed): Plan['value'] | null {
   };
 }
 
-function contentOf(parsed: Parsed, name: string): string | null {
+function contentOf(parsed: ParsedArguments, name: string): string | null {
   const file = text(parsed, name);
   if (file === undefined) return null;
   try {
@@ -109,7 +109,7 @@ function readWithinLimit(file: string): Uint8Array {
  * back to the example template.
  */
 async function registryPart(
-  parsed: Parsed,
+  parsed: ParsedArguments,
   topic: string,
   { client, registryUrl }: OpenedCluster,
 ): Promise<Plan['value']> {

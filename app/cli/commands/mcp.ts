@@ -2,19 +2,19 @@
 // drills and, if allowed, write records and probe programs.
 
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
-import { endSignal } from '../end-signal.ts';
+import { listenForShutdownSignals } from '../end-signal.ts';
 import { assistantServer, type OpenCluster } from '../mcp/assistant-server.ts';
 import { ReconnectingCluster } from '../mcp/reconnecting-cluster.ts';
 import { openCluster } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
 import { dataDir, text } from '../options.ts';
-import { parse, type Parsed } from '../parse-options.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { requestRunningCluster } from '../running.ts';
 
 declare const __HIGHWATER_VERSION__: string;
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, commands.mcp);
+  const parsed = parseArguments(args, commands.mcp);
   const mayChange = parsed.values['allow-changes'] === true;
   const cluster = new ReconnectingCluster(() => open(parsed, !mayChange));
   const server = assistantServer({
@@ -25,7 +25,7 @@ export async function run(args: string[]): Promise<number> {
     // Standard output belongs to the protocol.
     log: (line) => console.error(line),
   });
-  const end = endSignal();
+  const end = listenForShutdownSignals();
   const closed = new Promise<void>((resolve) => {
     server.server.onclose = resolve;
     process.stdin.once('end', resolve);
@@ -38,7 +38,7 @@ export async function run(args: string[]): Promise<number> {
 }
 
 /** Opens the cluster at `--bootstrap`, or the local one that runs in the data directory. */
-async function open(parsed: Parsed, readOnly: boolean): Promise<OpenCluster> {
+async function open(parsed: ParsedArguments, readOnly: boolean): Promise<OpenCluster> {
   const isExternal = text(parsed, 'bootstrap') !== undefined;
   const directory = dataDir(parsed);
   const { cluster, client, bootstrap } = await openCluster(parsed, { readOnly, registryUrl: text(parsed, 'registry') });

@@ -10,10 +10,10 @@ import { firstFindingDrill } from '../../../main/rehearsal/probe/found-drill.ts'
 import { programPlan, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { probeHtml } from '../../../main/rehearsal/probe/report-html.ts';
 import { probeReportText, momentResultLine } from '../../../main/rehearsal/probe/report-text.ts';
-import { endSignal } from '../end-signal.ts';
+import { listenForShutdownSignals } from '../end-signal.ts';
 import { commands } from '../command-table.ts';
-import { brokerScript, integer, text, texts } from '../options.ts';
-import { parse, type Parsed } from '../parse-options.ts';
+import { brokerScript, integerOption, text, repeatedOptionValues } from '../options.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { writeFile } from '../output/write-file.ts';
 import { UsageError } from '../usage.ts';
 
@@ -22,13 +22,13 @@ const partitionsDefault = 2;
 
 export async function run(args: string[]): Promise<number> {
   const border = args.indexOf('--');
-  const parsed = parse(border < 0 ? args : args.slice(0, border), commands.probe);
+  const parsed = parseArguments(border < 0 ? args : args.slice(0, border), commands.probe);
   const plan = planOf(parsed, border < 0 ? [] : args.slice(border + 1));
   const promise = deliveryGuarantees.find((each) => each === (text(parsed, 'expect') ?? 'at-least-once'));
   if (promise === undefined) throw new UsageError(`--expect must be one of ${deliveryGuarantees.join(', ')}`);
-  const partitions = integer(parsed, 'partitions') ?? partitionsDefault;
+  const partitions = integerOption(parsed, 'partitions') ?? partitionsDefault;
   const isJson = parsed.values['json'] === true;
-  const end = endSignal();
+  const end = listenForShutdownSignals();
   const report = await runProbeOnFreshCluster({
     plan,
     promise,
@@ -53,7 +53,7 @@ export async function run(args: string[]): Promise<number> {
   return report.passed ? 0 : 1;
 }
 
-function planOf(parsed: Parsed, command: readonly string[]): ProgramPlan {
+function planOf(parsed: ParsedArguments, command: readonly string[]): ProgramPlan {
   const from = text(parsed, 'in');
   const to = text(parsed, 'out');
   const check = text(parsed, 'check');
@@ -65,7 +65,7 @@ function planOf(parsed: Parsed, command: readonly string[]): ProgramPlan {
   if (match !== undefined) requireExpression(match);
   return programPlan('program', {
     command,
-    env: environment(texts(parsed, 'env')),
+    env: environment(repeatedOptionValues(parsed, 'env')),
     from,
     to: text(parsed, 'out'),
     match,

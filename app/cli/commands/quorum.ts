@@ -5,18 +5,18 @@ import type { QuorumDescription } from '../../../main/contract/quorum-views.ts';
 import { isDynamicQuorum } from '../../../main/cluster/quorum/quorum-admin.ts';
 import { commands } from '../command-table.ts';
 import { dataDir } from '../options.ts';
-import { parse } from '../parse-options.ts';
-import { table } from '../output/table.ts';
+import { parseArguments } from '../parse-options.ts';
+import { formatTable } from '../output/table.ts';
 import { requestRunningCluster } from '../running.ts';
-import { unknownSubcommand, UsageError } from '../usage.ts';
+import { unknownSubcommandError, UsageError } from '../usage.ts';
 
 const verbs = ['status', 'add-controller', 'remove-controller', 'upgrade'];
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, commands.quorum);
+  const parsed = parseArguments(args, commands.quorum);
   const [verb = 'status', idText, ...rest] = parsed.positionals;
   const takesId = verb === 'add-controller' || verb === 'remove-controller';
-  if (!verbs.includes(verb)) throw unknownSubcommand('quorum', verb, verbs);
+  if (!verbs.includes(verb)) throw unknownSubcommandError('quorum', verb, verbs);
   if (!takesId && idText !== undefined) throw new UsageError(`quorum ${verb} takes options only, not "${idText}"`);
   if (takesId && (rest.length > 0 || !/^\d+$/.test(idText ?? ''))) {
     throw new UsageError(`quorum ${verb} needs the id of one node`);
@@ -67,7 +67,7 @@ function statusText(quorum: QuorumDescription, nowMs: number): string {
   return [
     `leader ${status.leader}, epoch ${status.epoch}, high watermark ${status.highWatermark}; ${voters}`,
     '',
-    table(
+    formatTable(
       ['node', 'role', 'log end', 'lag', 'fetched', 'caught up', 'directory id', 'endpoints'],
       [...status.voters, ...status.observers].map((each) => [
         String(each.id),

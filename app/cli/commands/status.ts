@@ -5,21 +5,21 @@ import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
 import { runningClusterView } from '../running.ts';
 import { commands } from '../command-table.ts';
 import { dataDir } from '../options.ts';
-import { parse } from '../parse-options.ts';
+import { parseArguments } from '../parse-options.ts';
 import { faultTable } from './fault.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
-import { securedLines } from '../output/secured.ts';
-import { table } from '../output/table.ts';
+import { securedListenerLines } from '../output/secured.ts';
+import { formatTable } from '../output/table.ts';
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, commands.status);
+  const parsed = parseArguments(args, commands.status);
   const view = await runningClusterView(dataDir(parsed));
-  console.log(parsed.values['json'] === true ? JSON.stringify(statusOf(view)) : statusText(view));
+  console.log(parsed.values['json'] === true ? JSON.stringify(clusterStatusJson(view)) : statusText(view));
   return 0;
 }
 
 /** The output of `status --json`. */
-export function statusOf(view: ClusterView) {
+export function clusterStatusJson(view: ClusterView) {
   const processes = nodeProcesses();
   return {
     clusterId: view.clusterId,
@@ -69,14 +69,14 @@ export function statusOf(view: ClusterView) {
 }
 
 function statusText(view: ClusterView): string {
-  const status = statusOf(view);
+  const status = clusterStatusJson(view);
   const megabytes = (bytes: number) => `${Math.round(bytes / 1024 / 1024)} MB`;
   const known = (value: number | null) => (value === null ? '–' : String(value));
   return [
     `${status.state}  ${status.bootstrap}  profile ${status.profile}  cluster ${status.clusterId}`,
-    ...securedLines(view.secured),
+    ...securedListenerLines(view.secured),
     '',
-    table(
+    formatTable(
       ['broker', 'pid', 'process', 'registration', 'role', 'rss', 'metrics'],
       status.brokers.map((each) => [
         String(each.id),
@@ -91,7 +91,7 @@ function statusText(view: ClusterView): string {
     '',
     `quorum: leader ${known(status.quorum.leader)}, epoch ${status.quorum.epoch}, high watermark ${known(status.quorum.highWatermark)}`,
     '',
-    table(
+    formatTable(
       ['partition', 'leader', 'epoch', 'replicas', 'isr', 'log end', 'high watermark'],
       status.partitions.map((each) => [
         `${each.topic}-${each.partition}`,

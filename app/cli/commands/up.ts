@@ -15,26 +15,26 @@ import { freePortRange } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import type { Workspaces } from '../../../main/host/workspaces/workspaces.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
-import { endSignal } from '../end-signal.ts';
+import { listenForShutdownSignals } from '../end-signal.ts';
 import { engineOptions } from '../engine-options.ts';
 import { watchStdinClose, watchParentExit } from '../parent-watch.ts';
 import { commands } from '../command-table.ts';
 import { brokerScript, dataDir, rendererDir, workspacesDir } from '../options.ts';
-import { parse, type Parsed } from '../parse-options.ts';
+import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
-import { plaintextLines, securedLines } from '../output/secured.ts';
-import { externalLines } from '../output/external.ts';
-import { isRefusal, UsageError } from '../usage.ts';
+import { plaintextWarningLines, securedListenerLines } from '../output/secured.ts';
+import { externalListenerLines } from '../output/external.ts';
+import { isClusterError, UsageError } from '../usage.ts';
 
 export function run(args: string[]): Promise<number> {
-  return withFailureLine(args, () => runCluster(parse(args, commands.up)));
+  return withJsonErrorLine(args, () => runCluster(parseArguments(args, commands.up)));
 }
 
 /**
  * Runs `action`. If it fails and --json was given, also prints the error as a JSON line on stdout. The human-readable
  * message still goes to stderr.
  */
-export async function withFailureLine(args: string[], action: () => Promise<number>): Promise<number> {
+export async function withJsonErrorLine(args: string[], action: () => Promise<number>): Promise<number> {
   try {
     return await action();
   } catch (error) {
@@ -47,14 +47,14 @@ export async function withFailureLine(args: string[], action: () => Promise<numb
  * Returns the shutdown signal. It fires on Ctrl-C, when the parent exits (--with-parent) or when stdin closes
  * (--with-stdin).
  */
-export function shutdownSignal(parsed: Parsed): ReturnType<typeof endSignal> {
-  const end = endSignal();
+export function shutdownSignal(parsed: ParsedArguments): ReturnType<typeof listenForShutdownSignals> {
+  const end = listenForShutdownSignals();
   if (parsed.values['with-parent'] === true) watchParentExit(() => end.now());
   if (parsed.values['with-stdin'] === true) watchStdinClose(() => end.now());
   return end;
 }
 
-async function runCluster(parsed: Parsed): Promise<number> {
+async function runCluster(parsed: ParsedArguments): Promise<number> {
   const asJson = parsed.values['json'] === true;
   const end = shutdownSignal(parsed);
   const { engine, workspaces } = await prepareClusters(parsed);
@@ -69,7 +69,9 @@ async function runCluster(parsed: Parsed): Promise<number> {
         workspaces.setUiUrl(ui.url);
       }
       const uiUrl = ui?.url ?? null;
-      console.log(asJson ? readyLine(engine, readyMs, uiUrl) : readyText(engine, readyMs, uiUrl, isEphemeral(parsed)));
+      console.log(
+        asJson ? formatReadyJson(engine, readyMs, uiUrl) : formatReadyText(engine, readyMs, uiUrl, isEphemeral(parsed)),
+      );
       await end.whenRequested;
     }
     if (!asJson) console.log('Shutting down…');
@@ -86,7 +88,7 @@ async function runCluster(parsed: Parsed): Promise<number> {
  * option in error messages.
  */
 export async function prepareClusters(
-  parsed: Parsed,
+  parsed: ParsedArguments,
   portOption = '--port',
 ): Promise<{ workspaces: Workspaces; engine: Engine }> {
   const engine = { ...engineOptions(parsed, dataDir(parsed)), brokerScript };
@@ -101,14 +103,14 @@ export async function prepareClusters(
   try {
     return await prepareApp({ engine, root, isRootEphemeral });
   } catch (error) {
-    if (!isRefusal(error) || error.code !== 'PORT_TAKEN') throw error;
+    if (!isClusterError(error) || error.code !== 'PORT_TAKEN') throw error;
     const free = await freePortRange(nodeRuntime().network, engine.brokers ?? 3, new Set());
     const advice = `${portOption} ${free} is free; ${portOption} 0 picks any`;
     throw new ClusterError('PORT_TAKEN', error.message, advice, error);
   }
 }
 
-export const isEphemeral = (parsed: Parsed): boolean => parsed.values['ephemeral'] === true;
+export const isEphemeral = (parsed: ParsedArguments): boolean => parsed.values['ephemeral'] === true;
 
 declare const __HIGHWATER_VERSION__: string;
 /** The Apache Kafka version whose protocol and file formats the brokers implement. */
@@ -116,13 +118,13 @@ const kafkaVersion = '4.3.1';
 
 function failureLine(error: unknown): string {
   const message = errorMessage(error);
-  if (isRefusal(error)) return JSON.stringify({ error: { code: error.code, message, advice: error.advice } });
+  if (isClusterError(error)) return JSON.stringify({ error: { code: error.code, message, advice: error.advice } });
   const code = error instanceof UsageError ? 'BAD_OPTION' : 'FAILED';
   return JSON.stringify({ error: { code, message, advice: null } });
 }
 
 /** Returns the fields of the --json ready line that describe this process rather than a cluster. */
-export function processFields(): { version: string; kafkaVersion: string; supervisorPid: number } {
+export function readyLineProcessFields(): { version: string; kafkaVersion: string; supervisorPid: number } {
   return { version: __HIGHWATER_VERSION__, kafkaVersion, supervisorPid: process.pid };
 }
 
@@ -130,10 +132,10 @@ export function processFields(): { version: string; kafkaVersion: string; superv
  * Returns the JSON line that --json prints when the cluster is ready. Other programs parse it, so its fields must stay
  * stable.
  */
-export function readyLine(engine: Engine, readyMs: number, uiUrl: string | null): string {
+export function formatReadyJson(engine: Engine, readyMs: number, uiUrl: string | null): string {
   const view = engine.view();
   return JSON.stringify({
-    ...processFields(),
+    ...readyLineProcessFields(),
     clusterId: view.clusterId,
     bootstrap: view.bootstrap,
     securedBootstrap: view.secured?.bootstrap ?? null,
@@ -155,19 +157,24 @@ export function readyLine(engine: Engine, readyMs: number, uiUrl: string | null)
   });
 }
 
-export function readyText(engine: Engine, readyMs: number, uiUrl: string | null, wasEphemeralAsked: boolean): string {
+export function formatReadyText(
+  engine: Engine,
+  readyMs: number,
+  uiUrl: string | null,
+  wasEphemeralAsked: boolean,
+): string {
   const view = engine.view();
   const count = view.brokers.length;
   return [
     `Highwater is ready: ${count} broker${count === 1 ? '' : 's'} in ${(readyMs / 1000).toFixed(2)} s`,
     `  bootstrap  ${view.bootstrap}`,
-    ...securedLines(view.secured),
+    ...securedListenerLines(view.secured),
     ...(view.schemaRegistryUrl ? [`  schemas    ${view.schemaRegistryUrl}`] : []),
     ...(view.securedSchemaRegistryUrl && view.securedSchemaRegistryUrl !== view.schemaRegistryUrl
       ? [`  secured    ${view.securedSchemaRegistryUrl} (schemas)`]
       : []),
-    ...plaintextLines(view.secured),
-    ...externalLines(engine.supervisor.topology),
+    ...plaintextWarningLines(view.secured),
+    ...externalListenerLines(engine.supervisor.topology),
     `  data       ${view.dataDir}${view.ephemeral ? ' (deleted on shutdown)' : wasEphemeralAsked ? ' (kept: it already held a cluster)' : ''}`,
     `  metrics    ${view.brokers.map((broker) => metricsUrl(broker.metricsPort) ?? `none for broker ${broker.id}`).join(' ')}`,
     `  profile    ${view.profile}${view.profile === 'laptop' ? ' (short timeouts; --profile kafka for Kafka’s own)' : ''}`,

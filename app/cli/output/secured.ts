@@ -6,7 +6,7 @@ const dayMs = 86_400_000;
 const soonDays = 30;
 
 /** Warns that anonymous clients of an open plaintext port have full access. */
-export function plaintextLines(secured: SecuredListenerView | null): string[] {
+export function plaintextWarningLines(secured: SecuredListenerView | null): string[] {
   return secured?.isOnlyWay === true
     ? ['  plaintext  closed: only Highwater itself reaches that port']
     : [
@@ -15,7 +15,7 @@ export function plaintextLines(secured: SecuredListenerView | null): string[] {
       ];
 }
 
-export function securedLines(secured: SecuredListenerView | null): string[] {
+export function securedListenerLines(secured: SecuredListenerView | null): string[] {
   if (secured === null) return [];
   const { bootstrap, protocol, isBetweenNodes, users, tls } = secured;
   const who = users.length === 0 ? '' : ` (${users.join(', ')})`;

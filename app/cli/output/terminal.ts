@@ -6,14 +6,14 @@ import { format } from 'node:util';
 /** Line feeds and tabs are exempt, because the commands' own output uses them. */
 const controlCharacters = /(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu;
 
-export function printable(text: string): string {
+export function escapeControlCharacters(text: string): string {
   return text.replace(controlCharacters, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /** Escapes everything printed through `log` and `error`, which all commands use. */
-export function keepTerminalSafe(terminal: Pick<Console, 'log' | 'error'>): void {
+export function escapeConsoleOutput(terminal: Pick<Console, 'log' | 'error'>): void {
   for (const name of ['log', 'error'] as const) {
     const print = terminal[name].bind(terminal);
-    terminal[name] = (...values: unknown[]) => print('%s', printable(format(...values)));
+    terminal[name] = (...values: unknown[]) => print('%s', escapeControlCharacters(format(...values)));
   }
 }

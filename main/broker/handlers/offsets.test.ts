@@ -18,7 +18,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { batchOf, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
 
 type Asked = Writable<ListOffsetsRequest['topics'][number]['partitions'][number]>;
 type Row = ListOffsetsResponse['topics'][number]['partitions'][number];
@@ -234,7 +234,9 @@ describe('DescribeLogDirs and DescribeProducers', () => {
         topics: [
           {
             name: testTopic,
-            partitions: [{ partitionIndex: 0, partitionSize: batchOf(['a']).length, offsetLag: 0, isFutureKey: false }],
+            partitions: [
+              { partitionIndex: 0, partitionSize: buildTestBatch(['a']).length, offsetLag: 0, isFutureKey: false },
+            ],
           },
         ],
       },
@@ -247,7 +249,7 @@ describe('DescribeLogDirs and DescribeProducers', () => {
 
   test('DescribeProducers lists idempotent producers with their last sequence', async () => {
     const one = await cluster(1);
-    const records = batchOf(['a'], { producerId: 4, producerEpoch: 1, baseSequence: 0 });
+    const records = buildTestBatch(['a'], { producerId: 4, producerEpoch: 1, baseSequence: 0 });
     const topicData = [{ topicId: testTopicId, partitionData: [{ index: 0, records }] }];
     await one.world.settle(one.send(1, produceApi, { acks: 1, timeoutMs: 1000, topicData }));
     const topics = [{ name: testTopic, partitionIndexes: [0, 3] }];
@@ -264,7 +266,7 @@ describe('DescribeLogDirs and DescribeProducers', () => {
 
   test('DescribeProducers is also served by followers', async () => {
     const three = await cluster(3);
-    const records = batchOf(['a'], { producerId: 4, producerEpoch: 1, baseSequence: 0 });
+    const records = buildTestBatch(['a'], { producerId: 4, producerEpoch: 1, baseSequence: 0 });
     const topicData = [{ topicId: testTopicId, partitionData: [{ index: 0, records }] }];
     await three.world.settle(three.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData }));
     const topics = [{ name: testTopic, partitionIndexes: [0] }];

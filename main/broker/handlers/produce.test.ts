@@ -4,7 +4,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { batchOf, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
 
 type Row = ProduceResponse['responses'][number]['partitionResponses'][number];
 
@@ -41,7 +41,7 @@ describe('Produce', () => {
   test('identifies topics by name up to version 12, and by id from version 13', async () => {
     const cluster = await oneNode();
     for (const [at, version] of [3, 7, 9, 12, 13].entries()) {
-      expect(await rowOf(cluster, request(batchOf(['a'])), version)).toMatchObject({
+      expect(await rowOf(cluster, request(buildTestBatch(['a'])), version)).toMatchObject({
         errorCode: 0,
         baseOffset: at,
         logAppendTimeMs: -1,
@@ -51,7 +51,7 @@ describe('Produce', () => {
 
   test('rejects unknown topic ids and partitions individually', async () => {
     const cluster = await oneNode();
-    const partitionData = [{ index: 0, records: batchOf(['a']) }];
+    const partitionData = [{ index: 0, records: buildTestBatch(['a']) }];
     const unknownId = await send(
       cluster,
       request(null, { topicData: [{ topicId: testTopicId.replace(/^./, 'z'), partitionData }] }),
@@ -62,7 +62,9 @@ describe('Produce', () => {
     const mixed = await send(
       cluster,
       request(null, {
-        topicData: [{ topicId: testTopicId, partitionData: [{ index: 5, records: batchOf(['a']) }, ...partitionData] }],
+        topicData: [
+          { topicId: testTopicId, partitionData: [{ index: 5, records: buildTestBatch(['a']) }, ...partitionData] },
+        ],
       }),
     );
     expect(mixed.responses[0]?.partitionResponses.map((row) => row.errorCode)).toEqual([
@@ -73,7 +75,7 @@ describe('Produce', () => {
 
   test('writes nothing if acks is invalid', async () => {
     const cluster = await oneNode();
-    expect(await rowOf(cluster, request(batchOf(['a']), { acks: 2 }))).toMatchObject({
+    expect(await rowOf(cluster, request(buildTestBatch(['a']), { acks: 2 }))).toMatchObject({
       errorCode: ErrorCode.INVALID_REQUIRED_ACKS,
     });
     expect(cluster.node(1).partition().log.logEndOffset).toBe(0);
@@ -84,7 +86,7 @@ describe('Produce', () => {
     await cluster.createTopic(900);
     // Node 1 leads every third partition.
     const indexes = Array.from({ length: 300 }, (_, at) => at * 3);
-    const partitionData = indexes.map((index) => ({ index, records: batchOf([`first of ${index}`]) }));
+    const partitionData = indexes.map((index) => ({ index, records: buildTestBatch([`first of ${index}`]) }));
     const large = cluster.send(1, produceApi, {
       acks: -1,
       timeoutMs: 1000,
@@ -103,7 +105,7 @@ describe('Produce', () => {
 
   test('with acks=0, sends no response and closes the connection on failure', async () => {
     const cluster = await oneNode();
-    const good = cluster.send(1, produceApi, request(batchOf(['a']), { acks: 0 }));
+    const good = cluster.send(1, produceApi, request(buildTestBatch(['a']), { acks: 0 }));
     let isRejected = false;
     good.catch(() => (isRejected = true));
     await cluster.world.runFor(100);
@@ -117,7 +119,7 @@ describe('Produce', () => {
 
   test("rejects corrupt or invalid records with Kafka's error codes", async () => {
     const cluster = await oneNode();
-    const batch = batchOf(['a']);
+    const batch = buildTestBatch(['a']);
     batch[batch.length - 1] = (batch[batch.length - 1] ?? 0) ^ 1;
     expect(await rowOf(cluster, request(batch))).toMatchObject({
       errorCode: ErrorCode.CORRUPT_MESSAGE,
@@ -125,14 +127,14 @@ describe('Produce', () => {
       logStartOffset: -1,
     });
     expect(await rowOf(cluster, request(null))).toMatchObject({ errorCode: ErrorCode.INVALID_RECORD });
-    expect(await rowOf(cluster, request(Buffer.concat([batchOf(['a']), batchOf(['b'])])))).toMatchObject({
+    expect(await rowOf(cluster, request(Buffer.concat([buildTestBatch(['a']), buildTestBatch(['b'])])))).toMatchObject({
       errorCode: ErrorCode.INVALID_RECORD,
     });
   });
 
   test('identifies the invalid records in recordErrors', async () => {
     const cluster = await oneNode({ isCompacted: true, isDeleted: false });
-    const row = await rowOf(cluster, request(batchOf(['without a key'])));
+    const row = await rowOf(cluster, request(buildTestBatch(['without a key'])));
     expect(row).toMatchObject({ errorCode: ErrorCode.INVALID_RECORD, baseOffset: -1, logStartOffset: 0 });
     expect(row?.recordErrors.map((each) => each.batchIndex)).toEqual([0]);
     expect(row?.errorMessage).not.toBeNull();
@@ -140,13 +142,14 @@ describe('Produce', () => {
 
   test('returns the append time for a LogAppendTime topic', async () => {
     const cluster = await oneNode({ messageTimestampType: 'LogAppendTime' });
-    const row = await rowOf(cluster, request(batchOf(['a'])));
+    const row = await rowOf(cluster, request(buildTestBatch(['a'])));
     expect(row?.logAppendTimeMs).toBeGreaterThan(Date.UTC(2025, 11, 1));
   });
 
   test('deduplicates a repeated sequence number and returns the original offset', async () => {
     const cluster = await oneNode();
-    const batch = (baseSequence: number): Buffer => batchOf(['a'], { producerId: 4, producerEpoch: 0, baseSequence });
+    const batch = (baseSequence: number): Buffer =>
+      buildTestBatch(['a'], { producerId: 4, producerEpoch: 0, baseSequence });
     expect(await rowOf(cluster, request(batch(0)))).toMatchObject({ errorCode: 0, baseOffset: 0 });
     expect(await rowOf(cluster, request(batch(1)))).toMatchObject({ errorCode: 0, baseOffset: 1 });
     expect(await rowOf(cluster, request(batch(0), { acks: -1 }))).toMatchObject({ errorCode: 0, baseOffset: 0 });
@@ -178,14 +181,14 @@ describe('Produce', () => {
     await cluster.createTopic();
     cluster.controller.elect(cluster.key, toBrokerId(2));
     await cluster.world.runFor(100);
-    const response = await send(cluster, request(batchOf(['a'])));
+    const response = await send(cluster, request(buildTestBatch(['a'])));
     expect(response.responses[0]?.partitionResponses).toMatchObject([
       { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, currentLeader: { leaderId: 2, leaderEpoch: 1 } },
     ]);
     expect(response.nodeEndpoints).toMatchObject([{ nodeId: 2, port: 9002 }]);
     // Versions without leader hint fields must get a plain error, not a closed connection.
     for (const version of [3, 9]) {
-      const old = await rowOf(cluster, request(batchOf(['a'])), version);
+      const old = await rowOf(cluster, request(buildTestBatch(['a'])), version);
       expect(old).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });
     }
   });

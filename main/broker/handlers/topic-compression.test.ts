@@ -2,7 +2,7 @@
 // test has loaded the codec.
 
 import { expect, it, vi } from 'vitest';
-import { batchOf, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
@@ -11,7 +11,7 @@ it('the first uncompressed batch for a zstd topic loads the codec and is written
   const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig: { compressionType: 'zstd' } });
   await cluster.createTopic();
   const produce = (value: string) => {
-    const partitionData = [{ index: 0, records: batchOf([value]) }];
+    const partitionData = [{ index: 0, records: buildTestBatch([value]) }];
     const topicData = [{ topicId: testTopicId, name: testTopic, partitionData }];
     return cluster.world.settle(cluster.send(1, produceApi, { acks: 1, timeoutMs: 1000, topicData }));
   };

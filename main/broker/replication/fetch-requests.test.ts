@@ -6,7 +6,7 @@ import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
 import { recordsOf } from '../../wire/records/record.ts';
-import { batchOf, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import { buildTestBatch, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
 
 type Position = Writable<FetchRequest['topics'][number]['partitions'][number]>;
 type Row = FetchResponse['responses'][number]['partitions'][number];
@@ -341,7 +341,7 @@ describe('an unauthorized topic', () => {
     const cluster = await oneNode();
     cluster.controller.createTopic(secret, secretId, 1, [1]);
     await cluster.world.runFor(100);
-    const hidden = batchOf(['hidden']);
+    const hidden = buildTestBatch(['hidden']);
     const topicData = [{ topicId: secretId, partitionData: [{ index: 0, records: hidden }] }];
     await cluster.world.settle(cluster.send(1, produceApi, { acks: 1, timeoutMs: 1000, topicData }));
     return cluster;
@@ -380,7 +380,7 @@ describe('an unauthorized topic', () => {
     const waiting = guardedFetch(cluster, { ...request([], { maxWaitMs: 5000 }), topics: both });
     let isAnswered = false;
     void waiting.then(() => (isAnswered = true));
-    const topicData = [{ topicId: secretId, partitionData: [{ index: 0, records: batchOf(['more']) }] }];
+    const topicData = [{ topicId: secretId, partitionData: [{ index: 0, records: buildTestBatch(['more']) }] }];
     await cluster.world.settle(cluster.send(1, produceApi, { acks: 1, timeoutMs: 1000, topicData }));
     await cluster.world.runFor(500);
     expect(isAnswered).toBe(false);

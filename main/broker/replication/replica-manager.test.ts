@@ -4,11 +4,11 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { fetchApi, type FetchRequest } from '../../wire/protocol/messages/fetch.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import {
-  batchOf,
+  buildTestBatch,
   ReplicaCluster,
   testTopic,
   testTopicId,
-  type ProducedRow,
+  type ProducePartitionResult,
 } from '../../../tests/support/replica-cluster.ts';
 import { ReplicationError } from './contract.ts';
 
@@ -19,8 +19,8 @@ async function threeNodes(seed: number): Promise<ReplicaCluster> {
 }
 
 /** Exposes a promise's outcome, so that a test can check it without awaiting. */
-function watch(promise: Promise<ProducedRow>): { row: ProducedRow | null; error: unknown } {
-  const watched: { row: ProducedRow | null; error: unknown } = { row: null, error: null };
+function watch(promise: Promise<ProducePartitionResult>): { row: ProducePartitionResult | null; error: unknown } {
+  const watched: { row: ProducePartitionResult | null; error: unknown } = { row: null, error: null };
   promise.then(
     (row) => (watched.row = row),
     (error: unknown) => (watched.error = error),
@@ -363,7 +363,7 @@ describe('PartitionHost', () => {
     const { firstOffset, lastOffset, committed } = replicas.append(
       testTopic,
       toPartitionId(0),
-      batchOf(['a', 'b']),
+      buildTestBatch(['a', 'b']),
       toLeaderEpoch(0),
     );
     expect([firstOffset, lastOffset]).toEqual([0, 1]);
@@ -372,7 +372,7 @@ describe('PartitionHost', () => {
     expect(seen).toEqual([2]);
     const read = replicas.read(testTopic, toPartitionId(0), toOffset(0), 1024);
     expect(read).toMatchObject({ logStartOffset: 0, logEndOffset: 2, highWatermark: 2 });
-    expect(Buffer.concat(read.records).length).toBe(batchOf(['a', 'b']).length);
+    expect(Buffer.concat(read.records).length).toBe(buildTestBatch(['a', 'b']).length);
     expect(replicas.read(testTopic, toPartitionId(0), toOffset(2), 1024).records).toEqual([]);
     stop();
     await cluster.world.settle(cluster.produce(1, ['c']));
@@ -383,7 +383,7 @@ describe('PartitionHost', () => {
     const cluster = await threeNodes(21);
     const append = (id: number, epoch: number): number => {
       try {
-        cluster.node(id).replicas.append(testTopic, toPartitionId(0), batchOf(['a']), toLeaderEpoch(epoch));
+        cluster.node(id).replicas.append(testTopic, toPartitionId(0), buildTestBatch(['a']), toLeaderEpoch(epoch));
         return 0;
       } catch (error) {
         if (error instanceof ReplicationError) return error.code;
@@ -403,7 +403,7 @@ describe('PartitionHost', () => {
     cluster.world.cutBoth(1, 3);
     const { committed } = cluster
       .node(1)
-      .replicas.append(testTopic, toPartitionId(0), batchOf(['a']), toLeaderEpoch(0));
+      .replicas.append(testTopic, toPartitionId(0), buildTestBatch(['a']), toLeaderEpoch(0));
     const outcome = committed.then(
       () => 0,
       (error: unknown) => (error instanceof ReplicationError ? error.code : -1),

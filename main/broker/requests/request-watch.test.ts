@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { byteClient } from '../../../tests/support/byte-client.ts';
 import {
-  bareFrame,
+  rawRequestFrame,
   heartbeatFrame,
   produceFrame,
   startTestServer,
@@ -169,7 +169,7 @@ test('reports an unsupported request before its connection closes', async () => 
   const { server, watch, requests, connections } = await watched();
   watch.watch(5000, false);
   const client = await byteClient(server.port);
-  client.send(bareFrame(ApiKey.Metadata, 99, 7));
+  client.send(rawRequestFrame(ApiKey.Metadata, 99, 7));
   await client.untilClosed();
   await until(() => requests.length === 1);
   expect(requests[0]).toMatchObject({ apiKey: 3, apiVersion: 99, correlationId: 7, outcome: { kind: 'refused' } });

@@ -7,7 +7,7 @@ import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../runtime/node/node-network.ts';
 import { CloseConnection } from './router.ts';
 import {
-  bareFrame,
+  rawRequestFrame,
   heartbeatFrame,
   produceFrame,
   startTestServer,
@@ -240,7 +240,7 @@ describe('ApiVersions', () => {
   it('responds to an unsupported version in version 0 with error 35 and the supported range', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
-    client.send(Buffer.concat([bareFrame(18, 99, 7), heartbeatFrame(8)]));
+    client.send(Buffer.concat([rawRequestFrame(18, 99, 7), heartbeatFrame(8)]));
     const [answer, next] = await client.frames(2);
     expect(answer?.toString('hex')).toBe('00000007002300000001001200000004');
     expect(next?.readInt32BE(0)).toBe(8);
@@ -288,11 +288,11 @@ describe('ApiVersions', () => {
 
 describe('invalid requests', () => {
   const cases: readonly [string, Buffer, string][] = [
-    ['Metadata beyond the highest version', bareFrame(3, 99, 1), 'Metadata version 99'],
-    ['Produce 2, advertised but not valid', bareFrame(0, 2, 1), 'Produce version 2'],
-    ['an API that was removed', bareFrame(6, 0, 1), 'API key 6'],
-    ['an unknown API', bareFrame(999, 0, 1), 'API key 999'],
-    ['a negative API key', bareFrame(-1, 0, 1), 'API key -1'],
+    ['Metadata beyond the highest version', rawRequestFrame(3, 99, 1), 'Metadata version 99'],
+    ['Produce 2, advertised but not valid', rawRequestFrame(0, 2, 1), 'Produce version 2'],
+    ['an API that was removed', rawRequestFrame(6, 0, 1), 'API key 6'],
+    ['an unknown API', rawRequestFrame(999, 0, 1), 'API key 999'],
+    ['a negative API key', rawRequestFrame(-1, 0, 1), 'API key -1'],
     ['a frame too short for a header', Buffer.from([0, 0, 0, 2, 0, 0]), 'too short'],
     ['an empty frame', Buffer.from([0, 0, 0, 0]), 'too short'],
     ['a truncated request', cutShort(), 'Metadata version 13'],
@@ -314,7 +314,7 @@ describe('invalid requests', () => {
   it('still delivers the responses to earlier requests', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
-    client.send(Buffer.concat([heartbeatFrame(1), bareFrame(999, 0, 2), heartbeatFrame(3)]));
+    client.send(Buffer.concat([heartbeatFrame(1), rawRequestFrame(999, 0, 2), heartbeatFrame(3)]));
     const received = await client.untilClosed();
     expect(received.readInt32BE(4)).toBe(1);
     expect(received.length).toBe(4 + received.readInt32BE(0));

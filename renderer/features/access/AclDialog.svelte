@@ -8,7 +8,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import type { AclView } from '../../../main/contract/endpoints/access.ts';
-  import { aclsFor, type AclPurpose, operationsByResource } from './acl-purposes.ts';
+  import { buildAclEntries, type AclPurpose, operationsByResource } from './acl-purposes.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: () => Promise<void> } = $props();
   const { cluster, notices } = getPage();
@@ -31,7 +31,7 @@
   let operation = $state<AclView['operation']>('Read');
   const isCluster = $derived(purpose === 'single' && resourceType === 'cluster');
   const acls = $derived(
-    aclsFor({
+    buildAclEntries({
       purpose,
       principal,
       host,

@@ -17,7 +17,7 @@
   import { formatList, plural } from '../../text/format.ts';
   import AclDialog from './AclDialog.svelte';
   import { appliesToOperation, matchesResource, evaluateAcls } from './acl-match.ts';
-  import { clusterName, operationsByResource } from './acl-purposes.ts';
+  import { clusterResourceName, operationsByResource } from './acl-purposes.ts';
 
   const { cluster, notices, router } = getPage();
   const external = $derived((cluster.model?.facts.external ?? null) !== null);
@@ -34,7 +34,9 @@
    * The resource and operation being checked. The tab shows the entries that apply to them and the resulting access.
    */
   const kind = $derived(kinds.find((each) => each === router.query('on')) ?? 'topic');
-  const name = $derived(kind === 'cluster' && router.query('on') !== '' ? clusterName : router.query('name').trim());
+  const name = $derived(
+    kind === 'cluster' && router.query('on') !== '' ? clusterResourceName : router.query('name').trim(),
+  );
   const operation = $derived(operationsByResource[kind].find((each) => each === router.query('may')) ?? null);
   const asked = $derived(
     (list.value?.acls ?? []).filter(

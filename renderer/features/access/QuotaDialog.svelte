@@ -8,7 +8,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
-  import { entityText, quotaKeysFor, quotaLabels } from './quota-text.ts';
+  import { quotaEntityText, quotaKeysFor, quotaLabels } from './quota-text.ts';
 
   type Props = {
     open: boolean;
@@ -57,13 +57,13 @@
       entity: { ...entity },
       values: Object.fromEntries(changed.map((key) => [key, values[key] ?? null])) as Record<QuotaKey, number | null>,
     });
-    notices.done(`The quota of ${entityText(entity)} applies from now on.`);
+    notices.done(`The quota of ${quotaEntityText(entity)} applies from now on.`);
     open = false;
     await onsaved();
   }
 </script>
 
-<Dialog bind:open title={quota === null ? 'Add a quota' : `Quota of ${entityText(quota.entity)}`} width={520}>
+<Dialog bind:open title={quota === null ? 'Add a quota' : `Quota of ${quotaEntityText(quota.entity)}`} width={520}>
   <DialogForm
     columns={2}
     onsubmit={save}

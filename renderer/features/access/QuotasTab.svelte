@@ -11,7 +11,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import QuotaDialog from './QuotaDialog.svelte';
-  import { entityText, quotaText, quotaLabels } from './quota-text.ts';
+  import { quotaEntityText, quotaText, quotaLabels } from './quota-text.ts';
 
   const { cluster } = getPage();
   const quotas = new Loaded(cluster.responses.last('access.quotas', {}));
@@ -27,7 +27,7 @@
 </script>
 
 {#snippet editCell(row: QuotaView)}
-  <IconButton label="Edit the quota of {entityText(row.entity)}" onclick={() => edit(row)}
+  <IconButton label="Edit the quota of {quotaEntityText(row.entity)}" onclick={() => edit(row)}
     ><Pencil size={14} /></IconButton
   >
 {/snippet}
@@ -42,7 +42,7 @@
   label="Quotas"
   rows={quotas.value ?? []}
   bind:sort
-  keyOf={(row) => entityText(row.entity)}
+  keyOf={(row) => quotaEntityText(row.entity)}
   onopen={edit}
   columns={[
     {
@@ -50,8 +50,8 @@
       label: 'Who',
       width: 240,
       grow: true,
-      text: (row) => entityText(row.entity),
-      sortBy: (row) => entityText(row.entity),
+      text: (row) => quotaEntityText(row.entity),
+      sortBy: (row) => quotaEntityText(row.entity),
     },
     ...quotaKeys.map((key): Column<QuotaView> => ({
       id: key,

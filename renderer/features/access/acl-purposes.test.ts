@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { aclsFor, type AclRequest } from './acl-purposes.ts';
+import { buildAclEntries, type AclRequest } from './acl-purposes.ts';
 
 const wish: AclRequest = {
   purpose: 'produce',
@@ -12,7 +12,7 @@ const wish: AclRequest = {
   single: { operation: 'Delete', resourceType: 'topic', permission: 'deny' },
 };
 const lines = (change: Partial<AclRequest>): readonly string[] =>
-  aclsFor({ ...wish, ...change }).map(
+  buildAclEntries({ ...wish, ...change }).map(
     ({ principal, host, operation, resourceType, resourceName, patternType }) =>
       `${principal} from ${host}: ${operation} on ${resourceType} ${resourceName} (${patternType})`,
   );
@@ -48,7 +48,7 @@ test('treats the name * as a literal wildcard, never as a prefix', () => {
 
 test('allows or denies a single operation on any resource type', () => {
   const single = { operation: 'Alter', resourceType: 'cluster', permission: 'allow' } as const;
-  expect(aclsFor({ ...wish, purpose: 'single', isPrefix: true })).toMatchObject([
+  expect(buildAclEntries({ ...wish, purpose: 'single', isPrefix: true })).toMatchObject([
     { operation: 'Delete', resourceName: 'orders', patternType: 'prefixed', permission: 'deny' },
   ]);
   expect(lines({ purpose: 'single', single, isPrefix: true })).toEqual([

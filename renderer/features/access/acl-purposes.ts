@@ -17,7 +17,7 @@ export const operationsByResource: Readonly<Record<Exclude<AclView['resourceType
   'delegation-token': ['All', 'Describe'],
   user: ['All', 'CreateTokens', 'DescribeTokens'],
 };
-export const clusterName = 'kafka-cluster';
+export const clusterResourceName = 'kafka-cluster';
 
 export type AclRequest = {
   readonly purpose: AclPurpose;
@@ -35,7 +35,7 @@ export type AclRequest = {
   readonly single: Pick<AclView, 'operation' | 'resourceType' | 'permission'>;
 };
 
-export function aclsFor(request: AclRequest): readonly AclView[] {
+export function buildAclEntries(request: AclRequest): readonly AclView[] {
   const { purpose, isPrefix, topic, group, transactionalId } = request;
   const principal = request.principal.trim();
   const common = {
@@ -68,7 +68,7 @@ export function aclsFor(request: AclRequest): readonly AclView[] {
     case 'single': {
       const { operation, resourceType, permission } = request.single;
       // The cluster resource always has the same fixed name.
-      const name = resourceType === 'cluster' ? clusterName : topic;
+      const name = resourceType === 'cluster' ? clusterResourceName : topic;
       const pattern = isPrefix && name.trim() !== '*' && resourceType !== 'cluster' ? 'prefixed' : 'literal';
       return entries(resourceType, name, [operation], pattern).map((entry) => ({ ...entry, permission }));
     }

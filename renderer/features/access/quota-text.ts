@@ -43,7 +43,7 @@ export function quotaKeysFor({ ip }: QuotaEntityView): readonly QuotaKey[] {
     : ['connection_creation_rate'];
 }
 
-export function entityText({ user, clientId, ip }: QuotaEntityView): string {
+export function quotaEntityText({ user, clientId, ip }: QuotaEntityView): string {
   const part = (name: string, value: string | null | undefined): string[] =>
     value === undefined ? [] : [value === null ? `every other ${name}` : `${name} ${value}`];
   return [...part('user', user), ...part('client', clientId), ...part('address', ip)].join(' · ');

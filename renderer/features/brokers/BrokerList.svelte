@@ -3,7 +3,7 @@
   import Plus from '@lucide/svelte/icons/plus';
   import type { BrokerView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { diskUse, misplacedPartitions, brokerStatus } from '../../state/matrix-rows.ts';
+  import { diskUsageByBroker, partitionsWithoutPreferredLeader, brokerStatus } from '../../state/matrix-rows.ts';
   import {
     formatBytes,
     formatByteRate,
@@ -32,11 +32,11 @@
     return sum === 0 ? 0 : (Math.max(...leaders) * leaders.length) / sum - 1;
   });
   /** Partitions whose preferred leader is in sync but is not the leader. */
-  const misplaced = $derived(misplacedPartitions(model.current.partitions));
+  const misplaced = $derived(partitionsWithoutPreferredLeader(model.current.partitions));
   /** A broker without a process shows its CPU and memory as unknown, not as zero. */
   const isGone = ({ pid }: BrokerView): boolean => pid === null;
   let sort = $state<Sort | null>(null);
-  const disk = $derived(diskUse(model.current.partitions));
+  const disk = $derived(diskUsageByBroker(model.current.partitions));
   const fullest = $derived(Math.max(1, ...disk.values()));
   const external = $derived(model.current.facts.external !== null);
   /** Columns hidden for external clusters, because Kafka does not report these values to clients. */

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { sampleIntervalMs, samplesMax, type BrokerSample } from '../../../main/contract/sample-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Samples } from '../../state/samples.svelte.ts';
+  import { MetricSamples } from '../../state/samples.svelte.ts';
   import { formatBytes, formatByteRate, formatPercent, formatRate } from '../../text/format.ts';
   import TimeChart from '../../ui/TimeChart.svelte';
 
@@ -10,7 +10,7 @@
   const { brokerId, elsewhere }: { brokerId: number; elsewhere: boolean } = $props();
   const { cluster } = getPage();
   const model = getModel();
-  const samples = new Samples<BrokerSample>();
+  const samples = new MetricSamples<BrokerSample>();
   const isConnected = $derived(cluster.connected);
   // Reload the history after a reconnect, because the engine kept the samples that the page missed.
   $effect(() =>

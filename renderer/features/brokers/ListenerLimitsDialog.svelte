@@ -6,7 +6,12 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
-  import { limitName, type ListenerLimit, listenerLimits, listenersOf } from './listener-limits.ts';
+  import {
+    listenerLimitConfigName,
+    type ListenerLimit,
+    listenerLimits,
+    nonControllerListenerNames,
+  } from './listener-limits.ts';
 
   type Props = {
     open: boolean;
@@ -17,13 +22,13 @@
   let { open = $bindable(), brokerId, configs, onsaved }: Props = $props();
   const { cluster, notices } = getPage();
 
-  const listeners = $derived(listenersOf(configs));
+  const listeners = $derived(nonControllerListenerNames(configs));
   let listener = $state('');
   let forAll = $state(false);
   let values = $state<Record<ListenerLimit, number | null>>({ connections: null, newPerSecond: null });
 
   const configOf = (limit: ListenerLimit): ConfigView | undefined =>
-    configs.find(({ name }) => name === limitName(listener, limit));
+    configs.find(({ name }) => name === listenerLimitConfigName(listener, limit));
   const valueOf = (limit: ListenerLimit): number | null => {
     const value = configOf(limit)?.value ?? null;
     return value === null ? null : Number(value);
@@ -42,7 +47,11 @@
     for (const limit of ['connections', 'newPerSecond'] as const) {
       const value = values[limit];
       if (value === valueOf(limit)) continue;
-      const change = { brokerId: target, name: limitName(listener, limit), value: value === null ? null : `${value}` };
+      const change = {
+        brokerId: target,
+        name: listenerLimitConfigName(listener, limit),
+        value: value === null ? null : `${value}`,
+      };
       await cluster.bridge.request('broker.alterConfig', { ...change, validateOnly: false });
     }
     notices.done(`The limits of listener ${listener} apply to new connections from now on.`);

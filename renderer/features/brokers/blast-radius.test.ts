@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { BrokerView, GroupView, QuorumView } from '../../../main/contract/views.ts';
-import { blastRadius } from './blast-radius.ts';
-import { type ClusterModel, modelOf } from '../../state/cluster-model.ts';
-import { aPartition, aView } from '../../state/fixtures.test-data.ts';
+import { predictBrokerLossImpact } from './blast-radius.ts';
+import { type ClusterModel, buildClusterModel } from '../../state/cluster-model.ts';
+import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
 
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, process, registration: 'active' }) as BrokerView;
@@ -16,15 +16,15 @@ const node = (id: number): QuorumView['nodes'][number] => ({
 });
 
 function cluster(brokers: readonly BrokerView[]): ClusterModel {
-  return modelOf(
-    aView({
+  return buildClusterModel(
+    testClusterView({
       brokers,
       quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [1, 2, 3].map(node) },
       partitions: [
-        aPartition('orders', 0, { leader: 1, inSyncReplicas: [1, 2, 3], highWatermark: 100, logEndOffset: 107 }),
-        aPartition('orders', 1, { leader: 2, inSyncReplicas: [1, 2, 3] }),
-        aPartition('orders', 2, { leader: 1, inSyncReplicas: [1] }),
-        aPartition('orders', 3, { leader: 3, inSyncReplicas: [2, 3] }),
+        testPartition('orders', 0, { leader: 1, inSyncReplicas: [1, 2, 3], highWatermark: 100, logEndOffset: 107 }),
+        testPartition('orders', 1, { leader: 2, inSyncReplicas: [1, 2, 3] }),
+        testPartition('orders', 2, { leader: 1, inSyncReplicas: [1] }),
+        testPartition('orders', 3, { leader: 3, inSyncReplicas: [2, 3] }),
       ],
       groups: [{ groupId: 'billing', coordinator: 1, partitions: [], members: [] } as unknown as GroupView],
     }),
@@ -32,7 +32,7 @@ function cluster(brokers: readonly BrokerView[]): ClusterModel {
 }
 
 test('counts the partitions and records that losing a broker would affect', () => {
-  expect(blastRadius(cluster([broker(1), broker(2), broker(3)]), 1)).toEqual({
+  expect(predictBrokerLossImpact(cluster([broker(1), broker(2), broker(3)]), 1)).toEqual({
     moved: 1,
     leaderless: 1,
     shrunk: 2,
@@ -45,7 +45,7 @@ test('counts the partitions and records that losing a broker would affect', () =
 
 test('predicts that the quorum loses its majority when one of three voters is already down', () => {
   const model = cluster([broker(1), broker(2, 'killed'), broker(3)]);
-  expect(blastRadius(model, 3)).toMatchObject({ losesMajority: true, moved: 1, leaderless: 0 });
+  expect(predictBrokerLossImpact(model, 3)).toMatchObject({ losesMajority: true, moved: 1, leaderless: 0 });
 });
 
 test('computes the majority over all voters, including those that are down', () => {
@@ -53,12 +53,16 @@ test('computes the majority over all voters, including those that are down', () 
   const added = { ...broker(6), isAdded: true };
   const voting = [1, 2, 3].map(node);
   const of = (...all: BrokerView[]): ClusterModel =>
-    modelOf(aView({ brokers: all, quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: voting } }));
-  expect(blastRadius(of(...brokers), 3)).toMatchObject({ losesMajority: true });
-  expect(blastRadius(of(...brokers, added), 6)).toMatchObject({ losesMajority: false });
-  expect(blastRadius(of(broker(1), broker(2), broker(3), added), 3)).toMatchObject({ losesMajority: false });
+    buildClusterModel(
+      testClusterView({ brokers: all, quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: voting } }),
+    );
+  expect(predictBrokerLossImpact(of(...brokers), 3)).toMatchObject({ losesMajority: true });
+  expect(predictBrokerLossImpact(of(...brokers, added), 6)).toMatchObject({ losesMajority: false });
+  expect(predictBrokerLossImpact(of(broker(1), broker(2), broker(3), added), 3)).toMatchObject({
+    losesMajority: false,
+  });
 });
 
 test('returns null for a broker that is already down', () => {
-  expect(blastRadius(cluster([broker(1), broker(2, 'killed'), broker(3)]), 2)).toBeNull();
+  expect(predictBrokerLossImpact(cluster([broker(1), broker(2, 'killed'), broker(3)]), 2)).toBeNull();
 });

@@ -2,9 +2,9 @@
 
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { brokerStatus } from '../../state/matrix-rows.ts';
-import { votersOf } from '../../state/quorum-voters.ts';
+import { quorumVoterIds } from '../../state/quorum-voters.ts';
 
-export type BlastRadius = {
+export type BrokerLossImpact = {
   /** Partitions that the broker leads and that another in-sync replica can take over. */
   readonly moved: number;
   /** Partitions for which the broker is the leader and only in-sync replica. They would be offline until it returns. */
@@ -23,7 +23,7 @@ export type BlastRadius = {
 };
 
 /** Returns the predicted impact of losing the broker, or null if it is not running. */
-export function blastRadius(model: ClusterModel, brokerId: number): BlastRadius | null {
+export function predictBrokerLossImpact(model: ClusterModel, brokerId: number): BrokerLossImpact | null {
   const isUp = (id: number): boolean => {
     const broker = model.brokers.find((each) => each.id === id);
     return broker !== undefined && ['active', 'fenced', 'starting'].includes(brokerStatus(broker));
@@ -44,7 +44,7 @@ export function blastRadius(model: ClusterModel, brokerId: number): BlastRadius 
       if (logEndOffset !== null && highWatermark !== null) uncommitted += Math.max(0, logEndOffset - highWatermark);
     }
   }
-  const voters = votersOf(model);
+  const voters = quorumVoterIds(model);
   const alive = voters.filter((id) => id !== brokerId && isUp(id)).length;
   return {
     moved,

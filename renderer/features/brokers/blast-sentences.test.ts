@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { BlastRadius } from './blast-radius.ts';
-import { blastSentences } from './blast-sentences.ts';
+import type { BrokerLossImpact } from './blast-radius.ts';
+import { describeBrokerLossImpact } from './blast-sentences.ts';
 
-const nothing: BlastRadius = {
+const nothing: BrokerLossImpact = {
   moved: 0,
   leaderless: 0,
   shrunk: 0,
@@ -13,8 +13,8 @@ const nothing: BlastRadius = {
 };
 
 test('lists only the effects of a broker loss that apply, most severe first', () => {
-  expect(blastSentences(nothing)).toEqual(['No effect on other brokers or clients.']);
-  expect(blastSentences({ ...nothing, moved: 1200, leaderless: 1, isController: true })).toEqual([
+  expect(describeBrokerLossImpact(nothing)).toEqual(['No effect on other brokers or clients.']);
+  expect(describeBrokerLossImpact({ ...nothing, moved: 1200, leaderless: 1, isController: true })).toEqual([
     'The active controller: another one is elected.',
     '1 partition without a leader: no other replica is in sync.',
     '1,200 partitions get another leader.',
@@ -22,7 +22,7 @@ test('lists only the effects of a broker loss that apply, most severe first', ()
 });
 
 test('uses the singular for counts of one', () => {
-  expect(blastSentences({ ...nothing, moved: 1, uncommitted: 1, groups: 1 })).toEqual([
+  expect(describeBrokerLossImpact({ ...nothing, moved: 1, uncommitted: 1, groups: 1 })).toEqual([
     '1 partition gets another leader.',
     '1 record not replicated yet: those of acks=1 would be lost.',
     '1 group needs a new coordinator.',
@@ -30,7 +30,7 @@ test('uses the singular for counts of one', () => {
 });
 
 test('does not predict new leaders when the quorum would lose its majority', () => {
-  const said = blastSentences({ ...nothing, moved: 3, isController: true, losesMajority: true });
+  const said = describeBrokerLossImpact({ ...nothing, moved: 3, isController: true, losesMajority: true });
   expect(said[0]).toContain('lose its majority');
   expect(said.join(' ')).not.toContain('another');
 });

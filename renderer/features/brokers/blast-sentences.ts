@@ -1,9 +1,9 @@
 // Describes the predicted impact of losing a broker, most severe effect first.
 
-import type { BlastRadius } from './blast-radius.ts';
+import type { BrokerLossImpact } from './blast-radius.ts';
 import { plural } from '../../text/format.ts';
 
-export function blastSentences(radius: BlastRadius): readonly string[] {
+export function describeBrokerLossImpact(radius: BrokerLossImpact): readonly string[] {
   const { moved, leaderless, shrunk, uncommitted, groups, isController, losesMajority } = radius;
   const lines = [
     losesMajority

@@ -11,17 +11,17 @@ import Sun from '@lucide/svelte/icons/sun';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import LogOut from '@lucide/svelte/icons/log-out';
 import {
-  type Actions,
-  brokerActionBlocker,
+  type ClusterActions,
+  brokerActionDisabledReason,
   brokerActions,
   type BrokerAction,
   isExternalBroker,
   brokerActionTexts,
 } from '../../state/actions.ts';
-import type { Screen } from '../../state/screen.svelte.ts';
-import { blastRadius } from './blast-radius.ts';
+import type { ClusterUiState } from '../../state/screen.svelte.ts';
+import { predictBrokerLossImpact } from './blast-radius.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { blastSentences } from './blast-sentences.ts';
+import { describeBrokerLossImpact } from './blast-sentences.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 import { faultMenu } from './fault-menu.ts';
 
@@ -36,18 +36,18 @@ const verbIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> = 
 
 /** Returns the impact of losing the broker, which the menu shows above its actions. */
 export function brokerMenuNotes(model: ClusterModel, brokerId: number): readonly string[] {
-  const radius = blastRadius(model, brokerId);
-  return radius === null ? [] : ['Without it:', ...blastSentences(radius)];
+  const radius = predictBrokerLossImpact(model, brokerId);
+  return radius === null ? [] : ['Without it:', ...describeBrokerLossImpact(radius)];
 }
 
-export function brokerMenu(broker: BrokerView, actions: Actions, screen: Screen): readonly MenuItem[] {
+export function brokerMenu(broker: BrokerView, actions: ClusterActions, screen: ClusterUiState): readonly MenuItem[] {
   const verbs = brokerActions.map((verb): MenuItem => ({
     kind: 'action',
     label: brokerActionTexts[verb].label,
     hint: brokerActionTexts[verb].hint,
     icon: verbIcons[verb],
     danger: verb === 'kill',
-    blocked: brokerActionBlocker(verb, broker),
+    blocked: brokerActionDisabledReason(verb, broker),
     run: () => void actions.broker(verb, broker.id),
   }));
   const removal: MenuItem = {

@@ -6,7 +6,7 @@ import PlugZap from '@lucide/svelte/icons/plug-zap';
 import Unlink from '@lucide/svelte/icons/unlink';
 import Unplug from '@lucide/svelte/icons/unplug';
 import type { BrokerView, Fault } from '../../../main/contract/views.ts';
-import { type Actions, brokerActionBlocker, isExternalBroker } from '../../state/actions.ts';
+import { type ClusterActions, brokerActionDisabledReason, isExternalBroker } from '../../state/actions.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 
 type Offer = { readonly label: string; readonly hint: string; readonly icon: Component<{ size?: number }> };
@@ -32,7 +32,7 @@ const offers: readonly (Offer & { readonly fault: (brokerId: number) => Fault })
   },
 ];
 
-export function faultMenu(broker: BrokerView, actions: Actions): readonly MenuItem[] {
+export function faultMenu(broker: BrokerView, actions: ClusterActions): readonly MenuItem[] {
   // A fault can be added to a broker that is down. It takes effect when the broker starts.
   const given = offers.map(({ label, hint, icon, fault }): MenuItem => ({
     kind: 'action',
@@ -48,7 +48,7 @@ export function faultMenu(broker: BrokerView, actions: Actions): readonly MenuIt
     hint: 'unsynced data is lost',
     icon: PlugZap,
     danger: true,
-    blocked: brokerActionBlocker('pause', broker),
+    blocked: brokerActionDisabledReason('pause', broker),
     run: () => void actions.losePower(broker.id),
   };
   return [...given, powerOff];

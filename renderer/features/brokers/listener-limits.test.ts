@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
-import { limitName, listenersOf } from './listener-limits.ts';
+import { listenerLimitConfigName, nonControllerListenerNames } from './listener-limits.ts';
 
 const config = (name: string, value: string) => ({ name, value }) as ConfigView;
 
@@ -9,7 +9,7 @@ test('finds the non-controller listeners and builds their Kafka config names', (
     config('listeners', 'INTERNAL://:9092, PUBLIC://0.0.0.0:9094,CONTROLLER://:9093'),
     config('controller.listener.names', 'CONTROLLER'),
   ];
-  expect(listenersOf(configs)).toEqual(['INTERNAL', 'PUBLIC']);
-  expect(listenersOf([])).toEqual([]);
-  expect(limitName('PUBLIC', 'newPerSecond')).toBe('listener.name.public.max.connection.creation.rate');
+  expect(nonControllerListenerNames(configs)).toEqual(['INTERNAL', 'PUBLIC']);
+  expect(nonControllerListenerNames([])).toEqual([]);
+  expect(listenerLimitConfigName('PUBLIC', 'newPerSecond')).toBe('listener.name.public.max.connection.creation.rate');
 });

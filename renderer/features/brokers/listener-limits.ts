@@ -9,12 +9,12 @@ export const listenerLimits = {
 export type ListenerLimit = keyof typeof listenerLimits;
 
 /** Returns the config name of a listener's limit. Kafka expects the listener name in lower case. */
-export function limitName(listener: string, limit: ListenerLimit): string {
+export function listenerLimitConfigName(listener: string, limit: ListenerLimit): string {
   return `listener.name.${listener.trim().toLowerCase()}.${listenerLimits[limit].config}`;
 }
 
 /** Returns the names of a broker's listeners from its configs, excluding the controller listeners. */
-export function listenersOf(configs: readonly ConfigView[]): readonly string[] {
+export function nonControllerListenerNames(configs: readonly ConfigView[]): readonly string[] {
   const valueOf = (wanted: string): string => configs.find(({ name }) => name === wanted)?.value ?? '';
   const controllers = valueOf('controller.listener.names')
     .split(',')

@@ -12,7 +12,7 @@
   import { plural } from '../../text/format.ts';
   import { readText } from '../../text/read-text.ts';
   import Button from '../../ui/Button.svelte';
-  import type { Problem } from '../../ui/code-editor.ts';
+  import type { EditorDiagnostic } from '../../ui/code-editor.ts';
   import CodeEditor from '../../ui/CodeEditor.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -75,7 +75,7 @@
   }
 
   /** Validates the source and maps each problem to its line. Problems without a line number map to line 1. */
-  async function check(text: string): Promise<readonly Problem[]> {
+  async function check(text: string): Promise<readonly EditorDiagnostic[]> {
     if (name === undefined || text === original?.source) return [];
     const checked = await feed.drafts.write(name, text);
     const lines = text.split('\n');

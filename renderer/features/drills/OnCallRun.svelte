@@ -8,7 +8,7 @@
   import { incidentCauses, choiceText, type OnCallView, repairs } from '../../../main/contract/incident-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatDuration } from '../../text/format.ts';
-  import { formatStopwatch, repeatedText } from '../incidents/incident-words.ts';
+  import { formatStopwatch, logRepetitionText } from '../incidents/incident-words.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
@@ -137,7 +137,7 @@
               <b>{formatDuration(mark.atMs)}</b>
               <span
                 ><span class={mark.kind}>{mark.client} {mark.text}</span><span class="often"
-                  >{repeatedText(mark, run.elapsedMs)}</span
+                  >{logRepetitionText(mark, run.elapsedMs)}</span
                 ></span
               >
             </li>

@@ -5,8 +5,8 @@
   import type { DrillSample } from '../../../main/contract/drill-views.ts';
   import { formatCount } from '../../text/format.ts';
   import TimeChart, { type Series } from '../../ui/TimeChart.svelte';
-  import { samplesAt } from './samples-at.ts';
-  import { plotLeft, plotRight } from './time-axis.ts';
+  import { alignSamplesToTimes } from './samples-at.ts';
+  import { plotMarginLeft, plotMarginRight } from './time-axis.ts';
 
   type Props = {
     samples: readonly DrillSample[];
@@ -31,8 +31,8 @@
     [...samples, ...(other ?? [])].some((sample) => Object.keys(sample.producers).length > 0),
   );
 
-  const own = $derived(samplesAt(times, samples));
-  const others = $derived(samplesAt(times, other ?? []));
+  const own = $derived(alignSamplesToTimes(times, samples));
+  const others = $derived(alignSamplesToTimes(times, other ?? []));
 
   type Client = 'producers' | 'groups';
   function namesOf(client: Client, of: readonly DrillSample[]): readonly string[] {
@@ -95,7 +95,8 @@
   <div class="charts" bind:clientWidth={width}>
     {#if atMs !== null && atMs >= fromMs && atMs <= toMs}<i
         class="cursor"
-        style:left="{plotLeft + ((atMs - fromMs) / Math.max(1, toMs - fromMs)) * (width - plotLeft - plotRight)}px"
+        style:left="{plotMarginLeft +
+          ((atMs - fromMs) / Math.max(1, toMs - fromMs)) * (width - plotMarginLeft - plotMarginRight)}px"
       ></i>{/if}
     {#if hasProducers}
       {@render chart(

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { plotLeft, plotRight, type TimeWindow, zoomWindow } from './time-axis.ts';
+  import { plotMarginLeft, plotMarginRight, type TimeWindow, zoomWindow } from './time-axis.ts';
 
   type Props = {
     window: TimeWindow;
@@ -22,16 +22,16 @@
   let to = $state(0);
   const isDragging = $derived(from !== null && Math.abs(to - from) >= dragMin);
 
-  const plotWidth = (): number => Math.max(1, (area?.clientWidth ?? 0) - plotLeft - plotRight);
+  const plotWidth = (): number => Math.max(1, (area?.clientWidth ?? 0) - plotMarginLeft - plotMarginRight);
   const placeOf = (event: MouseEvent): number => event.clientX - (area?.getBoundingClientRect().left ?? 0);
   function timeAt(place: number): number {
-    const share = Math.min(1, Math.max(0, (place - plotLeft) / plotWidth()));
+    const share = Math.min(1, Math.max(0, (place - plotMarginLeft) / plotWidth()));
     return shown.fromMs + share * (shown.toMs - shown.fromMs);
   }
 
   function begin(event: PointerEvent): void {
     const place = placeOf(event);
-    if (event.button !== 0 || place < plotLeft) return;
+    if (event.button !== 0 || place < plotMarginLeft) return;
     from = to = place;
   }
 
@@ -71,7 +71,7 @@
 <div class="area" role="presentation" bind:this={area} {@attach wheel} onpointerdown={begin}>
   {@render children()}
   {#if from !== null && isDragging}
-    <i style:left="{Math.max(plotLeft, Math.min(from, to))}px" style:width="{Math.abs(to - from)}px"></i>
+    <i style:left="{Math.max(plotMarginLeft, Math.min(from, to))}px" style:width="{Math.abs(to - from)}px"></i>
   {/if}
 </div>
 

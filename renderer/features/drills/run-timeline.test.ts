@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
-import { aPartition, aTopic, aView } from '../../state/fixtures.test-data.ts';
+import { testPartition, testTopic, testClusterView } from '../../state/fixtures.test-data.ts';
 import { RunReplay } from './run-timeline.ts';
 
 const topic = 'drill-payments';
@@ -24,7 +24,7 @@ function aRun(changes: Partial<DrillRunRecord>): DrillRunRecord {
     source: '',
     profile: 'laptop',
     brokers: 3,
-    snapshot: aView(),
+    snapshot: testClusterView(),
     deltas: [],
     events: [],
     ...changes,
@@ -32,16 +32,16 @@ function aRun(changes: Partial<DrillRunRecord>): DrillRunRecord {
 }
 
 test("a replay ignores an earlier run's topic of the same name until the drill creates the topic", () => {
-  const left = { ...aTopic(topic, 1), topicId: 'of the run before' };
+  const left = { ...testTopic(topic, 1), topicId: 'of the run before' };
   const replay = new RunReplay(
     aRun({
-      snapshot: aView({
-        topics: [left, aTopic('orders', 1)],
-        partitions: [aPartition(topic, 0), aPartition('orders', 0)],
+      snapshot: testClusterView({
+        topics: [left, testTopic('orders', 1)],
+        partitions: [testPartition(topic, 0), testPartition('orders', 0)],
       }),
       deltas: [
         { atMs: 100, delta: { number: 1, removedTopics: [topic] } },
-        { atMs: 200, delta: { number: 2, topics: [aTopic(topic, 1)], partitions: [aPartition(topic, 0)] } },
+        { atMs: 200, delta: { number: 2, topics: [testTopic(topic, 1)], partitions: [testPartition(topic, 0)] } },
       ],
     }),
   );

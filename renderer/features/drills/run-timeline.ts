@@ -4,7 +4,7 @@ import { type DrillRunRecord, isWaitStep } from '../../../main/contract/drill-vi
 import type { TopicView } from '../../../main/contract/views.ts';
 import { laneInputFromRun, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
 import { RunNarrator } from '../../../main/rehearsal/timeline/run-narrator.ts';
-import { type ClusterModel, modelOf, applyDelta } from '../../state/cluster-model.ts';
+import { type ClusterModel, buildClusterModel, applyDelta } from '../../state/cluster-model.ts';
 
 /** Returns the run's narration in time order: its notable events, and all steps except waits. */
 export function narrateRun(run: DrillRunRecord): readonly { readonly atMs: number; readonly sentence: string }[] {
@@ -33,8 +33,8 @@ export class RunReplay {
 
   constructor(run: DrillRunRecord) {
     this.#run = run;
-    this.#checkpoints = [modelOf(run.snapshot)];
-    let model = modelOf(run.snapshot);
+    this.#checkpoints = [buildClusterModel(run.snapshot)];
+    let model = buildClusterModel(run.snapshot);
     run.deltas.forEach(({ delta }, index) => {
       model = applyDelta(model, delta);
       if ((index + 1) % checkpointEvery === 0) this.#checkpoints.push(model);
@@ -48,7 +48,7 @@ export class RunReplay {
     let count = deltas.findIndex((each) => each.atMs > atMs);
     if (count < 0) count = deltas.length;
     const checkpoint = Math.floor(count / checkpointEvery);
-    let model = this.#checkpoints[checkpoint] ?? modelOf(this.#run.snapshot);
+    let model = this.#checkpoints[checkpoint] ?? buildClusterModel(this.#run.snapshot);
     for (const { delta } of deltas.slice(checkpoint * checkpointEvery, count)) model = applyDelta(model, delta);
     return this.#withoutLeftovers(model);
   }

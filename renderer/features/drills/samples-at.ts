@@ -9,7 +9,10 @@ const ageMsMax = 300;
  * Returns the latest sample at or before each time, or null if there is no recent one. Both inputs must be sorted by
  * time.
  */
-export function samplesAt(times: readonly number[], samples: readonly DrillSample[]): readonly (DrillSample | null)[] {
+export function alignSamplesToTimes(
+  times: readonly number[],
+  samples: readonly DrillSample[],
+): readonly (DrillSample | null)[] {
   let next = 0;
   return times.map((time) => {
     while ((samples[next]?.atMs ?? Infinity) <= time) next += 1;

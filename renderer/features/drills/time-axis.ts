@@ -3,8 +3,8 @@
 /**
  * Margins that the timeline and the charts both reserve: for labels on the left, and for the last tick on the right.
  */
-export const plotLeft = 120;
-export const plotRight = 28;
+export const plotMarginLeft = 120;
+export const plotMarginRight = 28;
 
 export type TimeWindow = { readonly fromMs: number; readonly toMs: number };
 

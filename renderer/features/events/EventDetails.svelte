@@ -5,13 +5,13 @@
 <script lang="ts">
   import CornerLeftUp from '@lucide/svelte/icons/corner-left-up';
   import { getModel, getPage } from '../../state/context.ts';
-  import type { Burst } from '../../state/bursts.ts';
+  import type { EventBurst } from '../../state/bursts.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount } from '../../text/format.ts';
   import { eventFamilyOf, describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
 
-  const { burst }: { burst: Burst } = $props();
+  const { burst }: { burst: EventBurst } = $props();
   const { screen } = getPage();
   const model = getModel();
 

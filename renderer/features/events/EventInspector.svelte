@@ -4,12 +4,12 @@
   import { formatDateTime } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
   import { eventStyleOf, describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
-  import { timeOf } from '../../state/bursts.ts';
+  import { eventTimeMs } from '../../state/bursts.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import KeyValueList from '../../ui/KeyValueList.svelte';
-  import { causesOf } from './event-filter.ts';
+  import { causeChain } from './event-filter.ts';
 
   type Props = {
     event: JournalEvent;
@@ -20,7 +20,7 @@
   const { event, events, onjump, onclose }: Props = $props();
 
   const effectsMax = 50;
-  const chain = $derived(causesOf(event, events));
+  const chain = $derived(causeChain(event, events));
   const first = $derived(chain.at(-1) ?? event);
   const effects = $derived(events.filter((other) => other.cause === event.id));
   const fields = $derived(
@@ -58,7 +58,9 @@
             <li>
               <button type="button" onclick={() => onjump(cause.id)}>
                 <span>{describeJournalEvent(cause)}</span>
-                <small>{formatDuration(Math.max(0, timeOf(event) - timeOf(cause)))} before · {cause.source}</small>
+                <small
+                  >{formatDuration(Math.max(0, eventTimeMs(event) - eventTimeMs(cause)))} before · {cause.source}</small
+                >
               </button>
             </li>
           {/each}
@@ -74,7 +76,9 @@
             <li>
               <button type="button" onclick={() => onjump(effect.id)}>
                 <span>{describeJournalEvent(effect)}</span>
-                <small>{formatDuration(Math.max(0, timeOf(effect) - timeOf(event)))} after · {effect.source}</small>
+                <small
+                  >{formatDuration(Math.max(0, eventTimeMs(effect) - eventTimeMs(event)))} after · {effect.source}</small
+                >
               </button>
             </li>
           {/each}

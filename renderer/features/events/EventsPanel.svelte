@@ -8,8 +8,8 @@
   import { tick, untrack } from 'svelte';
   import { eventsMax } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { type Burst, toBursts } from '../../state/bursts.ts';
-  import { burstSentence } from './burst-sentences.ts';
+  import { type EventBurst, groupIntoBursts } from '../../state/bursts.ts';
+  import { describeEventBurst } from './burst-sentences.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
   import {
@@ -37,7 +37,7 @@
     plain: { shape: 'disc', tone: 'muted' },
   };
 
-  const bursts = $derived(toBursts(model.current.events, screen.families).toReversed());
+  const bursts = $derived(groupIntoBursts(model.current.events, screen.families).toReversed());
   const selectedIndex = $derived(
     screen.selectedEvent === null
       ? -1
@@ -86,7 +86,7 @@
     if (scrollTop <= 1) unseen = 0;
   }
 
-  function select(burst: Burst | undefined): void {
+  function select(burst: EventBurst | undefined): void {
     if (burst) screen.selectedEvent = burst.events[0].id;
   }
 
@@ -183,7 +183,7 @@
                 >{/if}
               <time datetime={new Date(event.wallMs).toISOString()}>{formatTimestamp(event.wallMs)}</time>
             </div>
-            <div class="sentence truncate">{burstSentence(burst)}</div>
+            <div class="sentence truncate">{describeEventBurst(burst)}</div>
           </div>
         {/each}
       </div>

@@ -1,9 +1,9 @@
 <!-- A one-line banner with the cluster's current state and the latest significant event. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { timeOf } from '../../state/bursts.ts';
-  import { headlineOf } from './headline.ts';
-  import { narrate } from './narrator.ts';
+  import { eventTimeMs } from '../../state/bursts.ts';
+  import { clusterHeadline } from './headline.ts';
+  import { describeLatestEvent } from './narrator.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatAge } from '../../text/format.ts';
   import { eventFamilyOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
@@ -11,9 +11,9 @@
 
   const { cluster, screen } = getPage();
   const model = getModel();
-  const headline = $derived(headlineOf(model.current, cluster.extrapolatedMs));
-  const narration = $derived(narrate(model.current.events));
-  const ageMs = $derived(narration === null ? 0 : cluster.engineNowMs - timeOf(narration.event));
+  const headline = $derived(clusterHeadline(model.current, cluster.extrapolatedMs));
+  const narration = $derived(describeLatestEvent(model.current.events));
+  const ageMs = $derived(narration === null ? 0 : cluster.engineNowMs - eventTimeMs(narration.event));
 </script>
 
 <div class="narrator {headline.tone}">

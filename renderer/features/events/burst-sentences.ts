@@ -2,7 +2,7 @@
 // summarized.
 
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
-import type { Burst } from '../../state/bursts.ts';
+import type { EventBurst } from '../../state/bursts.ts';
 import { formatCount, formatList, plural } from '../../text/format.ts';
 import {
   brokerListText,
@@ -10,12 +10,12 @@ import {
   describeJournalEvent,
 } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
-export function burstSentence(burst: Burst): string {
+export function describeEventBurst(burst: EventBurst): string {
   const [first, ...rest] = burst.events;
   return rest.length === 0 ? describeJournalEvent(first) : sumOf(burst.events);
 }
 
-function sumOf(events: Burst['events']): string {
+function sumOf(events: EventBurst['events']): string {
   const [{ entry: first }] = events;
   const partitions = plural(events.length, 'partition');
   switch (first.kind) {
@@ -42,7 +42,7 @@ function sumOf(events: Burst['events']): string {
   }
 }
 
-function otherSum(events: Burst['events']): string {
+function otherSum(events: EventBurst['events']): string {
   const [{ entry: first }] = events;
   switch (first.kind) {
     case 'process.started':
@@ -73,7 +73,7 @@ function otherSum(events: Burst['events']): string {
   }
 }
 
-function newLeaders(events: Burst['events'], partitions: string): string {
+function newLeaders(events: EventBurst['events'], partitions: string): string {
   const counts = new Map<number, number>();
   const before = new Set<number>();
   for (const { entry } of events) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { eventFamilies } from '../../../main/rehearsal/timeline/journal-sentences.ts';
-import { causesOf, exportCsv, filterEvents } from './event-filter.ts';
+import { causeChain, exportCsv, filterEvents } from './event-filter.ts';
 
 const event = (sequence: number, entry: JournalEvent['entry'], cause: string | null = null): JournalEvent => ({
   id: `broker-1:${sequence}`,
@@ -39,9 +39,9 @@ describe('filterEvents', () => {
 });
 
 it('causesOf follows causes to the first event and stops at a cycle', () => {
-  expect(causesOf(shrunk, [killed, shrunk])).toEqual([shrunk, killed]);
+  expect(causeChain(shrunk, [killed, shrunk])).toEqual([shrunk, killed]);
   const circle = { ...killed, cause: shrunk.id };
-  expect(causesOf(shrunk, [circle, shrunk])).toEqual([shrunk, circle]);
+  expect(causeChain(shrunk, [circle, shrunk])).toEqual([shrunk, circle]);
 });
 
 it('exportCsv escapes quotes and text that a spreadsheet would treat as a formula', () => {

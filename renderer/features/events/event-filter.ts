@@ -24,26 +24,26 @@ export function filterEvents(events: readonly JournalEvent[], filter: EventFilte
   return events.filter((event) => {
     if (filter.source !== '' && event.source !== filter.source) return false;
     if (!filter.families.has(eventFamilyOf(event))) return false;
-    if (!filter.withInternal && isOfInternalTopic(event)) return false;
+    if (!filter.withInternal && isInternalTopicEvent(event)) return false;
     if (words.length === 0) return true;
     const text =
-      `${describeJournalEvent(event)} ${event.entry.kind} ${event.id} ${event.cause ?? ''} ${partitionOf(event)}`.toLowerCase();
+      `${describeJournalEvent(event)} ${event.entry.kind} ${event.id} ${event.cause ?? ''} ${eventPartitionName(event)}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
 }
 
-export function isOfInternalTopic({ entry }: JournalEvent): boolean {
+export function isInternalTopicEvent({ entry }: JournalEvent): boolean {
   return 'topic' in entry && entry.topic !== null && countsAsInternal(entry.topic);
 }
 
 /** Returns the event's partition name, such as `orders-3`, or an empty string if it has none. */
-export function partitionOf(event: JournalEvent): string {
+export function eventPartitionName(event: JournalEvent): string {
   const { entry } = event;
   return 'topic' in entry && 'partition' in entry ? `${entry.topic}-${entry.partition}` : '';
 }
 
 /** Returns the event followed by its chain of causes. The chain ends at a cause that is not in `events`. */
-export function causesOf(event: JournalEvent, events: readonly JournalEvent[]): readonly JournalEvent[] {
+export function causeChain(event: JournalEvent, events: readonly JournalEvent[]): readonly JournalEvent[] {
   const byId = new Map(events.map((each) => [each.id, each]));
   const chain = [event];
   for (let cause = event.cause; cause !== null;) {

@@ -6,7 +6,7 @@ import type { EventTone } from '../../../main/rehearsal/timeline/journal-sentenc
 import { formatDuration, formatList, plural } from '../../text/format.ts';
 import { isUnreachable, lacksController } from '../../state/cluster-status.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { moveProgress, moveText } from '../topics/partition-moves.ts';
+import { moveProgress, moveProgressText } from '../topics/partition-moves.ts';
 import { type BrokerStatus, brokerStatus, summarizePartitions, type TopicSummary } from '../../state/matrix-rows.ts';
 
 export type Headline = {
@@ -35,7 +35,7 @@ const standings: Readonly<Record<BrokerStatus, string>> = {
 };
 
 /** `extrapolatedMs` is the time since the engine's last report. */
-export function headlineOf(model: ClusterModel, extrapolatedMs: number): Headline {
+export function clusterHeadline(model: ClusterModel, extrapolatedMs: number): Headline {
   const { facts, brokers } = model;
   if (isUnreachable(model)) return bad('No broker answers. The page shows the last known state.');
   if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
@@ -67,7 +67,7 @@ export function headlineOf(model: ClusterModel, extrapolatedMs: number): Headlin
   );
   if (moves.partitions > 0) {
     const spoken = 'All brokers are up. Partitions are moving.';
-    return { sentence: `All brokers are up. ${moveText(moves)}.`, tone: 'good', spoken };
+    return { sentence: `All brokers are up. ${moveProgressText(moves)}.`, tone: 'good', spoken };
   }
   const all = brokers.length === 1 ? 'The broker is' : `All ${brokers.length} brokers are`;
   return { sentence: `${all} up, and every replica is in sync.`, tone: 'good' };

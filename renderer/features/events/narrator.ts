@@ -1,7 +1,7 @@
 // Picks the latest significant event and describes it in one sentence.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
-import { burstSentence } from './burst-sentences.ts';
+import { describeEventBurst } from './burst-sentences.ts';
 import { formatDuration } from '../../text/format.ts';
 import {
   eventFamilies,
@@ -10,7 +10,7 @@ import {
   eventStyleOf,
   type EventTone,
 } from '../../../main/rehearsal/timeline/journal-sentences.ts';
-import { type Burst, FaultFinder, msSinceFault, toBursts } from '../../state/bursts.ts';
+import { type EventBurst, LatestFaultTracker, msSinceFault, groupIntoBursts } from '../../state/bursts.ts';
 
 /** Number of recent events to consider. */
 const narratedEventsMax = 400;
@@ -18,19 +18,19 @@ const everyFamily: ReadonlySet<EventFamily> = new Set(eventFamilies);
 
 export type Narration = { readonly sentence: string; readonly event: JournalEvent; readonly tone: EventTone };
 
-export function narrate(events: readonly JournalEvent[]): Narration | null {
+export function describeLatestEvent(events: readonly JournalEvent[]): Narration | null {
   const recent = events.slice(-narratedEventsMax);
-  const bursts = toBursts(recent, everyFamily);
-  const weighs = (weight: number) => (burst: Burst) => eventStyleOf(burst.events[0].entry).weight === weight;
+  const bursts = groupIntoBursts(recent, everyFamily);
+  const weighs = (weight: number) => (burst: EventBurst) => eventStyleOf(burst.events[0].entry).weight === weight;
   const burst = bursts.findLast(weighs(2)) ?? bursts.findLast(weighs(1));
   if (!burst) return null;
   const [event] = burst.events;
-  return { sentence: timed(burstSentence(burst), event, recent), event, tone: eventStyleOf(event.entry).tone };
+  return { sentence: timed(describeEventBurst(burst), event, recent), event, tone: eventStyleOf(event.entry).tone };
 }
 
 /** Appends the time since the preceding fault, for example "…, 412 ms after broker 2 was killed." */
 function timed(sentence: string, event: JournalEvent, recent: readonly JournalEvent[]): string {
-  const finder = new FaultFinder();
+  const finder = new LatestFaultTracker();
   let fault: JournalEvent | null = null;
   for (const earlier of recent) {
     if (earlier === event) break;

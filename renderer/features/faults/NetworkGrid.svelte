@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { LinkCondition, LinkEnd } from '../../../main/core/link-conditions.ts';
   import type { Link } from './network-plan.ts';
-  import { conditionText, linkEndName } from './network-words.ts';
+  import { linkConditionText, linkEndpointName } from './network-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = {
@@ -65,8 +65,8 @@
   }
 
   function spoken(link: Link): string {
-    const text = conditionText(conditionOf(link)) || 'no fault';
-    return `From ${linkEndName(link.from)} to ${linkEndName(link.to)}: ${text}${isChanged(link) ? ', not applied yet' : ''}`;
+    const text = linkConditionText(conditionOf(link)) || 'no fault';
+    return `From ${linkEndpointName(link.from)} to ${linkEndpointName(link.to)}: ${text}${isChanged(link) ? ', not applied yet' : ''}`;
   }
 </script>
 
@@ -84,15 +84,15 @@
 >
   <div role="row" class="row">
     <span role="columnheader" class="corner">from ↓ to →</span>
-    {#each ends as to (to)}<span role="columnheader" class="head">{linkEndName(to)}</span>{/each}
+    {#each ends as to (to)}<span role="columnheader" class="head">{linkEndpointName(to)}</span>{/each}
   </div>
   {#each ends as from, row (from)}
     <div role="row" class="row">
-      <span role="rowheader" class="head from">{linkEndName(from)}</span>
+      <span role="rowheader" class="head from">{linkEndpointName(from)}</span>
       {#each ends as to, column (to)}
         {@const link = { from, to }}
         {@const condition = conditionOf(link)}
-        {@const text = conditionText(condition)}
+        {@const text = linkConditionText(condition)}
         <!-- The grid handles the keyboard for all cells, so a cell only needs pointer handlers. -->
         <!-- svelte-ignore a11y_interactive_supports_focus -->
         <div

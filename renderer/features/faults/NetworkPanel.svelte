@@ -7,11 +7,11 @@
   import { predictNetworkEffects } from './network-prediction.ts';
   import {
     changedLinks,
-    conditionOf,
+    draftedLinkCondition,
     type Link,
     type LinkDraft,
     linkKey,
-    linksOf,
+    allNetworkLinks,
     planFaults,
   } from './network-plan.ts';
   import { networkPresets } from './network-presets.ts';
@@ -30,14 +30,14 @@
 
   const faults = $derived(model.current.facts.faults);
   const ids = $derived(model.current.brokers.map(({ id }) => id));
-  const links = $derived(linksOf(ids));
+  const links = $derived(allNetworkLinks(ids));
   let draft = $state.raw<LinkDraft>(new Map());
   let chosen = $state.raw<readonly Link[]>([]);
   let bothWays = $state(true);
   const changed = $derived(changedLinks(faults, draft, links));
   const changedKeys = $derived(new Set(changed.map(linkKey)));
   const networkFaults = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
-  const conditionAt = $derived((link: Link) => conditionOf(faults, draft, link));
+  const conditionAt = $derived((link: Link) => draftedLinkCondition(faults, draft, link));
 
   /**
    * The cluster's min.insync.replicas. Assume the default of local clusters until a broker reports the actual value.

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { faultFreeLink, linkCondition, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
-import { conditionOf, type Link, linkKey, linksOf, planFaults } from './network-plan.ts';
+import { draftedLinkCondition, type Link, linkKey, allNetworkLinks, planFaults } from './network-plan.ts';
 
 const ids = [1, 2, 3];
 const cut: LinkCondition = { ...faultFreeLink, isCut: true };
@@ -13,7 +13,7 @@ const draft = (...links: readonly (readonly [Link['from'], Link['to'], LinkCondi
 /** Returns the condition of every link after applying the plan. */
 function after(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof planFaults>) {
   const left = [...faults.filter(({ id }) => !clear.includes(id)), ...active(...add)];
-  return new Map(linksOf(ids).map((link) => [linkKey(link), linkCondition(left, link.from, link.to)]));
+  return new Map(allNetworkLinks(ids).map((link) => [linkKey(link), linkCondition(left, link.from, link.to)]));
 }
 
 test("merges both directions of a link into one fault, and assigns a client link's fault to the broker", () => {
@@ -36,7 +36,8 @@ test('healing one link of an isolated broker leaves its other links cut', () => 
   const plan = planFaults(faults, wanted, ids);
   expect(plan.clear).toEqual(['fault-1']);
   const links = after(faults, plan);
-  for (const link of linksOf(ids)) expect(links.get(linkKey(link))).toEqual(conditionOf(faults, wanted, link));
+  for (const link of allNetworkLinks(ids))
+    expect(links.get(linkKey(link))).toEqual(draftedLinkCondition(faults, wanted, link));
 });
 
 test('applies several impairments to the same link', () => {

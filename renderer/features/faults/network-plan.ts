@@ -26,12 +26,12 @@ export function linkKey({ from, to }: Link): string {
 }
 
 /** Returns all directed links between the brokers and the clients, which count as a single endpoint. */
-export function linksOf(brokerIds: readonly number[]): readonly Link[] {
+export function allNetworkLinks(brokerIds: readonly number[]): readonly Link[] {
   const ends: readonly LinkEnd[] = [...brokerIds, 'clients'];
   return ends.flatMap((from) => ends.filter((to) => to !== from).map((to) => ({ from, to })));
 }
 
-export function conditionOf(faults: readonly ActiveFault[], draft: LinkDraft, link: Link): LinkCondition {
+export function draftedLinkCondition(faults: readonly ActiveFault[], draft: LinkDraft, link: Link): LinkCondition {
   return draft.get(linkKey(link)) ?? linkCondition(faults, link.from, link.to);
 }
 
@@ -60,7 +60,7 @@ export function planFaults(
   draft: LinkDraft,
   brokerIds: readonly number[],
 ): FaultChange {
-  const links = linksOf(brokerIds);
+  const links = allNetworkLinks(brokerIds);
   const changed = changedLinks(faults, draft, links);
   const touched = faults.flatMap(({ id, fault }) =>
     isNetworkFault(fault) && changed.some(({ from, to }) => affectsLink(fault, from, to)) ? [{ id, fault }] : [],

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
 import { faultFreeLink } from '../../../main/core/link-conditions.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
-import { modelOf } from '../../state/cluster-model.ts';
-import { aPartition, aView } from '../../state/fixtures.test-data.ts';
+import { buildClusterModel } from '../../state/cluster-model.ts';
+import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
 import { predictNetworkEffects } from './network-prediction.ts';
 import { linkKey, type LinkDraft } from './network-plan.ts';
 import { networkPresets } from './network-presets.ts';
 
 const broker = (id: number) => ({ id, process: 'running', registration: 'active', leaderCount: 4 - id }) as BrokerView;
 const node = (id: number) => ({ id, role: 'follower', epoch: 1, votedFor: null, logEndOffset: 1, deadlineInMs: null });
-const model = modelOf(
-  aView({
+const model = buildClusterModel(
+  testClusterView({
     brokers: [1, 2, 3].map(broker),
     quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [1, 2, 3].map(node) },
     partitions: [
-      aPartition('orders', 0, { leader: 1 }),
-      aPartition('orders', 1, { leader: 2 }),
-      aPartition('orders', 2, { leader: 1, inSyncReplicas: [1] }),
+      testPartition('orders', 0, { leader: 1 }),
+      testPartition('orders', 1, { leader: 2 }),
+      testPartition('orders', 2, { leader: 1, inSyncReplicas: [1] }),
     ],
   }),
 );
@@ -48,8 +48,11 @@ test('the quorum size includes a dead voter but not an added broker', () => {
   const cut = (...ends: number[]): LinkDraft =>
     new Map(ends.map((to) => [linkKey({ from: 1, to }), { ...faultFreeLink, isCut: true }] as const));
   const look = (brokers: readonly BrokerView[], draft: LinkDraft) =>
-    predictNetworkEffects(modelOf(aView({ brokers, quorum })), (link) => draft.get(linkKey(link)) ?? faultFreeLink, 2)
-      .controllers;
+    predictNetworkEffects(
+      buildClusterModel(testClusterView({ brokers, quorum })),
+      (link) => draft.get(linkKey(link)) ?? faultFreeLink,
+      2,
+    ).controllers;
   expect(look([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
   // With two of five voters down, only a node that reaches both of the others has a majority.
   expect(look([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);

@@ -5,7 +5,7 @@ import type { LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { brokerStatus } from '../../state/matrix-rows.ts';
 import type { Link } from './network-plan.ts';
-import { votersOf } from '../../state/quorum-voters.ts';
+import { quorumVoterIds } from '../../state/quorum-voters.ts';
 
 export type NetworkPrediction = {
   /** Voters that can reach a majority and could therefore be the active controller. */
@@ -39,7 +39,7 @@ export function predictNetworkEffects(
   const isOpen = (one: Link['from'], other: Link['to']): boolean =>
     one === other || (!conditionOf({ from: one, to: other }).isCut && !conditionOf({ from: other, to: one }).isCut);
   const { leaderId } = model.facts.quorum;
-  const voters = votersOf(model);
+  const voters = quorumVoterIds(model);
   const hears = (id: number): number => voters.filter((voter) => ids.includes(voter) && isOpen(id, voter)).length;
   const controllers = voters.filter((id) => ids.includes(id) && hears(id) > voters.length / 2);
   const keepsController = leaderId !== null && controllers.includes(leaderId);

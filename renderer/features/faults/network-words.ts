@@ -6,12 +6,12 @@ import type { NetworkPrediction } from './network-prediction.ts';
 import type { Link } from './network-plan.ts';
 import { formatDuration, formatList, plural } from '../../text/format.ts';
 
-export function linkEndName(end: Link['from']): string {
+export function linkEndpointName(end: Link['from']): string {
   return end === 'clients' ? 'clients' : `broker ${end}`;
 }
 
 /** Returns the text of a link's grid cell, or an empty string if the link has no faults. */
-export function conditionText(link: LinkCondition): string {
+export function linkConditionText(link: LinkCondition): string {
   const faults = link.isCut ? [{ kind: 'cut' } as const] : linkFaults(link);
   return faults.map(networkMatrixLabel).join(' ');
 }

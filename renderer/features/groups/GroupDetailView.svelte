@@ -4,7 +4,7 @@
   import type { GroupView, JournalEvent } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { withOlderEvents } from '../../state/older-events.ts';
+  import { mergeOlderEvents } from '../../state/older-events.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
@@ -17,7 +17,7 @@
   import GroupLag from './GroupLag.svelte';
   import GroupMembers from './GroupMembers.svelte';
   import GroupRebalances from './GroupRebalances.svelte';
-  import { drainText, groupKind, groupStatusStyle, lagText } from './group-rows.ts';
+  import { timeToDrainText, groupTypeBadge, groupStatusStyle, lagText } from './group-rows.ts';
   import { buildGroupHistory } from '../../../main/rehearsal/timeline/rebalances.ts';
   import ResetOffsetsDialog from './ResetOffsetsDialog.svelte';
   import UndoOffsets from './UndoOffsets.svelte';
@@ -26,7 +26,7 @@
   const { actions, cluster, router } = getPage();
   const model = getModel();
   const look = $derived(groupStatusStyle(group.state));
-  const kind = $derived(groupKind(group.protocolType));
+  const kind = $derived(groupTypeBadge(group.protocolType));
   const commitsNothing = $derived(group.protocolType === 'share');
   const tab = $derived(router.query('tab') || 'lag');
   const topics = $derived([...new Set(group.partitions.map((each) => each.topic))]);
@@ -48,7 +48,7 @@
    * This group's events. The array keeps its identity until they change, so the history is not rebuilt on every delta.
    */
   const events = $derived.by(() => {
-    const all = withOlderEvents(older.value, model.current.events);
+    const all = mergeOlderEvents(older.value, model.current.events);
     const own = all.filter(({ entry }) => 'groupId' in entry && entry.groupId === groupId);
     if (own.length !== seen.length || own[0]?.id !== seen[0]?.id || own.at(-1)?.id !== seen.at(-1)?.id) seen = own;
     return seen;
@@ -56,7 +56,7 @@
   let sample = $state.raw<GroupSample>();
   $effect(() => cluster.bridge.subscribe('cluster.sample', ({ groups }) => (sample = groups[groupId])));
   const drain = $derived.by(() => {
-    const text = drainText(sample, group.members.length);
+    const text = timeToDrainText(sample, group.members.length);
     return /\d/.test(text) ? `time to drain ${text}` : text;
   });
   const history = $derived(buildGroupHistory(groupId, group.protocolType, events));

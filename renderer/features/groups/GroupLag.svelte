@@ -5,7 +5,7 @@
   import { samplesMax, sampleIntervalMs, type GroupSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Samples } from '../../state/samples.svelte.ts';
+  import { MetricSamples } from '../../state/samples.svelte.ts';
   import { formatCount, formatRate, formatCompactNumber, unknown } from '../../text/format.ts';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import Sparkline from '../../ui/Sparkline.svelte';
@@ -15,7 +15,7 @@
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
   const model = getModel();
-  const samples = new Samples<GroupSample>();
+  const samples = new MetricSamples<GroupSample>();
   const groupId = $derived(group.groupId);
   const isConnected = $derived(cluster.connected);
   // Reload the history after a reconnect, because the engine kept the samples that the page missed.

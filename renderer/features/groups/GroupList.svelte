@@ -12,7 +12,7 @@
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { drainText, groupKind, groupStatusStyle, knownLag, lagText } from './group-rows.ts';
+  import { timeToDrainText, groupTypeBadge, groupStatusStyle, knownLag, lagText } from './group-rows.ts';
   import StartWorkload from '../workload/StartWorkload.svelte';
 
   const { cluster, router } = getPage();
@@ -34,7 +34,7 @@
 {/snippet}
 {#snippet nameCell(group: GroupView)}
   <a class="truncate" href={router.href('groups', [group.groupId])}>{group.groupId}</a>
-  {@const kind = groupKind(group.protocolType)}
+  {@const kind = groupTypeBadge(group.protocolType)}
   {#if kind !== null}<Badge tip={kind.meaning}>{kind.word}</Badge>{/if}
 {/snippet}
 
@@ -103,7 +103,7 @@
       width: 120,
       align: 'end',
       tip: 'Lag right after a commit, divided by the surplus of consumption over production; estimated',
-      text: (group) => drainText(sampleOf(group), group.members.length),
+      text: (group) => timeToDrainText(sampleOf(group), group.members.length),
       sortBy: (group) => sampleOf(group)?.timeToDrainMs ?? null,
     },
     {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { drainText, groupKind, lagText } from './group-rows.ts';
+import { timeToDrainText, groupTypeBadge, lagText } from './group-rows.ts';
 
 it('groupKind labels share and connect groups, but not plain consumer groups', () => {
-  expect(groupKind('consumer')).toBeNull();
-  expect(groupKind('share')).toMatchObject({ word: 'share' });
-  expect(groupKind('connect')?.meaning).toContain('connect');
+  expect(groupTypeBadge('consumer')).toBeNull();
+  expect(groupTypeBadge('share')).toMatchObject({ word: 'share' });
+  expect(groupTypeBadge('connect')?.meaning).toContain('connect');
 });
 
 it('lagText shows a lower bound when the lag of some partitions is unknown', () => {
@@ -18,11 +18,11 @@ it('lagText shows a lower bound when the lag of some partitions is unknown', () 
 
 it('drainText estimates a time only if the group is catching up', () => {
   const sample = { lag: 900, consumedPerSecond: 200, producedPerSecond: 100, timeToDrainMs: 9_000, partitionLags: {} };
-  expect(drainText(sample, 1)).toBe('≈ 9.0 s');
-  expect(drainText({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('falling further behind');
-  expect(drainText({ ...sample, timeToDrainMs: 0 }, 1)).toBe('< 1 s');
+  expect(timeToDrainText(sample, 1)).toBe('≈ 9.0 s');
+  expect(timeToDrainText({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('falling further behind');
+  expect(timeToDrainText({ ...sample, timeToDrainMs: 0 }, 1)).toBe('< 1 s');
   // A group whose offsets were reset and that has no consumers yet.
-  expect(drainText({ ...sample, consumedPerSecond: 0, timeToDrainMs: null }, 0)).toBe('no consumers');
-  expect(drainText({ ...sample, lag: 0, consumedPerSecond: 0, timeToDrainMs: 0 }, 0)).toBe('—');
-  expect(drainText({ ...sample, lag: null }, 1)).toBe('—');
+  expect(timeToDrainText({ ...sample, consumedPerSecond: 0, timeToDrainMs: null }, 0)).toBe('no consumers');
+  expect(timeToDrainText({ ...sample, lag: 0, consumedPerSecond: 0, timeToDrainMs: 0 }, 0)).toBe('—');
+  expect(timeToDrainText({ ...sample, lag: null }, 1)).toBe('—');
 });

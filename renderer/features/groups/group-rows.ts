@@ -37,7 +37,7 @@ export function groupStatusStyle(state: string): StatusStyle {
 }
 
 /** Returns the badge for a group's protocol type, or null for a plain consumer group. */
-export function groupKind(protocolType: string): { readonly word: string; readonly meaning: string } | null {
+export function groupTypeBadge(protocolType: string): { readonly word: string; readonly meaning: string } | null {
   if (protocolType === 'consumer' || protocolType === '') return null;
   const meanings: Readonly<Record<string, string>> = {
     share:
@@ -61,7 +61,7 @@ export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions'>): stri
 }
 
 /** Formats the estimated time until the lag reaches zero at the recent rates. */
-export function drainText(sample: GroupSample | undefined, members: number): string {
+export function timeToDrainText(sample: GroupSample | undefined, members: number): string {
   if (sample === undefined || sample.lag === null) return unknown;
   if (members === 0 && (sample.consumedPerSecond ?? 0) === 0) return sample.lag === 0 ? unknown : 'no consumers';
   if (sample.timeToDrainMs !== null && sample.timeToDrainMs < 1000) return '< 1 s';

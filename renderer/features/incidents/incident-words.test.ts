@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatStopwatch, repeatedText } from './incident-words.ts';
+import { formatStopwatch, logRepetitionText } from './incident-words.ts';
 
 test('repeatedText indicates whether a repeated log line is still recurring', () => {
   const mark = {
@@ -10,7 +10,7 @@ test('repeatedText indicates whether a repeated log line is still recurring', ()
     count: 1200,
     untilMs: 9000,
   } as const;
-  expect(repeatedText(mark, 9500)).toBe('1,200 times, still');
-  expect(repeatedText(mark, 60_000)).toBe('1,200 times, for 8.0 s');
+  expect(logRepetitionText(mark, 9500)).toBe('1,200 times, still');
+  expect(logRepetitionText(mark, 60_000)).toBe('1,200 times, for 8.0 s');
   expect(formatStopwatch(247_900)).toBe('4:07');
 });

@@ -29,7 +29,7 @@ const recurringWithinMs = 2_500;
  * Describes how often a client logged a line and whether it still does. Returns an empty string for a single
  * occurrence.
  */
-export function repeatedText({ atMs, count, untilMs }: ClientTimelineEvent, nowMs: number): string {
+export function logRepetitionText({ atMs, count, untilMs }: ClientTimelineEvent, nowMs: number): string {
   if (count === 1) return '';
   const times = `${formatCount(count)} times`;
   if (nowMs - untilMs < recurringWithinMs) return `${times}, still`;

@@ -20,7 +20,7 @@
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { runStateLabels } from '../drills/drill-words.ts';
-  import { ledgerEquation, ledgerSummary } from './ledger-sentences.ts';
+  import { deliveryOutcomeEquation, deliveryOutcomeSummary } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
@@ -108,12 +108,12 @@
                 type="button"
                 class:old={isRunning(fault)}
                 aria-pressed={fault === chosenFault && way === chosenWay}
-                aria-label="{way.title}, {fault.title}: {ledgerEquation(ledger)}"
-                data-tip={ledgerEquation(ledger)}
+                aria-label="{way.title}, {fault.title}: {deliveryOutcomeEquation(ledger)}"
+                data-tip={deliveryOutcomeEquation(ledger)}
                 onclick={() => router.setQuery({ cell: `${fault.name}/${way.client}` })}
               >
                 <strong class:lost={ledger.lost > 0} class:twice={ledger.lost === 0 && ledger.twice > 0}
-                  >{ledgerSummary(ledger)}</strong
+                  >{deliveryOutcomeSummary(ledger)}</strong
                 >
                 <LedgerBar {ledger} />
               </button>

@@ -5,7 +5,13 @@
 <script lang="ts">
   import type { SkewMetrics } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { formatByteRate, formatCount, formatPercent, formatRate, plural } from '../../text/format.ts';
-  import { bandWidth, type FlowLoad, type FlowMember, type FlowRow, layoutFlow } from './flow-picture.ts';
+  import {
+    bandViewBoxWidth,
+    type FlowLoad,
+    type ConsumerFlowBlock,
+    type PartitionFlowRow,
+    layoutFlow,
+  } from './flow-picture.ts';
 
   type Props = {
     label: string;
@@ -28,17 +34,17 @@
     new Map(load.flows.map(({ key }, index) => [key, key === null ? 'var(--text-3)' : `var(--epoch-${index})`])),
   );
   /** Splits a partition's bar into one segment per key. */
-  const partsOf = (row: FlowRow) => {
+  const partsOf = (row: PartitionFlowRow) => {
     const parts = load.flows.map(({ key, to }) => ({ key, share: to.get(row.partition) ?? 0 }));
     const total = parts.reduce((sum, { share }) => sum + share, 0);
     return parts
       .filter(({ share }) => share > 0)
       .map(({ key, share }) => ({ key, percent: ((share / total) * row.share * 100) / Math.max(most, row.share) }));
   };
-  const toneOf = ({ busyShare }: FlowMember): string =>
+  const toneOf = ({ busyShare }: ConsumerFlowBlock): string =>
     busyShare > (isLive ? 0.97 : 1) ? 'lost' : busyShare > 0.8 ? 'degraded' : 'ok';
-  const behind = ({ perSecond, busyShare }: FlowMember): number => perSecond * (1 - 1 / busyShare);
-  function tipOf(row: FlowRow): string {
+  const behind = ({ perSecond, busyShare }: ConsumerFlowBlock): number => perSecond * (1 - 1 / busyShare);
+  function tipOf(row: PartitionFlowRow): string {
     const leader = row.leader === null ? '' : `, led by broker ${row.leader}`;
     return `Partition ${row.partition}${leader}: ${formatRate(row.perSecond)} records/s, ${formatByteRate(row.perSecond * recordBytes)}, ${formatPercent(row.share)} of all\n${isLive ? 'sampled: acknowledged in the last 2 s' : 'exact: computed from the shares of the keys'}`;
   }
@@ -71,7 +77,7 @@
       </li>
     {/each}
   </ul>
-  <svg viewBox="0 0 {bandWidth} {picture.height}" preserveAspectRatio="none" aria-hidden="true">
+  <svg viewBox="0 0 {bandViewBoxWidth} {picture.height}" preserveAspectRatio="none" aria-hidden="true">
     {#each picture.bands as band (`${band.key ?? ''}/${band.partition}`)}
       <path d={band.path} fill={colours.get(band.key)} class:others={band.key === null} />
     {/each}

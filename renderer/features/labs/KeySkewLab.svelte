@@ -13,7 +13,7 @@
   import { moreConsumersSentence, describeDrawbacks } from './lab-sentences.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KeyLookup from './KeyLookup.svelte';
-  import { parameterRanges, readFixLayout, readSetup } from './key-setup.ts';
+  import { parameterRanges, readFixLayout, readKeyLabSetup } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
   import LoadPane from './LoadPane.svelte';
   import NumberField from './NumberField.svelte';
@@ -23,7 +23,7 @@
 
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
-  const setup = $derived(readSetup(query, kept.keyList));
+  const setup = $derived(readKeyLabSetup(query, kept.keyList));
   const streamText = $derived(JSON.stringify(setup.stream));
   // Depend on the stream's settings as a JSON string, so that keys are rehashed only when a setting changes.
   const keys = $derived(expandKeyStream(JSON.parse(streamText) as typeof setup.stream));

@@ -10,7 +10,7 @@
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import { readSetup } from './key-setup.ts';
+  import { readKeyLabSetup } from './key-setup.ts';
   import KeySkewLab from './KeySkewLab.svelte';
   import KeySkewRun from './KeySkewRun.svelte';
   import LabFrame from './LabFrame.svelte';
@@ -37,7 +37,7 @@
     }
   }
   const watch = (): void => router.go('labs', ['keys', 'run'], router.route.query);
-  const setup = $derived(readSetup((name) => router.query(name), kept.keyList));
+  const setup = $derived(readKeyLabSetup((name) => router.query(name), kept.keyList));
   const hasKeys = $derived(setup.stream.kind !== 'list' || setup.stream.list.length > 0);
   async function run(): Promise<void> {
     if (await ask(cluster.bridge.request('labs.runKeys', setup))) watch();

@@ -5,7 +5,7 @@
   import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount, formatDuration, formatPercent, formatRate, plural, unknown } from '../../text/format.ts';
-  import { describeDrawbacks, runSentence } from './lab-sentences.ts';
+  import { describeDrawbacks, describeKeyLabRun } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type Tile } from '../../ui/Tiles.svelte';
@@ -79,7 +79,7 @@
   }
 </script>
 
-<Narrator>{runSentence(run)}</Narrator>
+<Narrator>{describeKeyLabRun(run)}</Narrator>
 <Tiles label="The run" {tiles} />
 <div class="sides" {@attach observeSize((view) => (height = view.height))}>
   <section aria-label="Measured">

@@ -8,7 +8,7 @@
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, formatList, unknown } from '../../text/format.ts';
-  import { bucketLabels, ledgerEquation } from './ledger-sentences.ts';
+  import { deliveryOutcomeLabels, deliveryOutcomeEquation } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -107,7 +107,7 @@
 
 <section aria-label="Records">
   <PanelHead {title}>
-    {#snippet facts()}{#if ledger}<output>{ledgerEquation(ledger)}</output>{/if}{/snippet}
+    {#snippet facts()}{#if ledger}<output>{deliveryOutcomeEquation(ledger)}</output>{/if}{/snippet}
     {#snippet actions()}
       {#if ledger}
         <Segmented
@@ -115,7 +115,7 @@
           value={bucket}
           choices={buckets.map((each) => ({
             value: each,
-            label: bucketLabels[each],
+            label: deliveryOutcomeLabels[each],
             count: formatCount(ledger[each]),
             alarm: ledger[each] === 0 || each === 'once' ? null : each === 'lost' ? 'lost' : 'degraded',
           }))}

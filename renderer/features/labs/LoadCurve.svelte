@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import { formatPercent, plural } from '../../text/format.ts';
-  import { busiestHalf, rankedLoads } from './load-curve.ts';
+  import { partitionsHoldingHalfTheLoad, rankPartitionsByLoad } from './load-curve.ts';
 
   type Props = {
     label: string;
@@ -14,8 +14,8 @@
   };
   const { label, loads, gini, room }: Props = $props();
 
-  const ranked = $derived(rankedLoads(loads));
-  const half = $derived(busiestHalf(ranked));
+  const ranked = $derived(rankPartitionsByLoad(loads));
+  const half = $derived(partitionsHoldingHalfTheLoad(ranked));
   const most = $derived(Math.max(...ranked.map(({ share }) => share), 0.001));
   let width = $state(400);
   const left = 48;

@@ -5,7 +5,7 @@
   import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
   import { formatPercent, unknown } from '../../text/format.ts';
-  import { loadSentence } from './lab-sentences.ts';
+  import { describeConsumerLoad } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type Tile } from '../../ui/Tiles.svelte';
@@ -74,7 +74,7 @@
       {onkey}
     />
   {/if}
-  <p>{loadSentence(setup, load)}</p>
+  <p>{describeConsumerLoad(setup, load)}</p>
   {#if price}<p class="price">{price}</p>{/if}
   {#if cheaper}<p class="price">
       {cheaper.sentence}

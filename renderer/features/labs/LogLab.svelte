@@ -16,9 +16,9 @@
     keyCount,
     cleanupScenarios,
     retentionCheckMs,
-    tombstoneOf,
+    tombstoneRecord,
     updatesPerWrite,
-    updatesFrom,
+    generateUpdateRecords,
   } from './log-lab.ts';
 
   const { cluster, router } = getPage();
@@ -43,7 +43,7 @@
     return () => clearInterval(timer);
   });
 
-  async function write(records: ReturnType<typeof updatesFrom>): Promise<void> {
+  async function write(records: ReturnType<typeof generateUpdateRecords>): Promise<void> {
     if (way === undefined) return;
     refusal = null;
     busy = true;
@@ -73,7 +73,7 @@
       busy = false;
     }
   }
-  const update = (): Promise<void> => write(updatesFrom(written()));
+  const update = (): Promise<void> => write(generateUpdateRecords(written()));
 </script>
 
 {#snippet actions()}
@@ -81,7 +81,7 @@
     <Button
       disabled={busy}
       tip="A record without a value: the cleaner removes the key’s older records, and the tombstone itself no sooner than a minute later"
-      onclick={() => void write([tombstoneOf(forgotten++)])}>Delete a key</Button
+      onclick={() => void write([tombstoneRecord(forgotten++)])}>Delete a key</Button
     >
   {/if}
   <Button look="primary" disabled={busy} onclick={() => void update()}

@@ -2,11 +2,11 @@
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import NumberField from '../../ui/NumberField.svelte';
-  import { type NumberName, readNumber, parameterRanges } from './key-setup.ts';
+  import { type NumericParameterName, readNumericParameter, parameterRanges } from './key-setup.ts';
 
   type Props = {
     label: string;
-    name: NumberName;
+    name: NumericParameterName;
     /** The URL parameter to use, if it differs from `name`. */
     as?: string;
     /** The value shown while the URL parameter is absent. */
@@ -18,7 +18,9 @@
   const { router } = getPage();
   const [min, max] = $derived(parameterRanges[name]);
   const shown = $derived(
-    router.query(as) === '' && value !== undefined ? value : readNumber((each) => router.query(each), name, as),
+    router.query(as) === '' && value !== undefined
+      ? value
+      : readNumericParameter((each) => router.query(each), name, as),
   );
 </script>
 

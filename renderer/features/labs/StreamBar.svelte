@@ -7,14 +7,20 @@
   import Segmented from '../../ui/Segmented.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import { listKeysMax, parseHotKeys, parseKeyList } from './key-list.ts';
-  import { blackFridayHotKeys, readStreamKind, readNumber, parameterRanges, type StreamKind } from './key-setup.ts';
+  import {
+    blackFridayHotKeys,
+    readStreamKind,
+    readNumericParameter,
+    parameterRanges,
+    type StreamKind,
+  } from './key-setup.ts';
   import NumberField from './NumberField.svelte';
 
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
   const kind = $derived(readStreamKind(query));
   const hot = $derived(query('hot') || blackFridayHotKeys);
-  const exponent = $derived(readNumber(query, 'exponent'));
+  const exponent = $derived(readNumericParameter(query, 'exponent'));
   const list = $derived(parseKeyList(kept.keyList));
 
   async function open(event: DragEvent): Promise<void> {

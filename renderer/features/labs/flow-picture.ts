@@ -4,7 +4,7 @@
 import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-views.ts';
 import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
 
-export type FlowRow = {
+export type PartitionFlowRow = {
   readonly partition: number;
   readonly perSecond: number;
   /** Fraction of all records. */
@@ -14,7 +14,7 @@ export type FlowRow = {
   readonly lag: number | null;
 };
 
-export type FlowMember = {
+export type ConsumerFlowBlock = {
   readonly name: string;
   /** The consumer's load as a fraction of its capacity. A computed load can exceed 1. */
   readonly busyShare: number;
@@ -27,8 +27,8 @@ export type FlowMember = {
 
 export type FlowLoad = {
   readonly flows: KeyLoad['flows'];
-  readonly rows: readonly FlowRow[];
-  readonly members: readonly FlowMember[];
+  readonly rows: readonly PartitionFlowRow[];
+  readonly members: readonly ConsumerFlowBlock[];
 };
 
 export const memberName = (member: number): string => `worker-${member + 1}`;
@@ -77,12 +77,12 @@ export type KeyNode = {
   readonly top: number;
   readonly height: number;
 };
-export type Band = { readonly key: string | null; readonly partition: number; readonly path: string };
+export type KeyFlowBand = { readonly key: string | null; readonly partition: number; readonly path: string };
 export type FlowLayout = {
   readonly height: number;
   readonly rowHeight: number;
   readonly keys: readonly KeyNode[];
-  readonly bands: readonly Band[];
+  readonly bands: readonly KeyFlowBand[];
 };
 
 /** The diagram's target height in pixels if the available height is smaller or unknown. */
@@ -92,7 +92,7 @@ const rowHeightMost = 48;
 const keyGap = 6;
 const keyHeightLeast = 18;
 /** Width of the SVG view box for the bands, which is stretched to fit. */
-export const bandWidth = 100;
+export const bandViewBoxWidth = 100;
 
 /** Lays out the diagram. `most` is the share at which a partition's bands fill its whole row. */
 export function layoutFlow(flows: KeyLoad['flows'], rowCount: number, most: number, room = 0): FlowLayout {
@@ -105,7 +105,7 @@ export function layoutFlow(flows: KeyLoad['flows'], rowCount: number, most: numb
     for (const [partition, share] of to) filled.set(partition, (filled.get(partition) ?? 0) + widthOf(share));
   }
   const used = new Map<number, number>();
-  const bands: Band[] = [];
+  const bands: KeyFlowBand[] = [];
   let top = 0;
   const keys = flows.map(({ key, share, to }): KeyNode => {
     const node = { key, share, top, height: keyHeightLeast + share * free };
@@ -125,10 +125,10 @@ export function layoutFlow(flows: KeyLoad['flows'], rowCount: number, most: numb
 }
 
 function bandPath(from: number, fromHeight: number, to: number, toHeight: number): string {
-  const middle = bandWidth / 2;
+  const middle = bandViewBoxWidth / 2;
   const at = (value: number): string => value.toFixed(1);
   return (
-    `M0 ${at(from)}C${middle} ${at(from)} ${middle} ${at(to)} ${bandWidth} ${at(to)}` +
+    `M0 ${at(from)}C${middle} ${at(from)} ${middle} ${at(to)} ${bandViewBoxWidth} ${at(to)}` +
     `V${at(to + toHeight)}C${middle} ${at(to + toHeight)} ${middle} ${at(from + fromHeight)} 0 ${at(from + fromHeight)}Z`
   );
 }

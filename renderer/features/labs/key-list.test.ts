@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseHotKeys, parseKeyList } from './key-list.ts';
-import { readFixLayout, readSetup } from './key-setup.ts';
+import { readFixLayout, readKeyLabSetup } from './key-setup.ts';
 
 test('parses hot keys with their percentages', () => {
   expect(parseHotKeys('shoes 20, running shoes 7.5 %,')).toEqual({
@@ -78,7 +78,7 @@ test('keeps keys that contain commas or numbers intact, including on the first l
 });
 
 test('defaults to the Black Friday scenario, and proposes a composite key to fix its skew', () => {
-  const setup = readSetup(() => '', '');
+  const setup = readKeyLabSetup(() => '', '');
   expect(setup).toMatchObject({ perSecond: 400, layout: { partitions: 12, members: 4, keying: { kind: 'plain' } } });
   expect(setup.stream).toMatchObject({ kind: 'hot', keys: 2000, hot: [{ key: 'shoes' }, {}, {}] });
   expect(readFixLayout(() => '', setup.layout)).toEqual({
@@ -96,7 +96,7 @@ test('clamps out-of-range URL parameters and ignores invalid ones', () => {
     stream: '?',
     keying: 'plain',
   };
-  const setup = readSetup((name) => query[name] ?? '', '');
+  const setup = readKeyLabSetup((name) => query[name] ?? '', '');
   expect([setup.layout.partitions, setup.workMs, setup.stream.kind]).toEqual([100, 5, 'hot']);
   expect(readFixLayout((name) => query[name] ?? '', setup.layout)).toMatchObject({
     partitions: 24,

@@ -20,13 +20,13 @@ export const parameterRanges = {
   members: [1, 12, 4],
   suffixes: [2, 100, 12],
 } as const satisfies Readonly<Record<string, readonly [number, number, number]>>;
-export type NumberName = keyof typeof parameterRanges;
+export type NumericParameterName = keyof typeof parameterRanges;
 
 type Query = (name: string) => string;
-const fractions: readonly NumberName[] = ['exponent', 'work'];
+const fractions: readonly NumericParameterName[] = ['exponent', 'work'];
 
 /** Reads a numeric URL parameter, clamped to its range. Returns the default if it is missing or not a number. */
-export function readNumber(query: Query, name: NumberName, as: string = name): number {
+export function readNumericParameter(query: Query, name: NumericParameterName, as: string = name): number {
   const [least, most, first] = parameterRanges[name];
   const text = query(as);
   const value = fractions.includes(name) ? Number(text) : Math.round(Number(text));
@@ -41,15 +41,15 @@ export function readStreamKind(query: Query): StreamKind {
  * Reads the lab's setup from the URL parameters. `list` holds the user's own keys, which are too long to store in the
  * URL.
  */
-export function readSetup(query: Query, list: string): KeyLabSetup {
+export function readKeyLabSetup(query: Query, list: string): KeyLabSetup {
   return {
     stream: readStream(query, list),
-    perSecond: readNumber(query, 'rate'),
-    recordBytes: readNumber(query, 'bytes'),
-    workMs: readNumber(query, 'work'),
+    perSecond: readNumericParameter(query, 'rate'),
+    recordBytes: readNumericParameter(query, 'bytes'),
+    workMs: readNumericParameter(query, 'work'),
     layout: {
-      partitions: readNumber(query, 'partitions'),
-      members: readNumber(query, 'members'),
+      partitions: readNumericParameter(query, 'partitions'),
+      members: readNumericParameter(query, 'members'),
       keying: { kind: 'plain' },
     },
   };
@@ -57,12 +57,12 @@ export function readSetup(query: Query, list: string): KeyLabSetup {
 
 function readStream(query: Query, list: string): KeyStream {
   const kind = readStreamKind(query);
-  const keys = readNumber(query, 'keys');
+  const keys = readNumericParameter(query, 'keys');
   switch (kind) {
     case 'uniform':
       return { kind, keys };
     case 'zipf':
-      return { kind, keys, exponent: readNumber(query, 'exponent') };
+      return { kind, keys, exponent: readNumericParameter(query, 'exponent') };
     case 'hot':
       return { kind, keys, hot: parseHotKeys(query('hot') || blackFridayHotKeys).keys };
     case 'list':
@@ -78,10 +78,11 @@ export const keyingKinds = ['composite', 'plain', 'none'] as const;
  */
 export function readFixLayout(query: Query, { partitions, members }: KeyLabLayout): KeyLabLayout {
   const kind = keyingKinds.find((each) => each === query('keying')) ?? 'composite';
-  const keying: KeyingStrategy = kind === 'composite' ? { kind, suffixes: readNumber(query, 'suffixes') } : { kind };
+  const keying: KeyingStrategy =
+    kind === 'composite' ? { kind, suffixes: readNumericParameter(query, 'suffixes') } : { kind };
   return {
-    partitions: query('toPartitions') === '' ? partitions : readNumber(query, 'partitions', 'toPartitions'),
-    members: query('toMembers') === '' ? members : readNumber(query, 'members', 'toMembers'),
+    partitions: query('toPartitions') === '' ? partitions : readNumericParameter(query, 'partitions', 'toPartitions'),
+    members: query('toMembers') === '' ? members : readNumericParameter(query, 'members', 'toMembers'),
     keying,
   };
 }

@@ -2,7 +2,7 @@ import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-view
 import { expect, test } from 'vitest';
 import { computeKeyLoad, findRequiredConsumerCount } from '../../../main/rehearsal/labs/models/key-load.ts';
 import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { loadSentence, moreConsumersSentence, describeDrawbacks, runSentence } from './lab-sentences.ts';
+import { describeConsumerLoad, moreConsumersSentence, describeDrawbacks, describeKeyLabRun } from './lab-sentences.ts';
 
 const setup: KeyLabSetup = {
   stream: { kind: 'list', list: [{ key: 'shoes', weight: 1 }] },
@@ -15,11 +15,11 @@ const keys = expandKeyStream(setup.stream);
 
 test('loadSentence reports how fast an overloaded consumer falls behind', () => {
   // 400 records per second at 5 ms each need two seconds of work per second. One consumer handles 200.
-  expect(loadSentence(setup, computeKeyLoad(setup, keys))).toMatch(
+  expect(describeConsumerLoad(setup, computeKeyLoad(setup, keys))).toMatch(
     /^worker-\d needs 200 % of its time and falls behind by 200 records per second; all of them together are too slow\.$/,
   );
   const calm = { ...setup, workMs: 1 };
-  expect(loadSentence(calm, computeKeyLoad(calm, keys))).toBe(
+  expect(describeConsumerLoad(calm, computeKeyLoad(calm, keys))).toBe(
     'No consumer is busy for more than 40 % of its time: lag stays near zero.',
   );
 });
@@ -67,8 +67,8 @@ test('runSentence reports whether the lag drained, unless there was hardly any l
     problem: null,
   };
   const after = (lag: number, drainedMs: number | null): string =>
-    runSentence({ ...run, changes: [{ atMs: 5000, layout: setup.layout, lag, drainedMs }] });
-  expect(runSentence(run)).toContain('Watch the lag');
+    describeKeyLabRun({ ...run, changes: [{ atMs: 5000, layout: setup.layout, lag, drainedMs }] });
+  expect(describeKeyLabRun(run)).toContain('Watch the lag');
   expect(after(2000, null)).toContain('Lag was 2,000 records when the fix was applied; not drained yet');
   expect(after(2000, 12_300)).toContain('drained in 12.3 s');
   expect(after(100, null)).toBe(

@@ -13,7 +13,7 @@ import { formatCount, formatDuration, formatPercent, formatList, plural } from '
 const namedMax = 3;
 
 /** Describes whether the busiest consumer is overloaded, and how fast its lag grows. */
-export function loadSentence({ perSecond }: KeyLabSetup, { members }: KeyLoad): string {
+export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: KeyLoad): string {
   const busiest = members.reduce((most, each) => (each.utilisation > most.utilisation ? each : most), {
     member: 0,
     utilisation: 0,
@@ -66,7 +66,7 @@ function moveSentence(keys: readonly HashedKey[], before: number, after: number)
 }
 
 /** Describes the run's current state or its result. */
-export function runSentence({ state, setup, changes, maxLag, problem }: KeyLabRunView): string {
+export function describeKeyLabRun({ state, setup, changes, maxLag, problem }: KeyLabRunView): string {
   const last = changes.at(-1);
   const isOver = state === 'ending' || state === 'ended';
   if (problem !== null) return `The run stopped: ${problem}.`;

@@ -3,7 +3,7 @@
 import type { LedgerBucket, LedgerCounts } from '../../../main/contract/drill-views.ts';
 import { formatCount } from '../../text/format.ts';
 
-export const bucketLabels: Readonly<Record<LedgerBucket, string>> = {
+export const deliveryOutcomeLabels: Readonly<Record<LedgerBucket, string>> = {
   once: 'once',
   twice: 'twice',
   lost: 'lost',
@@ -11,7 +11,7 @@ export const bucketLabels: Readonly<Record<LedgerBucket, string>> = {
 };
 
 /** Returns the short summary shown in a cell of the delivery lab. */
-export function ledgerSummary({ twice, lost, unknown }: LedgerCounts): string {
+export function deliveryOutcomeSummary({ twice, lost, unknown }: LedgerCounts): string {
   const parts = [
     ...(lost > 0 ? [`${formatCount(lost)} lost`] : []),
     ...(twice > 0 ? [`${formatCount(twice)} twice`] : []),
@@ -21,7 +21,7 @@ export function ledgerSummary({ twice, lost, unknown }: LedgerCounts): string {
 }
 
 /** Formats all outcomes: `1,204 sent = 1,180 once + 0 twice + 24 lost (of which 24 acknowledged) + 0 unknown`. */
-export function ledgerEquation({ sent, once, twice, lost, lostAcknowledged, unknown }: LedgerCounts): string {
+export function deliveryOutcomeEquation({ sent, once, twice, lost, lostAcknowledged, unknown }: LedgerCounts): string {
   const acknowledged = lost === 0 ? '' : ` (of which ${formatCount(lostAcknowledged)} acknowledged)`;
   return `${formatCount(sent)} sent = ${formatCount(once)} once + ${formatCount(twice)} twice + ${formatCount(lost)} lost${acknowledged} + ${formatCount(unknown)} unknown`;
 }

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
 import { computeSkew } from '../../../main/rehearsal/labs/models/key-load.ts';
-import { busiestHalf, rankedLoads } from './load-curve.ts';
+import { partitionsHoldingHalfTheLoad, rankPartitionsByLoad } from './load-curve.ts';
 
 const loads = (...shares: number[]) => shares.map((share, partition) => ({ partition, share }));
 
 test('ranks partitions by ascending load, with cumulative shares', () => {
-  const ranked = rankedLoads(loads(0.5, 0.1, 0.4));
+  const ranked = rankPartitionsByLoad(loads(0.5, 0.1, 0.4));
   expect(ranked.map(({ partition }) => partition)).toEqual([1, 2, 0]);
   expect(ranked.map(({ cumulative }) => Number(cumulative.toFixed(3)))).toEqual([0.1, 0.5, 1]);
 });
 
 test('the area between the curve and an even distribution is half the Gini coefficient', () => {
   const shares = [0.5, 0.1, 0.05, 0.35];
-  const points = [0, ...rankedLoads(loads(...shares)).map(({ cumulative }) => cumulative)];
+  const points = [0, ...rankPartitionsByLoad(loads(...shares)).map(({ cumulative }) => cumulative)];
   const below = points.slice(1).reduce((sum, end, index) => sum + (end + (points[index] ?? 0)) / 2 / shares.length, 0);
   expect(1 - 2 * below).toBeCloseTo(computeSkew(shares).gini);
 });
 
 test('partitionsHoldingHalfTheLoad counts the fewest partitions that hold half of the records', () => {
-  expect(busiestHalf(rankedLoads(loads(0.6, 0.2, 0.1, 0.1))).count).toBe(1);
-  expect(busiestHalf(rankedLoads(loads(0.25, 0.25, 0.25, 0.25))).count).toBe(2);
+  expect(partitionsHoldingHalfTheLoad(rankPartitionsByLoad(loads(0.6, 0.2, 0.1, 0.1))).count).toBe(1);
+  expect(partitionsHoldingHalfTheLoad(rankPartitionsByLoad(loads(0.25, 0.25, 0.25, 0.25))).count).toBe(2);
 });

@@ -9,7 +9,7 @@ export type RankedPartition = {
 };
 
 /** Sorts partitions by ascending load. Partitions with equal load keep their order. */
-export function rankedLoads(
+export function rankPartitionsByLoad(
   loads: readonly { readonly partition: number; readonly share: number }[],
 ): readonly RankedPartition[] {
   let cumulative = 0;
@@ -22,7 +22,10 @@ export function rankedLoads(
 }
 
 /** Returns the smallest number of partitions that together hold at least half of the records, and their share. */
-export function busiestHalf(ranked: readonly RankedPartition[]): { readonly count: number; readonly share: number } {
+export function partitionsHoldingHalfTheLoad(ranked: readonly RankedPartition[]): {
+  readonly count: number;
+  readonly share: number;
+} {
   let count = 0;
   let share = 0;
   for (const each of ranked.toReversed()) {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { isDrillOrLabResource } from '../../../main/core/own-clients.ts';
-import { keyCount, cleanupScenarios, tombstoneOf, updatesPerWrite, updatesFrom } from './log-lab.ts';
+import { keyCount, cleanupScenarios, tombstoneRecord, updatesPerWrite, generateUpdateRecords } from './log-lab.ts';
 
 test('a thousand updates of twenty keys fill a segment', () => {
-  const records = updatesFrom(3000);
+  const records = generateUpdateRecords(3000);
   expect(records).toHaveLength(updatesPerWrite);
   expect(new Set(records.map(({ key }) => key)).size).toBe(keyCount);
   const values = records.map(({ value }) => atob(value ?? ''));
@@ -13,8 +13,8 @@ test('a thousand updates of twenty keys fill a segment', () => {
 });
 
 test('a tombstone has a null value and the key of an earlier update', () => {
-  expect(updatesFrom(0).map(({ key }) => key)).toContain(tombstoneOf(23).key);
-  expect(tombstoneOf(23).value).toBeNull();
+  expect(generateUpdateRecords(0).map(({ key }) => key)).toContain(tombstoneRecord(23).key);
+  expect(tombstoneRecord(23).value).toBeNull();
 });
 
 test("the lab's topics sort after user topics", () => {

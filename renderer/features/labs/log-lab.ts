@@ -58,7 +58,7 @@ const record = (key: string, value: string | null): LabRecord => ({
 });
 
 /** Returns a thousand update records, numbered from `written`. */
-export function updatesFrom(written: number): LabRecord[] {
+export function generateUpdateRecords(written: number): LabRecord[] {
   return Array.from({ length: updatesPerWrite }, (_, index) => {
     const text = JSON.stringify({ update: written + index, note: '' });
     return record(keyAt(index), btoa(text.replace('""', `"${'.'.repeat(valueBytes - text.length)}"`)));
@@ -66,4 +66,4 @@ export function updatesFrom(written: number): LabRecord[] {
 }
 
 /** Returns a record with a null value, which makes compaction delete its key. */
-export const tombstoneOf = (index: number): LabRecord => record(keyAt(index), null);
+export const tombstoneRecord = (index: number): LabRecord => record(keyAt(index), null);

@@ -7,7 +7,7 @@
     parseHealthFilter,
     matrixRows,
     type MatrixRow,
-    matrixShape,
+    matrixStructureKey,
     preferredLeader,
   } from '../../state/matrix-rows.ts';
   import { formatCount } from '../../text/format.ts';
@@ -32,7 +32,7 @@
   const quorum = $derived(model.current.facts.quorum);
   const inWords = $derived(describeQuorum(model.current.facts));
   const columnCount = $derived(brokers.length + 5);
-  const shape = $derived(matrixShape(model.current.topics, model.current.partitions));
+  const shape = $derived(matrixStructureKey(model.current.topics, model.current.partitions));
   const filtered = $derived(condition !== 'all');
   const rows = $derived.by(() => {
     // Without a health filter, the rows change only when topics, partition counts or replication factors do. Depending

@@ -1,7 +1,13 @@
 <!-- One partition of the matrix: its replicas by broker, epoch, ISR, high watermark and rate. -->
 <script lang="ts">
   import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
-  import { isOffline, isUnderReplicated, preferredLeader, refusesWrites, replicaOn } from '../../state/matrix-rows.ts';
+  import {
+    isOffline,
+    isUnderReplicated,
+    preferredLeader,
+    refusesWrites,
+    replicaOnBroker,
+  } from '../../state/matrix-rows.ts';
   import { formatCount, formatRate, isrText, formatList } from '../../text/format.ts';
   import { createFlash } from '../../ui/flash.ts';
   import EpochMark from '../quorum/EpochMark.svelte';
@@ -62,7 +68,7 @@
     <EpochMark epoch={partition.leaderEpoch} />
   </div>
   {#each brokers as broker, index (broker.id)}
-    {@const replica = replicaOn(partition, broker.id)}
+    {@const replica = replicaOnBroker(partition, broker.id)}
     {#if replica}
       <ReplicaCell
         {partition}

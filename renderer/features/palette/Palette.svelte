@@ -4,8 +4,8 @@
   import { untrack } from 'svelte';
   import { getPage } from '../../state/context.ts';
   import type { Command as PageCommand } from './command.ts';
-  import { commandsOf, topicCommandsMax } from './commands.ts';
-  import { narrowModel } from './narrow-model.ts';
+  import { buildPaletteCommands, topicCommandsMax } from './commands.ts';
+  import { filterModelByName } from './narrow-model.ts';
   import { rankCommands } from './rank-commands.ts';
   import { searchCommands } from './search-commands.ts';
 
@@ -14,10 +14,10 @@
   // command could run.
   const model = $derived(page.screen.paletteOpen ? untrack(() => page.cluster.model) : null);
   let typed = $state('');
-  const named = $derived(model === null ? null : narrowModel(model, typed, topicCommandsMax));
+  const named = $derived(model === null ? null : filterModelByName(model, typed, topicCommandsMax));
   const commands = $derived.by(() => {
     const [all, some] = [model, named];
-    return page.screen.paletteOpen ? untrack(() => commandsOf(page, all, some)) : [];
+    return page.screen.paletteOpen ? untrack(() => buildPaletteCommands(page, all, some)) : [];
   });
   const searches = $derived(model === null ? [] : searchCommands(page, model, typed));
   const groups = $derived(rankCommands([...commands, ...searches], typed, computeCommandScore));

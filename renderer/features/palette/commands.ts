@@ -29,7 +29,7 @@ import { plural } from '../../text/format.ts';
 import { screenIcons, screens } from '../shell/screens.ts';
 import { brokerMenu } from '../brokers/broker-menu.ts';
 import type { Command } from './command.ts';
-import { screenButtons } from './screen-buttons.ts';
+import { screenButtonCommands } from './screen-buttons.ts';
 import { workspaceCommands } from './workspace-commands.ts';
 
 /** Maximum number of commands of each per-topic, per-group or per-partition kind. Typing a name narrows them down. */
@@ -39,8 +39,13 @@ export const topicCommandsMax = 250;
  * Returns all commands. Cluster commands are omitted if `model` is null, as for a stopped cluster. `named` is the model
  * narrowed to the topics and groups that match the typed text.
  */
-export function commandsOf(page: Page, model: ClusterModel | null, named = model): readonly Command[] {
-  const everywhere = [...screenButtons(), ...screenCommands(page), ...workspaceCommands(page), keysCommand(page)];
+export function buildPaletteCommands(page: Page, model: ClusterModel | null, named = model): readonly Command[] {
+  const everywhere = [
+    ...screenButtonCommands(),
+    ...screenCommands(page),
+    ...workspaceCommands(page),
+    keysCommand(page),
+  ];
   if (model === null || named === null) return everywhere;
   return [
     ...everywhere,

@@ -11,7 +11,7 @@ const labelWords = new Set(
  * Returns the model with only the matching topics and groups, direct matches first. If neither count exceeds `max`, the
  * model is returned unchanged.
  */
-export function narrowModel(model: ClusterModel, typed: string, max: number): ClusterModel {
+export function filterModelByName(model: ClusterModel, typed: string, max: number): ClusterModel {
   if (model.topics.length <= max && model.groups.length <= max) return model;
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const names = words.filter((word) => !labelWords.has(word));

@@ -7,7 +7,7 @@ import type { Command } from './command.ts';
  * Returns commands for the visible, enabled buttons in the header and toolbars, excluding switches and segmented
  * controls.
  */
-export function screenButtons(): Command[] {
+export function screenButtonCommands(): Command[] {
   const buttons = document.querySelectorAll<HTMLButtonElement>(
     'main [data-actions] button:not(:disabled, [role], .segments *)',
   );

@@ -12,7 +12,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import EpochMark from '../quorum/EpochMark.svelte';
-  import { epochRows, spansOf } from './lineage.ts';
+  import { epochRows, leaderEpochSpans } from './lineage.ts';
 
   type Props = {
     view: PartitionView;
@@ -60,7 +60,7 @@
       </div>
       <div class="bar">
         {#if log}
-          {#each spansOf(log, start, replica.logEndOffset ?? start) as span (span.from)}
+          {#each leaderEpochSpans(log, start, replica.logEndOffset ?? start) as span (span.from)}
             <div
               class="span"
               style:left="{share(span.from)}%"

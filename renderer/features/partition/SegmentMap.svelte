@@ -6,7 +6,7 @@
   import type { BatchView, SegmentOutputs, SegmentView } from '../../../main/contract/endpoints/segments.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
-  import { offsetPointers, type IndexPointer, shareOfOffset, timePointers } from './segment-map.ts';
+  import { offsetIndexPointers, type IndexPointer, offsetPositionFraction, timeIndexPointers } from './segment-map.ts';
   import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = {
@@ -36,8 +36,8 @@
   const x = (share: number): number => left + share * inner;
   const scale = $derived({ baseOffset: segment.baseOffset, endOffset, logBytes: segment.logBytes });
   const entries = $derived(indexes?.entries ?? []);
-  const below = $derived(offsetPointers(entries, segment.logBytes));
-  const above = $derived(timePointers(indexes?.timeEntries ?? [], entries, scale));
+  const below = $derived(offsetIndexPointers(entries, segment.logBytes));
+  const above = $derived(timeIndexPointers(indexes?.timeEntries ?? [], entries, scale));
   let hovered = $state.raw<IndexPointer | null>(null);
   /** The batches that are wide enough to draw as separate blocks. */
   const blocks = $derived(
@@ -64,7 +64,7 @@
   const shownMarks = $derived(
     marks
       .filter((mark) => mark.offset >= segment.baseOffset && mark.offset <= endOffset)
-      .map((mark) => ({ ...mark, at: x(shareOfOffset(mark.offset, entries, scale)) })),
+      .map((mark) => ({ ...mark, at: x(offsetPositionFraction(mark.offset, entries, scale)) })),
   );
   /** Merge the labels of marks that are too close together to be labeled separately. */
   const markWords = $derived.by(() => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ReplicaLog } from '../../../main/contract/endpoints/segments.ts';
-import { epochRows, spansOf } from './lineage.ts';
+import { epochRows, leaderEpochSpans } from './lineage.ts';
 
 const replica = (brokerId: number, ...epochs: readonly (readonly [number, number])[]): ReplicaLog => ({
   brokerId,
@@ -14,11 +14,11 @@ const replica = (brokerId: number, ...epochs: readonly (readonly [number, number
 });
 
 test('splits a log at leader epoch boundaries, clamped to its start and end offsets', () => {
-  expect(spansOf(replica(1, [0, 0], [2, 40], [3, 90]), 20, 80)).toEqual([
+  expect(leaderEpochSpans(replica(1, [0, 0], [2, 40], [3, 90]), 20, 80)).toEqual([
     { epoch: 0, from: 20, to: 40 },
     { epoch: 2, from: 40, to: 80 },
   ]);
-  expect(spansOf(replica(1), 5, 9)).toEqual([{ epoch: -1, from: 5, to: 9 }]);
+  expect(leaderEpochSpans(replica(1), 5, 9)).toEqual([{ epoch: -1, from: 5, to: 9 }]);
 });
 
 test('flags an epoch whose start offset differs between replicas, but not one that a replica lacks', () => {

@@ -15,7 +15,11 @@ export type EpochRow = {
 /**
  * Splits a replica's log into one span per leader epoch, oldest first. A log without epochs is one span with epoch −1.
  */
-export function spansOf(replica: ReplicaLog, logStartOffset: number, logEndOffset: number): readonly EpochSpan[] {
+export function leaderEpochSpans(
+  replica: ReplicaLog,
+  logStartOffset: number,
+  logEndOffset: number,
+): readonly EpochSpan[] {
   if (replica.epochs.length === 0)
     return logEndOffset > logStartOffset ? [{ epoch: -1, from: logStartOffset, to: logEndOffset }] : [];
   return replica.epochs.flatMap(({ epoch, startOffset }, index) => {

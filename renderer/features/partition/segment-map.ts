@@ -15,7 +15,7 @@ export type IndexPointer = {
 const pointersMax = 120;
 
 /** Returns the lines for offset index entries, which store their file position directly. */
-export function offsetPointers(entries: readonly IndexEntryView[], logBytes: number): readonly IndexPointer[] {
+export function offsetIndexPointers(entries: readonly IndexEntryView[], logBytes: number): readonly IndexPointer[] {
   return thinned(entries).map(({ item, share }) => ({
     at: share,
     to: logBytes === 0 ? 0 : Math.min(1, item.position / logBytes),
@@ -28,21 +28,21 @@ export function offsetPointers(entries: readonly IndexEntryView[], logBytes: num
 /**
  * Returns the lines for time index entries. They store an offset, whose position is interpolated from the offset index.
  */
-export function timePointers(
+export function timeIndexPointers(
   timeEntries: readonly TimeIndexEntryView[],
   entries: readonly IndexEntryView[],
   segment: { readonly baseOffset: number; readonly endOffset: number; readonly logBytes: number },
 ): readonly IndexPointer[] {
   return thinned(timeEntries).map(({ item, share }) => ({
     at: share,
-    to: shareOfOffset(item.offset, entries, segment),
+    to: offsetPositionFraction(item.offset, entries, segment),
     offset: item.offset,
     position: null,
     timestamp: item.timestamp,
   }));
 }
 
-export function shareOfOffset(
+export function offsetPositionFraction(
   offset: number,
   entries: readonly IndexEntryView[],
   segment: { readonly baseOffset: number; readonly endOffset: number; readonly logBytes: number },

@@ -6,7 +6,7 @@
   import { splitCommand } from './command-line.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { guaranteeLabels, readEnvironment } from './probe-words.ts';
+  import { guaranteeLabels, parseEnvironmentVariables } from './probe-words.ts';
   import Button from '../../ui/Button.svelte';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Field from '../../ui/Field.svelte';
@@ -32,7 +32,7 @@
 
   const words = $derived(splitCommand(command));
   const checkWords = $derived(splitCommand(check));
-  const env = $derived(readEnvironment(environment));
+  const env = $derived(parseEnvironmentVariables(environment));
   const needed = (text: string): string | null => (wasSent && text.trim() === '' ? 'needed' : null);
   const commandError = $derived(words === null ? 'a quote is not closed' : needed(command));
   const toError = $derived(to.trim() === '' && check.trim() === '' ? needed(to) : null);

@@ -11,7 +11,7 @@ export const guaranteeLabels: Readonly<
 };
 
 /** Parses one `NAME=value` pair per line. Returns null if any line is malformed. */
-export function readEnvironment(text: string): Readonly<Record<string, string>> | null {
+export function parseEnvironmentVariables(text: string): Readonly<Record<string, string>> | null {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const pairs = lines.map((line) => /^\s*([^=\s]+)=(.*)$/.exec(line));
   if (pairs.includes(null)) return null;

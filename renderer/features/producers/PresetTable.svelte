@@ -9,15 +9,15 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import {
     bestPresets,
-    bytesText,
-    killRows,
-    measuredRows,
-    type MeasuredRow,
-    rangeOf,
+    compressionSizeText,
+    leaderKillMetricRows,
+    performanceMetricRows,
+    type MetricRow,
+    rangeAcrossRounds,
     settingNames,
-    settingOf,
+    findPresetSetting,
     settingText,
-    verdictOf,
+    leaderKillVerdict,
   } from './comparison.ts';
 
   type Props = {
@@ -43,7 +43,7 @@
   function sentencesOf(name: string): readonly { readonly sentence: string; readonly columns: number }[] {
     const said: { sentence: string; columns: number }[] = [];
     for (const preset of presets) {
-      const sentence = settingOf(preset, name)?.sentence ?? '';
+      const sentence = findPresetSetting(preset, name)?.sentence ?? '';
       const last = said.at(-1);
       if (last?.sentence === sentence) last.columns += 1;
       else said.push({ sentence, columns: 1 });
@@ -52,7 +52,7 @@
   }
 </script>
 
-{#snippet measured(row: MeasuredRow)}
+{#snippet measured(row: MetricRow)}
   {@const best = bestPresets(row, results)}
   {@const most = Math.max(0, ...results.map((result) => row.value(result) ?? 0))}
   <tr>
@@ -60,12 +60,12 @@
     {#each presets as preset (preset.name)}
       {@const result = resultOf(preset.name)}
       {@const value = result ? row.value(result) : null}
-      {@const range = result ? rangeOf(row, result) : null}
+      {@const range = result ? rangeAcrossRounds(row, result) : null}
       <td
         class:best={best.has(preset.name)}
         class:harm={row.isHarm && value !== null && value > 0}
         class:none={value === null}
-        data-tip={row.id === 'bytes' && result ? bytesText(result) : undefined}
+        data-tip={row.id === 'bytes' && result ? compressionSizeText(result) : undefined}
       >
         {#if value === null}{unknown}{:else}
           <span class="figure"
@@ -113,7 +113,7 @@
     <tbody>
       <tr class="section"><th colspan={presets.length + 1} scope="rowgroup">Measured on this cluster{topicText}</th></tr
       >
-      {#each measuredRows as row (row.id)}{@render measured(row)}{/each}
+      {#each performanceMetricRows as row (row.id)}{@render measured(row)}{/each}
     </tbody>
     <tbody>
       <tr class="section"
@@ -126,11 +126,11 @@
           <th scope="row">Verdict</th>
           {#each presets as preset (preset.name)}
             {@const result = resultOf(preset.name)}
-            {@const verdict = result ? verdictOf(result, preset.isSafe) : null}
+            {@const verdict = result ? leaderKillVerdict(result, preset.isSafe) : null}
             <td class="verdict {verdict?.tone ?? 'none'}">{verdict?.text ?? unknown}</td>
           {/each}
         </tr>
-        {#each killRows as row (row.id)}{@render measured(row)}{/each}
+        {#each leaderKillMetricRows as row (row.id)}{@render measured(row)}{/each}
       {/if}
     </tbody>
     <tbody>
@@ -147,7 +147,7 @@
             >
           </th>
           {#each presets as preset (preset.name)}
-            {@const setting = settingOf(preset, name)}
+            {@const setting = findPresetSetting(preset, name)}
             <td class="mono" data-tip={setting?.sentence}>{settingText(name, setting?.value ?? '')}</td>
           {/each}
         </tr>

@@ -1,6 +1,13 @@
 import { expect, it } from 'vitest';
 import type { TrialResult } from '../../../main/contract/producer-views.ts';
-import { bestPresets, noisyMachineWarning, killRows, measuredRows, settingText, verdictOf } from './comparison.ts';
+import {
+  bestPresets,
+  noisyMachineWarning,
+  leaderKillMetricRows,
+  performanceMetricRows,
+  settingText,
+  leaderKillVerdict,
+} from './comparison.ts';
 
 const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult => ({
   preset,
@@ -33,16 +40,16 @@ const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult
 });
 
 it('marks a best value only if the presets differ, and never for lost records', () => {
-  const [rate, p50] = measuredRows;
+  const [rate, p50] = performanceMetricRows;
   const results = [result('a', 10), result('b', 20)];
   expect(rate && bestPresets(rate, results)).toEqual(new Set(['b']));
   expect(p50 && bestPresets(p50, results)).toEqual(new Set());
-  const lost = killRows.find((row) => row.id === 'lost');
+  const lost = leaderKillMetricRows.find((row) => row.id === 'lost');
   expect(lost && bestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
 it('marks a best preset only if it leads in every round, and warns when rounds vary too much', () => {
-  const [rate] = measuredRows;
+  const [rate] = performanceMetricRows;
   const measured = (preset: string, ...rates: number[]): TrialResult => ({
     ...result(preset, rates[1] ?? 0),
     rounds: rates.map((recordsPerSecond) => {
@@ -58,12 +65,12 @@ it('marks a best preset only if it leads in every round, and warns when rounds v
 });
 
 it('a single lost record gives the verdict "lost"', () => {
-  expect(verdictOf(result('a', 1, 1), true)).toEqual({ tone: 'lost', text: '1 lost' });
-  expect(verdictOf(result('a', 1), true)?.tone).toBe('ok');
+  expect(leaderKillVerdict(result('a', 1, 1), true)).toEqual({ tone: 'lost', text: '1 lost' });
+  expect(leaderKillVerdict(result('a', 1), true)?.tone).toBe('ok');
 });
 
 it('reports that an unsafe preset lost no records only by chance', () => {
-  expect(verdictOf(result('a', 1), false)).toEqual({
+  expect(leaderKillVerdict(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',
   });

@@ -11,7 +11,7 @@ import {
   unknown,
 } from '../../text/format.ts';
 
-export type MeasuredRow = {
+export type MetricRow = {
   readonly id: string;
   readonly label: string;
   /** Tooltip that explains how the value was measured. */
@@ -26,7 +26,7 @@ export type MeasuredRow = {
   readonly isHarm?: true;
 };
 
-export const measuredRows: readonly MeasuredRow[] = [
+export const performanceMetricRows: readonly MetricRow[] = [
   {
     id: 'rate',
     label: 'Records /s',
@@ -81,7 +81,7 @@ export const measuredRows: readonly MeasuredRow[] = [
   },
 ];
 
-export const killRows: readonly MeasuredRow[] = [
+export const leaderKillMetricRows: readonly MetricRow[] = [
   {
     id: 'acknowledged',
     label: 'Acknowledged',
@@ -138,7 +138,7 @@ export const killRows: readonly MeasuredRow[] = [
 export type Range = { readonly least: number; readonly most: number };
 
 /** Returns the minimum and maximum over a preset's rounds, or null if fewer than two rounds have a value. */
-export function rangeOf({ ofRound }: MeasuredRow, { rounds }: TrialResult): Range | null {
+export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: TrialResult): Range | null {
   const values = rounds.flatMap((round) => ofRound?.(round) ?? []);
   return values.length < 2 ? null : { least: Math.min(...values), most: Math.max(...values) };
 }
@@ -150,9 +150,9 @@ const leadMin = 0.1;
 
 /** Returns a warning if the machine was too busy for a reliable comparison, otherwise null. */
 export function noisyMachineWarning(results: readonly TrialResult[]): string | null {
-  const [row] = measuredRows;
+  const [row] = performanceMetricRows;
   const spreads = results.map((result) => {
-    const range = row === undefined ? null : rangeOf(row, result);
+    const range = row === undefined ? null : rangeAcrossRounds(row, result);
     return range === null ? 0 : (range.most - range.least) / Math.max(1, result.recordsPerSecond);
   });
   const most = Math.max(0, ...spreads);
@@ -161,13 +161,13 @@ export function noisyMachineWarning(results: readonly TrialResult[]): string | n
 }
 
 /** Returns the presets that clearly win a row, meaning that no round of another preset came close. */
-export function bestPresets(row: MeasuredRow, results: readonly TrialResult[]): ReadonlySet<string> {
+export function bestPresets(row: MetricRow, results: readonly TrialResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
   const sign = row.better === 'more' ? 1 : -1;
   const values = results.flatMap((result) => {
     const value = row.value(result);
     if (value === null) return [];
-    const { least, most } = rangeOf(row, result) ?? { least: value, most: value };
+    const { least, most } = rangeAcrossRounds(row, result) ?? { least: value, most: value };
     const [low, high] = sign > 0 ? [least, most] : [-most, -least];
     return [{ preset: result.preset, value: sign * value, low, high }];
   });
@@ -187,12 +187,12 @@ export function settingNames(presets: readonly PresetView[]): readonly { name: s
   const names = presets[0]?.settings.map((setting) => setting.name) ?? [];
   const rows = names.map((name) => ({
     name,
-    differs: new Set(presets.map((preset) => settingOf(preset, name)?.value)).size > 1,
+    differs: new Set(presets.map((preset) => findPresetSetting(preset, name)?.value)).size > 1,
   }));
   return [...rows.filter((row) => row.differs), ...rows.filter((row) => !row.differs)];
 }
 
-export function settingOf(preset: PresetView, name: string): PresetView['settings'][number] | undefined {
+export function findPresetSetting(preset: PresetView, name: string): PresetView['settings'][number] | undefined {
   return preset.settings.find((setting) => setting.name === name);
 }
 
@@ -209,7 +209,7 @@ export function settingText(name: string, value: string): string {
  * Summarizes a preset's kill test, or returns null if there was none. One clean run does not prove an unsafe preset
  * safe.
  */
-export function verdictOf(
+export function leaderKillVerdict(
   result: TrialResult,
   isSafe: boolean,
 ): { readonly tone: 'ok' | 'degraded' | 'lost'; readonly text: string } | null {
@@ -226,6 +226,6 @@ export function verdictOf(
   return isSafe ? { tone: 'ok', text } : { tone: 'degraded', text: `${text} this time, by chance` };
 }
 
-export function bytesText(result: TrialResult): string {
+export function compressionSizeText(result: TrialResult): string {
   return `${formatBytes(result.uncompressedBytes)} → ${formatBytes(result.compressedBytes)}`;
 }

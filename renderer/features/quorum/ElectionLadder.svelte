@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { formatDuration } from '../../text/format.ts';
-  import type { Election, LadderStep } from './election-ladder.ts';
+  import type { Election, ElectionStep } from './election-ladder.ts';
   import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = {
@@ -26,7 +26,7 @@
   const colours = { ask: 'var(--text-3)', grant: 'var(--ok)', refuse: 'var(--lost)' } as const;
   const stateColours = { stands: 'degraded', wins: 'accent', follows: 'ok', resigns: 'degraded' } as const;
 
-  const label = (shape: Extract<LadderStep['shape'], { type: 'message' }>): string => {
+  const label = (shape: Extract<ElectionStep['shape'], { type: 'message' }>): string => {
     const vote = shape.preVote ? 'pre-vote' : 'vote';
     return shape.look === 'ask' ? `${vote}?` : shape.look === 'grant' ? `${vote} granted` : `${vote} refused`;
   };

@@ -3,22 +3,22 @@
   import type { JournalEvent } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { withOlderEvents } from '../../state/older-events.ts';
+  import { mergeOlderEvents } from '../../state/older-events.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatDuration, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
-  import { type Election, electionsOf } from './election-ladder.ts';
+  import { type Election, groupEventsIntoElections } from './election-ladder.ts';
   import ElectionLadder from './ElectionLadder.svelte';
 
   const { cluster, router, actions: verbs } = getPage();
   const model = getModel();
   const older = new Loaded<readonly JournalEvent[]>();
   $effect(() => void older.load(cluster.bridge.request('quorum.events', {})));
-  const events = $derived(withOlderEvents(older.value, model.current.events));
-  const elections = $derived(electionsOf(events));
+  const events = $derived(mergeOlderEvents(older.value, model.current.events));
+  const elections = $derived(groupEventsIntoElections(events));
   const chosenEpoch = $derived(router.query('epoch'));
   const election = $derived(elections.find((each) => String(each.epoch) === chosenEpoch) ?? elections[0]);
   const nodes = $derived(model.current.brokers.map((broker) => broker.id));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
-import { electionsOf } from './election-ladder.ts';
+import { groupEventsIntoElections } from './election-ladder.ts';
 
 const journal = (...entries: [number, `broker-${number}`, JournalEntry][]): JournalEvent[] =>
   entries.map(([wallMs, source, entry], sequence) => ({
@@ -14,7 +14,7 @@ const journal = (...entries: [number, `broker-${number}`, JournalEntry][]): Jour
   }));
 
 it('groups the messages of one election and reports its winner and duration', () => {
-  const elections = electionsOf(
+  const elections = groupEventsIntoElections(
     journal(
       [100, 'broker-2', { kind: 'quorum.prospective', epoch: 4, reason: 'nothing heard' }],
       [101, 'broker-2', { kind: 'quorum.voteAsked', epoch: 5, from: 2, to: 3, preVote: false }],
@@ -46,7 +46,7 @@ it('groups the messages of one election and reports its winner and duration', ()
 });
 
 it('separates two elections after a quiet period', () => {
-  const elections = electionsOf(
+  const elections = groupEventsIntoElections(
     journal(
       [100, 'broker-1', { kind: 'quorum.leaderElected', epoch: 1, leader: 1 }],
       [9000, 'broker-2', { kind: 'quorum.candidate', epoch: 2 }],
@@ -60,7 +60,7 @@ it('separates two elections after a quiet period', () => {
 });
 
 it('does not count rediscovering the leader as an election, and keeps the leader after a failed pre-vote', () => {
-  const elections = electionsOf(
+  const elections = groupEventsIntoElections(
     journal(
       [100, 'broker-2', { kind: 'quorum.following', epoch: 5, leader: 1 }],
       [9000, 'broker-3', { kind: 'quorum.prospective', epoch: 5, reason: 'nothing heard' }],
@@ -81,7 +81,7 @@ it('does not count rediscovering the leader as an election, and keeps the leader
 });
 
 it('keeps the reason of a denied vote', () => {
-  const [election] = electionsOf(
+  const [election] = groupEventsIntoElections(
     journal([
       5,
       'broker-3',

@@ -1,10 +1,10 @@
 // Groups the quorum's journal events into elections, each a list of steps for the sequence diagram.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
-import { timeOf } from '../../state/bursts.ts';
+import { eventTimeMs } from '../../state/bursts.ts';
 import { describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
-export type LadderStep = {
+export type ElectionStep = {
   readonly id: string;
   readonly wallMs: number;
   readonly sentence: string;
@@ -30,7 +30,7 @@ export type LadderStep = {
 export type Election = {
   /** The highest epoch seen in the election. */
   readonly epoch: number;
-  readonly steps: readonly LadderStep[];
+  readonly steps: readonly ElectionStep[];
   readonly winner: number | null;
   /** If there was no winner, the previous leader that remained in place. Otherwise, or if it is unknown, null. */
   readonly kept: number | null;
@@ -43,9 +43,9 @@ export type Election = {
 const quietMs = 3000;
 
 /** Returns the elections in `events`, newest first. */
-export function electionsOf(events: readonly JournalEvent[]): readonly Election[] {
+export function groupEventsIntoElections(events: readonly JournalEvent[]): readonly Election[] {
   const elections: {
-    steps: LadderStep[];
+    steps: ElectionStep[];
     epoch: number;
     beganEpoch: number | null;
     winner: number | null;
@@ -57,7 +57,7 @@ export function electionsOf(events: readonly JournalEvent[]): readonly Election[
   for (const event of events) {
     const step = stepOf(event);
     if (step === null) continue;
-    const atMs = timeOf(event);
+    const atMs = eventTimeMs(event);
     let current = elections.at(-1);
     const stands = step.shape.type === 'state' && step.shape.look === 'stands';
     const isOver = current !== undefined && current.winner !== null && (stands || !belongs(event, current.epoch));
@@ -101,10 +101,10 @@ function belongs({ entry }: JournalEvent, epoch: number): boolean {
   return 'epoch' in entry && entry.epoch <= epoch;
 }
 
-function stepOf(event: JournalEvent): LadderStep | null {
+function stepOf(event: JournalEvent): ElectionStep | null {
   const { id, entry } = event;
   const self = Number(event.source.replace('broker-', ''));
-  const base = { id, wallMs: timeOf(event), sentence: describeJournalEvent(event), reason: null };
+  const base = { id, wallMs: eventTimeMs(event), sentence: describeJournalEvent(event), reason: null };
   switch (entry.kind) {
     case 'quorum.voteAsked':
       return {

@@ -5,12 +5,12 @@
 <script lang="ts">
   import type { ClientView, RequestView } from '../../../main/contract/request-views.ts';
   import { faultClause, eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
-  import { timeOf } from '../../state/bursts.ts';
+  import { eventTimeMs } from '../../state/bursts.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatClock, formatCount, formatDuration, unknown } from '../../text/format.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { type ClientBehavior, analyzeClient, stepsMax, findOutage } from './client-behavior.ts';
+  import { type ClientBehavior, analyzeClient, recoveryStepsMax, findOutage } from './client-behavior.ts';
 
   type Props = {
     clients: readonly ClientView[];
@@ -41,7 +41,7 @@
       .filter((event) => {
         const { family, tone, weight } = eventStyleOf(event.entry);
         const isTrouble = (tone === 'bad' && weight > 0) || event.entry.kind === 'process.stopping';
-        return (family === 'fault' || family === 'process') && isTrouble && timeOf(event) >= firstMs;
+        return (family === 'fault' || family === 'process') && isTrouble && eventTimeMs(event) >= firstMs;
       })
       .slice(-faultsOffered)
       .reverse(),
@@ -54,7 +54,7 @@
    * advances in steps, because every change rescans all requests.
    */
   const nowMs = $derived(Math.floor((cluster.engineNowMs - reportDelayMs) / pushMs) * pushMs);
-  const fromMs = $derived(since !== null ? timeOf(since) : Math.min(firstMs, nowMs - spanMsMin));
+  const fromMs = $derived(since !== null ? eventTimeMs(since) : Math.min(firstMs, nowMs - spanMsMin));
   const outages = $derived(own.map((each) => findOutage(each, fromMs, nowMs)));
   /** The time range runs until shortly after both clients have recovered. */
   const span = $derived.by(() => {
@@ -129,7 +129,7 @@
       <span aria-hidden="true">since</span>
       <select aria-label="Since" value={since?.id ?? 'all'} onchange={(event) => (sinceId = event.currentTarget.value)}>
         {#each faults as event (event.id)}
-          <option value={event.id}>{faultClause(event.entry)}, {formatClock(timeOf(event))}</option>
+          <option value={event.id}>{faultClause(event.entry)}, {formatClock(eventTimeMs(event))}</option>
         {/each}
         <option value="all">the first request</option>
       </select>
@@ -179,7 +179,7 @@
         <div>
           <h2 class="truncate">What {nameOf(chosen[index] ?? '')} did</h2>
           <ol aria-label="Steps of {nameOf(chosen[index] ?? '')}">
-            {#each behavior.steps.slice(0, stepsMax) as step (step)}
+            {#each behavior.steps.slice(0, recoveryStepsMax) as step (step)}
               <li>
                 <span class="at">+{formatDuration(Math.max(0, step.atMs - span.fromMs))}</span>
                 <span>{step.api} to broker {step.brokerId}{step.count > 1 ? ` ×${formatCount(step.count)}` : ''}</span>
@@ -193,8 +193,8 @@
               <li class="caption calm">No errors.</li>
             {/each}
           </ol>
-          {#if behavior.steps.length > stepsMax}<p class="caption">
-              The first {stepsMax} of {formatCount(behavior.steps.length)} steps.
+          {#if behavior.steps.length > recoveryStepsMax}<p class="caption">
+              The first {recoveryStepsMax} of {formatCount(behavior.steps.length)} steps.
             </p>{/if}
         </div>
       {/each}

@@ -1,7 +1,7 @@
 <!-- One request's bar in the waterfall column. Its phases differ in fill as well as in color. -->
 <script lang="ts">
   import type { RequestView } from '../../../main/contract/request-views.ts';
-  import { phasesOf, timesText, tookMs } from './request-words.ts';
+  import { requestPhases, phaseDurationsText, requestDurationMs } from './request-words.ts';
 
   type Props = { request: RequestView; fromMs: number; toMs: number };
   const { request, fromMs, toMs }: Props = $props();
@@ -11,14 +11,14 @@
   const isOpen = $derived(request.state === 'under way');
 </script>
 
-<span class="axis" data-tip={timesText(request)} aria-hidden="true">
+<span class="axis" data-tip={phaseDurationsText(request)} aria-hidden="true">
   <span
     class="bar"
     class:open={isOpen}
     style:left="min({percent(Math.max(0, request.wallMs - fromMs))}, 100% - 2px)"
-    style:width={isOpen ? undefined : percent(tookMs(request))}
+    style:width={isOpen ? undefined : percent(requestDurationMs(request))}
   >
-    {#each phasesOf(request) as { name, ms } (name)}<i class={name} style:flex-grow={ms}></i>{/each}
+    {#each requestPhases(request) as { name, ms } (name)}<i class={name} style:flex-grow={ms}></i>{/each}
   </span>
 </span>
 

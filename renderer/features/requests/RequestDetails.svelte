@@ -7,7 +7,7 @@
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { errorAdvice } from './error-advice.ts';
   import { formatBytes, formatClock, formatDuration } from '../../text/format.ts';
-  import { outcomeText, phaseNames, phasesOf, tookMs } from './request-words.ts';
+  import { outcomeText, phaseNames, requestPhases, requestDurationMs } from './request-words.ts';
   import Button from '../../ui/Button.svelte';
   import HexView from '../../ui/HexView.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -126,8 +126,8 @@
       </ol>
     {/if}
     <p class="times">
-      <strong>{isOver ? formatDuration(tookMs(request)) : 'Under way'}</strong>
-      {#each phasesOf(request) as { name, ms } (name)}<span>{formatDuration(ms)} {phaseNames[name]}</span>{/each}
+      <strong>{isOver ? formatDuration(requestDurationMs(request)) : 'Under way'}</strong>
+      {#each requestPhases(request) as { name, ms } (name)}<span>{formatDuration(ms)} {phaseNames[name]}</span>{/each}
     </p>
   </div>
   <div class="sides">

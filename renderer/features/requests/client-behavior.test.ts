@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RequestView } from '../../../main/contract/request-views.ts';
-import { analyzeClient, type Span, summarizeRequests, findOutage } from './client-behavior.ts';
+import { analyzeClient, type TimeRange, summarizeRequests, findOutage } from './client-behavior.ts';
 import { notLeader, request as answered } from './request.test-kit.ts';
 
 const request = (id: number, wallMs: number, change: Partial<RequestView> = {}): RequestView =>
@@ -18,7 +18,7 @@ const throughElection = [
   request(8, 1400, { brokerId: 3 }),
 ];
 const span = { fromMs: 1000, toMs: 1500 };
-const conduct = (requests: readonly RequestView[], { fromMs, toMs }: Span) =>
+const conduct = (requests: readonly RequestView[], { fromMs, toMs }: TimeRange) =>
   analyzeClient(requests, { fromMs, toMs }, findOutage(requests, fromMs, toMs));
 
 test("measures a client's attempts, back-off, stale metadata time and outage during an election", () => {

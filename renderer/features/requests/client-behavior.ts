@@ -2,16 +2,16 @@
 // clients. It is based on the requests that brokers received, so failed connection attempts are not included.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
-import { outcomeText, tookMs } from './request-words.ts';
+import { outcomeText, requestDurationMs } from './request-words.ts';
 import { isFailed } from './request-filter.ts';
 
-export type Span = { readonly fromMs: number; readonly toMs: number };
+export type TimeRange = { readonly fromMs: number; readonly toMs: number };
 
 /** A client's outage, from the first symptom until recovery. `toMs` is null if it has not recovered. */
 export type ClientOutage = { readonly fromMs: number; readonly toMs: number | null };
 
 /** A run of consecutive requests with the same API, broker and outcome. */
-export type Step = {
+export type RequestRun = {
   readonly atMs: number;
   readonly api: string;
   readonly brokerId: number;
@@ -23,8 +23,8 @@ export type Step = {
 };
 
 /** A bar in a lane. `from` and `to` are fractions of the time range. */
-export type Mark = { readonly from: number; readonly to: number; readonly state: 'ok' | 'failed' | 'open' };
-export type Lane = { readonly name: string; readonly marks: readonly Mark[] };
+export type TimelineBar = { readonly from: number; readonly to: number; readonly state: 'ok' | 'failed' | 'open' };
+export type TimelineLane = { readonly name: string; readonly marks: readonly TimelineBar[] };
 
 export type ClientBehavior = {
   readonly requests: number;
@@ -46,13 +46,13 @@ export type ClientBehavior = {
    */
   readonly gap: { readonly api: string; readonly ms: number } | null;
   /** The client's requests during its outage. */
-  readonly steps: readonly Step[];
-  readonly lanes: readonly Lane[];
+  readonly steps: readonly RequestRun[];
+  readonly lanes: readonly TimelineLane[];
 };
 
 /** Candidates for a client's main API, by priority. A client that both writes and reads is judged by its writes. */
 const workApis = ['Produce', 'Fetch', 'ShareFetch'];
-export const stepsMax = 60;
+export const recoveryStepsMax = 60;
 /** Horizontal resolution of a lane. Finer slots could not be distinguished on screen. */
 const places = 400;
 /**
@@ -61,13 +61,13 @@ const places = 400;
 const silenceMsMin = 250;
 const silencePausesMin = 4;
 
-const endOf = (request: RequestView): number => request.wallMs + tookMs(request);
+const endOf = (request: RequestView): number => request.wallMs + requestDurationMs(request);
 const isDone = (request: RequestView): boolean => !isFailed(request) && request.state !== 'under way';
 
 /** Analyzes the requests of one client, which must be sorted by time. */
 export function analyzeClient(
   requests: readonly RequestView[],
-  span: Span,
+  span: TimeRange,
   outage: ClientOutage | null,
 ): ClientBehavior {
   const within = requests.filter((each) => endOf(each) >= span.fromMs && each.wallMs <= span.toMs);
@@ -157,19 +157,19 @@ function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: 
   return sinceMs === null ? sum : (sum ?? 0) + Math.max(0, toMs - sinceMs);
 }
 
-function longestGapMs(requests: readonly RequestView[], api: string, { fromMs, toMs }: Span): number {
+function longestGapMs(requests: readonly RequestView[], api: string, { fromMs, toMs }: TimeRange): number {
   const ends = requests.filter((each) => each.api === api && isDone(each)).map(endOf);
   const times = [fromMs, ...ends.filter((end) => end > fromMs && end < toMs).sort((a, b) => a - b), toMs];
   return times.reduce((longest, time, index) => Math.max(longest, time - (times[index - 1] ?? time)), 0);
 }
 
-function stepsOf(requests: readonly RequestView[]): readonly Step[] {
-  const steps: Step[] = [];
+function stepsOf(requests: readonly RequestView[]): readonly RequestRun[] {
+  const steps: RequestRun[] = [];
   for (const request of requests) {
     const { wallMs: atMs, api, brokerId } = request;
     const outcome = outcomeText(request);
     const last = steps.at(-1);
-    const took = tookMs(request);
+    const took = requestDurationMs(request);
     if (last?.api === api && last.brokerId === brokerId && last.outcome === outcome) {
       steps[steps.length - 1] = { ...last, count: last.count + 1, tookMs: Math.max(last.tookMs, took) };
     } else steps.push({ atMs, api, brokerId, outcome, isFailed: isFailed(request), count: 1, tookMs: took });
@@ -181,8 +181,8 @@ function stepsOf(requests: readonly RequestView[]): readonly Step[] {
  * Groups requests by API, broker and outcome, even if they are not consecutive, since a client alternates between
  * brokers.
  */
-export function summarizeRequests(requests: readonly RequestView[]): readonly Step[] {
-  const sums = new Map<string, Step>();
+export function summarizeRequests(requests: readonly RequestView[]): readonly RequestRun[] {
+  const sums = new Map<string, RequestRun>();
   for (const step of requests.flatMap((request) => stepsOf([request]))) {
     const key = `${step.api} ${step.brokerId} ${step.outcome}`;
     const known = sums.get(key);
@@ -191,7 +191,7 @@ export function summarizeRequests(requests: readonly RequestView[]): readonly St
   return [...sums.values()];
 }
 
-function lanesOf(requests: readonly RequestView[], work: string | null, span: Span): readonly Lane[] {
+function lanesOf(requests: readonly RequestView[], work: string | null, span: TimeRange): readonly TimelineLane[] {
   const own = (name: string): readonly RequestView[] => requests.filter(({ api }) => api === name);
   const others = requests.filter(({ api }) => api !== work && api !== 'Metadata');
   return [
@@ -202,8 +202,8 @@ function lanesOf(requests: readonly RequestView[], work: string | null, span: Sp
 }
 
 /** Converts requests to bars, merging adjacent ones. A failure takes precedence over a success in the same slot. */
-function marksOf(requests: readonly RequestView[], { fromMs, toMs }: Span): readonly Mark[] {
-  const states = new Array<Mark['state'] | null>(places).fill(null);
+function marksOf(requests: readonly RequestView[], { fromMs, toMs }: TimeRange): readonly TimelineBar[] {
+  const states = new Array<TimelineBar['state'] | null>(places).fill(null);
   const placeOf = (ms: number): number =>
     Math.max(0, Math.min(places - 1, Math.floor(((ms - fromMs) / Math.max(1, toMs - fromMs)) * places)));
   for (const request of requests) {
@@ -211,7 +211,7 @@ function marksOf(requests: readonly RequestView[], { fromMs, toMs }: Span): read
     const end = placeOf(state === 'open' ? toMs : endOf(request));
     for (let at = placeOf(request.wallMs); at <= end; at++) if (states[at] !== 'failed') states[at] = state;
   }
-  const marks: Mark[] = [];
+  const marks: TimelineBar[] = [];
   for (const [at, state] of states.entries()) {
     if (state === null) continue;
     const last = marks.at(-1);

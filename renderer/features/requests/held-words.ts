@@ -67,8 +67,8 @@ const clients: EffectsByApi = {
 const anything = ['It waits for its request timeout, then closes the connection and retries.'] as const;
 
 /** The APIs that the Hold dialog offers for brokers and for clients. */
-export const brokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
-export const clientApis = Object.keys(clients).sort();
+export const holdableBrokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
+export const holdableClientApis = Object.keys(clients).sort();
 
 export function describeHoldEffect({ api, message }: MessageHold, { from, clientId }: HeldMessage): HoldEffect {
   const effects = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { anyError, attemptsOf, filterRequests } from './request-filter.ts';
+import { anyErrorFilter, retryChain, filterRequests } from './request-filter.ts';
 import { notLeader, request } from './request.test-kit.ts';
 
 const all = { client: '', api: '', broker: '', outcome: '', text: '', withBrokers: false, withHighwater: false };
@@ -20,7 +20,7 @@ test('hides broker and Highwater requests unless they are enabled or their clien
 });
 
 test('filters by outcome, broker and text', () => {
-  expect(found({ outcome: anyError })).toEqual([1, 3]);
+  expect(found({ outcome: anyErrorFilter })).toEqual([1, 3]);
   expect(found({ outcome: 'NOT_LEADER_OR_FOLLOWER' })).toEqual([1]);
   expect(found({ broker: '2' })).toEqual([4]);
   expect(found({ text: 'orders metadata' })).toEqual([2]);
@@ -29,6 +29,6 @@ test('filters by outcome, broker and text', () => {
 test('attemptsOf finds the whole retry chain from any attempt', () => {
   for (const id of [1, 3, 4]) {
     const chosen = requests.find((each) => each.id === id);
-    expect(chosen && attemptsOf(chosen, requests).map((each) => each.id)).toEqual([1, 3, 4]);
+    expect(chosen && retryChain(chosen, requests).map((each) => each.id)).toEqual([1, 3, 4]);
   }
 });

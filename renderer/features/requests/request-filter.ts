@@ -16,7 +16,7 @@ export type RequestFilter = {
   readonly withHighwater: boolean;
 };
 
-export const anyError = 'errors';
+export const anyErrorFilter = 'errors';
 
 export function filterRequests(requests: readonly RequestView[], filter: RequestFilter): readonly RequestView[] {
   const { client, api, broker, outcome, withBrokers, withHighwater } = filter;
@@ -29,7 +29,11 @@ export function filterRequests(requests: readonly RequestView[], filter: Request
     }
     if (api !== '' && request.api !== api) return false;
     if (broker !== '' && `${request.brokerId}` !== broker) return false;
-    if (outcome === anyError ? !isFailed(request) : outcome !== '' && !request.errors.some((e) => e.name === outcome)) {
+    if (
+      outcome === anyErrorFilter
+        ? !isFailed(request)
+        : outcome !== '' && !request.errors.some((e) => e.name === outcome)
+    ) {
       return false;
     }
     if (words.length === 0) return true;
@@ -43,7 +47,7 @@ export function isFailed({ errors, state }: RequestView): boolean {
 }
 
 /** Returns the known attempts in a request's retry chain, from first to last. */
-export function attemptsOf(request: RequestView, requests: readonly RequestView[]): readonly RequestView[] {
+export function retryChain(request: RequestView, requests: readonly RequestView[]): readonly RequestView[] {
   const byId = new Map(requests.map((each) => [each.id, each]));
   const retries = new Map(requests.map((each) => [each.retryOf, each]));
   const attempts = [request];

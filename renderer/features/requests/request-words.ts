@@ -3,9 +3,9 @@
 import type { RequestView } from '../../../main/contract/request-views.ts';
 import { formatDuration } from '../../text/format.ts';
 
-export type Phase = { readonly name: 'queued' | 'handled' | 'waited' | 'held'; readonly ms: number };
+export type RequestPhase = { readonly name: 'queued' | 'handled' | 'waited' | 'held'; readonly ms: number };
 
-export const phaseNames: Readonly<Record<Phase['name'], string>> = {
+export const phaseNames: Readonly<Record<RequestPhase['name'], string>> = {
   queued: 'waiting for earlier requests or a quota',
   handled: 'at work',
   waited: 'waiting for replicas, records, members or the controller',
@@ -16,8 +16,8 @@ export const phaseNames: Readonly<Record<Phase['name'], string>> = {
 const phaseMsMin = 0.05;
 
 /** Returns a request's phases in order, omitting negligible ones. */
-export function phasesOf(request: RequestView): readonly Phase[] {
-  const phases: readonly Phase[] = [
+export function requestPhases(request: RequestView): readonly RequestPhase[] {
+  const phases: readonly RequestPhase[] = [
     { name: 'queued', ms: request.queuedMs },
     { name: 'handled', ms: request.handledMs },
     { name: 'waited', ms: request.waitedMs },
@@ -26,12 +26,12 @@ export function phasesOf(request: RequestView): readonly Phase[] {
   return phases.filter(({ ms }) => ms >= phaseMsMin);
 }
 
-export function tookMs({ queuedMs, handledMs, waitedMs, heldMs }: RequestView): number {
+export function requestDurationMs({ queuedMs, handledMs, waitedMs, heldMs }: RequestView): number {
   return queuedMs + handledMs + waitedMs + heldMs;
 }
 
-export function timesText(request: RequestView): string {
-  return phasesOf(request)
+export function phaseDurationsText(request: RequestView): string {
+  return requestPhases(request)
     .map(({ name, ms }) => `${formatDuration(ms)} ${phaseNames[name]}`)
     .join('\n');
 }

@@ -3,7 +3,11 @@
   import { compatibilityLevels, type SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { describeCompatibility, levelRemovedText, levelText } from '../../text/schema-words.ts';
+  import {
+    describeCompatibility,
+    compatibilityOverrideRemovedText,
+    compatibilityLevelText,
+  } from '../../text/schema-words.ts';
 
   type Props = { subject: string | null; level: string | null; own?: SubjectView | undefined; onchanged: () => void };
   /**
@@ -24,7 +28,7 @@
 
   async function takenBack(named: string): Promise<string> {
     const rows = await cluster.bridge.request('schemas.rows', { subjects: [named] }).catch(() => []);
-    return levelRemovedText(named, rows[0] ?? null);
+    return compatibilityOverrideRemovedText(named, rows[0] ?? null);
   }
 
   /**
@@ -58,7 +62,9 @@
   <select value={shown} onchange={(event) => choose(event.currentTarget)}>
     {#if level === null}<option value="" disabled>unknown</option>{/if}
     {#if own?.level !== undefined}
-      <option value={byDefault}>{own.level === null ? levelText(own, level ?? 'unknown') : 'default'}</option>
+      <option value={byDefault}
+        >{own.level === null ? compatibilityLevelText(own, level ?? 'unknown') : 'default'}</option
+      >
     {/if}
     {#each compatibilityLevels as each (each)}<option value={each}>{each}</option>{/each}
   </select>

@@ -8,7 +8,7 @@
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { schemaKindLabels, readReferences } from '../../text/schema-words.ts';
+  import { schemaKindLabels, parseSchemaReferences } from '../../text/schema-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import CodeEditor from '../../ui/CodeEditor.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -43,7 +43,7 @@
   let unchecked = $state.raw<Refusal | null>(null);
   let checkedAgain = $state(0);
 
-  const references = $derived(readReferences(referenceText));
+  const references = $derived(parseSchemaReferences(referenceText));
   const input = $derived(
     'problem' in references || name.trim() === '' || text.trim() === ''
       ? null

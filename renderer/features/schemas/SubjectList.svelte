@@ -5,7 +5,7 @@
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
-  import { schemaKindLabels, levelText } from '../../text/schema-words.ts';
+  import { schemaKindLabels, compatibilityLevelText } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
@@ -94,7 +94,7 @@
       id: 'level',
       label: 'Compatibility',
       width: 190,
-      text: (row) => levelText(row, list.value?.level ?? null),
+      text: (row) => compatibilityLevelText(row, list.value?.level ?? null),
       // Allow sorting by compatibility level only if every subject's level is known. For some registries, levels are
       // loaded only for visible rows.
       ...(subjects.every(({ level }) => level !== undefined)

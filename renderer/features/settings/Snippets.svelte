@@ -3,8 +3,8 @@
   import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { snippet, snippetLanguages } from './client-snippets.ts';
-  import { registryOf } from './registry-snippets.ts';
+  import { generateClientSnippet, snippetLanguages } from './client-snippets.ts';
+  import { registrySnippetOptions } from './registry-snippets.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -25,12 +25,12 @@
   const secured = $derived(isOnly || router.query('listener') === 'secured' ? facts.secured : null);
   const code = $derived(
     preset && language
-      ? snippet(language.id, {
+      ? generateClientSnippet(language.id, {
           bootstrap: secured?.bootstrap ?? facts.bootstrap,
           topic,
           preset,
           security: secured === null ? null : defaultClientSecurity(secured),
-          registry: registryOf(facts, secured),
+          registry: registrySnippetOptions(facts, secured),
         })
       : '',
   );

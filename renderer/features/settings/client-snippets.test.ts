@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import type { ClientLogin } from '../../../main/contract/client-logins.ts';
 import type { PresetView } from '../../../main/contract/producer-views.ts';
 import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
-import { snippet, snippetLanguages } from './client-snippets.ts';
-import { registryOf } from './registry-snippets.ts';
+import { generateClientSnippet, snippetLanguages } from './client-snippets.ts';
+import { registrySnippetOptions } from './registry-snippets.ts';
 
 const preset = (settings: Record<string, string>): PresetView => ({
   name: 'durable',
@@ -33,32 +33,32 @@ const subject = {
 
 it('every snippet contains the bootstrap address and the topic', () => {
   for (const { id } of snippetLanguages) {
-    const code = snippet(id, subject);
+    const code = generateClientSnippet(id, subject);
     expect(code, id).toContain('127.0.0.1:19092');
     if (id !== 'properties') expect(code, id).toContain('orders');
   }
 });
 
 it("translates settings to each library's names and units", () => {
-  expect(snippet('java', subject)).toContain('settings.put("batch.size", "65536");');
-  expect(snippet('go', subject)).toContain('kgo.AllISRAcks()');
-  expect(snippet('node', subject)).toContain('acks: -1');
-  expect(snippet('python', subject)).toContain('"enable.idempotence": True');
+  expect(generateClientSnippet('java', subject)).toContain('settings.put("batch.size", "65536");');
+  expect(generateClientSnippet('go', subject)).toContain('kgo.AllISRAcks()');
+  expect(generateClientSnippet('node', subject)).toContain('acks: -1');
+  expect(generateClientSnippet('python', subject)).toContain('"enable.idempotence": True');
   // librdkafka rejects unknown setting names.
-  expect(snippet('kcat', subject)).not.toContain('buffer.memory');
+  expect(generateClientSnippet('kcat', subject)).not.toContain('buffer.memory');
 });
 
 it('configures librdkafka clients to partition keys as the Java client does', () => {
-  expect(snippet('python', subject)).toContain('"partitioner": "murmur2_random",');
-  expect(snippet('kcat', subject)).toContain('-X partitioner=murmur2_random');
-  expect(snippet('java', subject)).not.toContain('partitioner');
+  expect(generateClientSnippet('python', subject)).toContain('"partitioner": "murmur2_random",');
+  expect(generateClientSnippet('kcat', subject)).toContain('-X partitioner=murmur2_random');
+  expect(generateClientSnippet('java', subject)).not.toContain('partitioner');
 });
 
 it('mentions min.insync.replicas for acks=all, but not for acks=1', () => {
   const leaderOnly = { ...subject, preset: preset({ ...settings, acks: '1' }) };
   for (const { id } of snippetLanguages) {
-    expect(snippet(id, subject), id).toMatch(/^\s*(#|\/\/) .*min\.insync\.replicas=2/m);
-    expect(snippet(id, leaderOnly), id).not.toContain('min.insync.replicas');
+    expect(generateClientSnippet(id, subject), id).toMatch(/^\s*(#|\/\/) .*min\.insync\.replicas=2/m);
+    expect(generateClientSnippet(id, leaderOnly), id).not.toContain('min.insync.replicas');
   }
 });
 
@@ -67,8 +67,8 @@ it('the Go snippet for an unsafe preset disables idempotence, which franz-go ena
     ...subject,
     preset: preset({ ...settings, acks: '1', 'enable.idempotence': 'false', retries: '0' }),
   };
-  expect(snippet('go', unsafe)).toContain('kgo.DisableIdempotentWrite()');
-  expect(snippet('go', unsafe)).toContain('kgo.RecordRetries(0)');
+  expect(generateClientSnippet('go', unsafe)).toContain('kgo.DisableIdempotentWrite()');
+  expect(generateClientSnippet('go', unsafe)).toContain('kgo.RecordRetries(0)');
 });
 
 it('configures TLS and SASL for every library', () => {
@@ -85,15 +85,15 @@ it('configures TLS and SASL for every library', () => {
   });
   const secured = { ...subject, security };
   for (const { id } of snippetLanguages) {
-    const code = snippet(id, secured);
+    const code = generateClientSnippet(id, secured);
     expect(code, id).toContain('/tls/ca.pem');
     expect(code, id).toContain('/tls/client-client.pem');
     expect(code, id).toContain('alice');
     expect(code, id).toContain('PASSWORD');
   }
-  expect(snippet('properties', secured)).toContain('ssl.truststore.type=PEM');
-  expect(snippet('java', secured)).toContain('username=\\"alice\\" password=\\"PASSWORD\\";");');
-  expect(snippet('kcat', secured).match(/-X security.protocol=SASL_SSL/g)).toHaveLength(2);
+  expect(generateClientSnippet('properties', secured)).toContain('ssl.truststore.type=PEM');
+  expect(generateClientSnippet('java', secured)).toContain('username=\\"alice\\" password=\\"PASSWORD\\";");');
+  expect(generateClientSnippet('kcat', secured).match(/-X security.protocol=SASL_SSL/g)).toHaveLength(2);
 });
 
 it('includes a client certificate only if the listener requests one', () => {
@@ -107,7 +107,7 @@ it('includes a client certificate only if the listener requests one', () => {
     tls,
   });
   for (const { id } of snippetLanguages) {
-    const code = snippet(id, { ...subject, security });
+    const code = generateClientSnippet(id, { ...subject, security });
     expect(code, id).toContain('/tls/ca.pem');
     expect(code, id).not.toContain('client-client.pem');
     expect(code, id).not.toMatch(/sasl/i);
@@ -117,7 +117,7 @@ it('includes a client certificate only if the listener requests one', () => {
 const security = { protocol: 'SASL_SSL', authorityFile: null, clientFile: null } as const;
 const codeFor = (login: ClientLogin) =>
   Object.fromEntries(
-    snippetLanguages.map(({ id }) => [id, snippet(id, { ...subject, security: { ...security, login } })]),
+    snippetLanguages.map(({ id }) => [id, generateClientSnippet(id, { ...subject, security: { ...security, login } })]),
   );
 
 it("uses the connection's SASL mechanism", () => {
@@ -161,14 +161,18 @@ const local = {
 };
 
 it('uses the local registry URL and credentials that match the selected listener', () => {
-  const open = registryOf(local, null);
+  const open = registrySnippetOptions(local, null);
   for (const { id } of snippetLanguages) {
-    const code = snippet(id, { ...subject, registry: open });
+    const code = generateClientSnippet(id, { ...subject, registry: open });
     expect(code, id).toContain('http://127.0.0.1:19200');
     expect(code, id).not.toContain('PASSWORD');
   }
   const code = (id: 'java' | 'node' | 'python' | 'go' | 'properties') =>
-    snippet(id, { ...subject, security: defaultClientSecurity(tlsListener), registry: registryOf(local, tlsListener) });
+    generateClientSnippet(id, {
+      ...subject,
+      security: defaultClientSecurity(tlsListener),
+      registry: registrySnippetOptions(local, tlsListener),
+    });
   expect(code('properties')).toContain('basic.auth.user.info=alice:PASSWORD');
   expect(code('properties')).toContain('schema.registry.ssl.truststore.location=/tls/ca.pem');
   expect(code('java')).toContain('settings.put("schema.registry.url", "https://127.0.0.1:19201");');
@@ -187,9 +191,9 @@ it('uses the separate registry credentials of an external cluster', () => {
   } as const;
   const schemaRegistryUrl = 'https://one.example.com,https://two.example.com';
   const registry = (login: 'basic' | 'bearer') =>
-    registryOf({ external, schemaRegistryUrl, schemaRegistryLogin: { login, user: 'SRKEY' } }, tlsListener);
+    registrySnippetOptions({ external, schemaRegistryUrl, schemaRegistryLogin: { login, user: 'SRKEY' } }, tlsListener);
   const code = (id: 'node' | 'go' | 'kcat' | 'properties', login: 'basic' | 'bearer') =>
-    snippet(id, { ...subject, registry: registry(login) });
+    generateClientSnippet(id, { ...subject, registry: registry(login) });
   expect(code('properties', 'basic')).toContain('basic.auth.user.info=SRKEY:PASSWORD');
   expect(code('properties', 'bearer')).toContain('bearer.auth.credentials.source=STATIC_TOKEN');
   expect(code('go', 'bearer')).toContain('sr.URLs("https://one.example.com", "https://two.example.com")');
@@ -201,9 +205,9 @@ it('uses the separate registry credentials of an external cluster', () => {
     cloud: { logicalCluster: 'lsrc-1', identityPool: 'pool-2' },
   } as const;
   const oauth = (id: 'java' | 'python' | 'node' | 'go') =>
-    snippet(id, {
+    generateClientSnippet(id, {
       ...subject,
-      registry: registryOf({ external, schemaRegistryUrl, schemaRegistryLogin: asked }, tlsListener),
+      registry: registrySnippetOptions({ external, schemaRegistryUrl, schemaRegistryLogin: asked }, tlsListener),
     });
   for (const id of ['java', 'python'] as const) {
     expect(oauth(id)).toMatch(/"bearer.auth.issuer.endpoint.url".*login.example.com/);

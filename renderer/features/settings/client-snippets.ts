@@ -11,11 +11,11 @@ import {
 import { kafkajsLogin, loginNote } from '../../../main/contract/client-logins.ts';
 import type { PresetView } from '../../../main/contract/producer-views.ts';
 import {
-  goRegistry,
-  kcatRegistry,
-  nodeRegistry,
-  pythonRegistry,
-  registrySettings,
+  goRegistrySnippet,
+  kcatRegistrySnippet,
+  nodeRegistrySnippet,
+  pythonRegistrySnippet,
+  javaRegistrySettings,
   type RegistrySnippetOptions,
 } from './registry-snippets.ts';
 
@@ -44,7 +44,7 @@ export type SnippetOptions = {
   readonly registry: RegistrySnippetOptions | null;
 };
 
-export function snippet(language: SnippetLanguage, subject: SnippetOptions): string {
+export function generateClientSnippet(language: SnippetLanguage, subject: SnippetOptions): string {
   return writers[language](subject);
 }
 
@@ -88,7 +88,7 @@ function properties(subject: SnippetOptions): string {
     `bootstrap.servers=${bootstrap}`,
     ...(security === null ? [] : javaSettings(security)).map(([name, value]) => `${name}=${value}`),
     ...preset.settings.map((setting) => `${setting.name}=${setting.value}`),
-    ...(registry === null ? [] : registrySettings(registry)).map(([name, value]) => `${name}=${value}`),
+    ...(registry === null ? [] : javaRegistrySettings(registry)).map(([name, value]) => `${name}=${value}`),
   ].join('\n');
 }
 
@@ -111,7 +111,7 @@ function java(subject: SnippetOptions): string {
       ? []
       : [
           "// For io.confluent's KafkaAvroSerializer, KafkaJsonSchemaSerializer and KafkaProtobufSerializer",
-          ...registrySettings(registry).map(
+          ...javaRegistrySettings(registry).map(
             ([name, value]) => `settings.put(${JSON.stringify(name)}, ${JSON.stringify(value)});`,
           ),
         ]),
@@ -170,7 +170,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetOptions):
     "  messages: [{ key: 'key', value: 'value' }],",
     '});',
     'await producer.disconnect();',
-    ...after(registry, nodeRegistry),
+    ...after(registry, nodeRegistrySnippet),
   ].join('\n');
 }
 
@@ -207,7 +207,7 @@ function python(subject: SnippetOptions): string {
     '',
     `producer.produce("${topic}", key="key", value="value", on_delivery=told)`,
     'producer.flush()',
-    ...after(registry, pythonRegistry),
+    ...after(registry, pythonRegistrySnippet),
   ].join('\n');
 }
 
@@ -251,7 +251,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetOptions): s
     'if err := client.ProduceSync(context.Background(), record).FirstErr(); err != nil {',
     '\tpanic(err)',
     '}',
-    ...after(registry, goRegistry),
+    ...after(registry, goRegistrySnippet),
   ].join('\n');
 }
 
@@ -277,7 +277,7 @@ function kcat(subject: SnippetOptions): string {
     ...options(librdkafka(subject)),
     '',
     '# Consume from the beginning',
-    ...(registry === null ? [] : kcatRegistry(registry)),
+    ...(registry === null ? [] : kcatRegistrySnippet(registry)),
     `kcat -b ${bootstrap} -t ${topic} -C -o beginning -f '%t-%p@%o %k: %s\\n'${toRead.length === 0 ? '' : ' \\'}`,
     ...options(toRead),
   ].join('\n');

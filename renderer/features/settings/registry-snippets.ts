@@ -20,7 +20,10 @@ type Facts = Pick<ClusterView, 'external' | 'schemaRegistryUrl' | 'securedSchema
  * Returns the registry's URLs and credentials for a client of the given listener, or null if there is no registry. A
  * local registry uses the listener's credentials.
  */
-export function registryOf(facts: Facts, secured: SecuredListenerView | null): RegistrySnippetOptions | null {
+export function registrySnippetOptions(
+  facts: Facts,
+  secured: SecuredListenerView | null,
+): RegistrySnippetOptions | null {
   const isLocal = facts.external === null;
   const url = (isLocal && secured !== null ? facts.securedSchemaRegistryUrl : null) ?? facts.schemaRegistryUrl ?? '';
   if (url === '') return null;
@@ -62,7 +65,7 @@ function bearerSettings({ login, user, token, cloud }: RegistrySnippetOptions): 
 }
 
 /** Returns the settings for Confluent's Java serializers. */
-export function registrySettings(registry: RegistrySnippetOptions): readonly Setting[] {
+export function javaRegistrySettings(registry: RegistrySnippetOptions): readonly Setting[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const stores = [
     ['schema.registry.ssl.truststore', authorityFile],
@@ -84,7 +87,7 @@ export function registrySettings(registry: RegistrySnippetOptions): readonly Set
 }
 
 /** Returns the code for `confluent_kafka.schema_registry`. */
-export function pythonRegistry(registry: RegistrySnippetOptions): readonly string[] {
+export function pythonRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, cloud, authorityFile, clientFile } = registry;
   const bearer = bearerSettings(registry);
   const settings: readonly Setting[] = [
@@ -123,7 +126,7 @@ const tokenNote = ({ login, user, token }: RegistrySnippetOptions): readonly str
  * Returns the code for `@kafkajs/confluent-schema-registry`, which accepts only one URL. It relies on the
  * `readFileSync` import of the producer code.
  */
-export function nodeRegistry(registry: RegistrySnippetOptions): readonly string[] {
+export function nodeRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const read = (name: string, file: string | null): string[] =>
     file === null ? [] : [`${name}: readFileSync(${JSON.stringify(file)})`];
@@ -148,14 +151,14 @@ export function nodeRegistry(registry: RegistrySnippetOptions): readonly string[
 }
 
 /** Returns a comment with kcat's Avro options, unless the registry needs a token or a custom CA, which kcat lacks. */
-export function kcatRegistry({ urls, login, user, authorityFile }: RegistrySnippetOptions): readonly string[] {
+export function kcatRegistrySnippet({ urls, login, user, authorityFile }: RegistrySnippetOptions): readonly string[] {
   if (login === 'bearer' || login === 'oauth' || authorityFile !== null) return [];
   const from = login === 'basic' ? `://${encodeURIComponent(user)}:PASSWORD@` : '://';
   return [`# Values in Avro are read with: -s value=avro -r ${(urls[0] ?? '').replace('://', from)}`];
 }
 
 /** Returns the code for `github.com/twmb/franz-go/pkg/sr`. It reuses the `tlsConfig` of the producer code. */
-export function goRegistry(registry: RegistrySnippetOptions): readonly string[] {
+export function goRegistrySnippet(registry: RegistrySnippetOptions): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const [token, ...ids] = headersOf(registry);
   return [

@@ -9,7 +9,7 @@
   import { topicSettingDescriptions } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { readableValue, topicConfigNotes } from './topic-configs.ts';
+  import { readableConfigValue, topicConfigHints } from './topic-configs.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -28,11 +28,11 @@
   let checking = $state(false);
   let saving = $state(false);
 
-  const note = $derived(topicConfigNotes[config.name]);
+  const note = $derived(topicConfigHints[config.name]);
   const options = $derived(note?.options ?? (config.kind === 'boolean' ? ['true', 'false'] : null));
   const inherited = $derived(inheritedConfig(config));
   const changed = $derived(text !== (config.value ?? ''));
-  const readable = $derived(readableValue(config.name, text));
+  const readable = $derived(readableConfigValue(config.name, text));
   const request = (validateOnly: boolean, set: Record<string, string>, unset: string[]): Promise<null> =>
     cluster.bridge.request('topic.alterConfigs', { topic, set, unset, validateOnly });
 

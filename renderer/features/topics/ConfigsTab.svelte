@@ -4,7 +4,7 @@
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { readableValue } from './topic-configs.ts';
+  import { readableConfigValue } from './topic-configs.ts';
   import Badge from '../../ui/Badge.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -66,7 +66,7 @@
 </script>
 
 {#snippet valueCell(row: ConfigView)}
-  {@const readable = readableValue(row.name, row.value)}
+  {@const readable = readableConfigValue(row.name, row.value)}
   <span class="mono truncate" class:own={row.source === 'topic'}
     >{row.sensitive ? '••••' : row.value === '' ? '(empty)' : (row.value ?? '—')}</span
   >

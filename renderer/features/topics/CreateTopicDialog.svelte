@@ -8,7 +8,7 @@
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { plural } from '../../text/format.ts';
   import { readConfigLines } from '../../text/config-lines.ts';
-  import { readableValue } from './topic-configs.ts';
+  import { readableConfigValue } from './topic-configs.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
@@ -161,7 +161,7 @@
             data-tip="{topicSettingDescriptions[config.name] ?? ''}&#10;Press to override it"
             onclick={() => override(config.name, config.value ?? '')}
             ><span class="mono">{config.name}</span>
-            <b>{readableValue(config.name, config.value) ?? config.value}</b></button
+            <b>{readableConfigValue(config.name, config.value) ?? config.value}</b></button
           >
         {/each}
         <span class="more">{(defaults.value?.configs.length ?? 0) - defaultRows.length} more have Kafka’s defaults</span

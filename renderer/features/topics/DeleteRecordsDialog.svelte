@@ -16,7 +16,7 @@
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import { type DeletionOffset, deletionOffsets, deletionOffsetsAtTime, recordsBefore } from './delete-cuts.ts';
+  import { type DeletionOffset, deletionOffsets, deletionOffsetsAtTime, countRecordsToDelete } from './delete-cuts.ts';
 
   type Props = { open: boolean; topic: string; partitions: readonly PartitionView[]; only?: number | null };
   let { open = $bindable(), topic, partitions, only = null }: Props = $props();
@@ -52,7 +52,7 @@
     if (Number.isNaN(wallMs)) return null;
     return found.value?.filter((cut) => partition === null || cut.partition === partition) ?? null;
   });
-  const recordCount = $derived(recordsBefore(before ?? [], partitions));
+  const recordCount = $derived(countRecordsToDelete(before ?? [], partitions));
 
   async function remove(): Promise<void> {
     if (before === null) return;

@@ -8,7 +8,7 @@
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { moveProgress, moveText } from './partition-moves.ts';
+  import { moveProgress, moveProgressText } from './partition-moves.ts';
   import { formatByteRate, formatBytes, formatPercent, formatList, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -17,11 +17,11 @@
   import NumberField from '../../ui/NumberField.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import {
-    nameOf,
+    partitionViewName,
     type MovePlan,
     planMoves,
     preferLeader,
-    replicasOf,
+    replicaBrokerIds,
     toggleReplica,
     targetReplicas,
     moveCost,
@@ -37,7 +37,7 @@
     const { partitions } = model.current;
     if (asked === null) return [];
     if ('topics' in asked) return asked.topics.flatMap((topic) => partitions.get(topic) ?? []);
-    return [...partitions.values()].flat().filter((each) => replicasOf(each).includes(asked.offBroker));
+    return [...partitions.values()].flat().filter((each) => replicaBrokerIds(each).includes(asked.offBroker));
   });
   const title = $derived.by(() => {
     if (asked === null) return '';
@@ -61,8 +61,8 @@
   const hasArrived = $derived(
     sent.size > 0 &&
       rows.every((each) => {
-        const wanted = sent.get(nameOf(each));
-        return wanted === undefined || (each.move === undefined && replicasOf(each).join() === wanted.join());
+        const wanted = sent.get(partitionViewName(each));
+        return wanted === undefined || (each.move === undefined && replicaBrokerIds(each).join() === wanted.join());
       }),
   );
   const tooFew = $derived([...plan.values()].some((wanted) => wanted.length < 2) && brokers.length > 1);
@@ -107,7 +107,7 @@
   async function apply(): Promise<void> {
     const wanted = plan;
     const moves = rows.flatMap((each) => {
-      const replicas = wanted.get(nameOf(each));
+      const replicas = wanted.get(partitionViewName(each));
       return replicas === undefined ? [] : [{ topic: each.topic, partition: each.partition, replicas: [...replicas] }];
     });
     if (!(await send(moves))) return;
@@ -117,8 +117,8 @@
 
   async function cancel(some: readonly PartitionView[]): Promise<void> {
     if (!(await send(some.map(({ topic, partition }) => ({ topic, partition, replicas: null }))))) return;
-    sent = new Map([...sent].filter(([name]) => !some.some((each) => nameOf(each) === name)));
-    note = `${some.length === 1 && some[0] ? nameOf(some[0]) : plural(some.length, 'partition')}: cancelled. The replicas are where they were.`;
+    sent = new Map([...sent].filter(([name]) => !some.some((each) => partitionViewName(each) === name)));
+    note = `${some.length === 1 && some[0] ? partitionViewName(some[0]) : plural(some.length, 'partition')}: cancelled. The replicas are where they were.`;
   }
 
   const columns = $derived<readonly Column<PartitionView>[]>([
@@ -126,10 +126,10 @@
       id: 'partition',
       label: 'Partition',
       width: isOneTopic ? 74 : 170,
-      text: (row) => (isOneTopic ? `${row.partition}` : nameOf(row)),
+      text: (row) => (isOneTopic ? `${row.partition}` : partitionViewName(row)),
       keepsEnd: true,
     },
-    { id: 'now', label: 'Now', width: 90, quiet: true, text: (row) => replicasOf(row).join(', ') },
+    { id: 'now', label: 'Now', width: 90, quiet: true, text: (row) => replicaBrokerIds(row).join(', ') },
     { id: 'wanted', label: 'Replicas on broker', width: 60 + brokers.length * 46, grow: true, cell: wantedCell },
     { id: 'leader', label: 'Preferred leader', width: 150, cell: leaderCell },
   ]);
@@ -137,7 +137,7 @@
 
 {#snippet wantedCell(row: PartitionView)}
   {@const wanted = targetReplicas(plan, row)}
-  <span class="choices" class:changed={plan.has(nameOf(row))}>
+  <span class="choices" class:changed={plan.has(partitionViewName(row))}>
     {#each brokers as id (id)}
       <label
         ><input
@@ -222,7 +222,7 @@
       </div>
     {/if}
     <div class="table" style:height="min(46vh, {30 + 28 * Math.max(3, rows.length)}px)">
-      <DataTable {rows} {columns} keyOf={nameOf} label="Replicas by partition" />
+      <DataTable {rows} {columns} keyOf={partitionViewName} label="Replicas by partition" />
     </div>
     <p class="note" role="status">
       {#if plan.size === 0}{note || (moving.length > 0 ? '' : 'Select the brokers for each partition.')}
@@ -243,7 +243,7 @@
           label="Replicas copied"
           done={progress.share ?? 0}
           of={1}
-          text={moveText(progress)}
+          text={moveProgressText(progress)}
           oncancel={() => void cancel(moving)}
         />
       {:else}

@@ -5,11 +5,11 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { nameSortKey } from '../../state/cluster-model.ts';
   import { type HealthFilter, parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
-  import { moveText } from './partition-moves.ts';
+  import { moveProgressText } from './partition-moves.ts';
   import { rateText } from '../../state/rate-sum.ts';
   import { type TopicRow, TopicRows } from './topic-rows.ts';
   import { formatCount, formatPercent, formatCompactNumber, plural } from '../../text/format.ts';
-  import { topicSum } from './topic-sums.ts';
+  import { formatTopicTotal } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
@@ -112,7 +112,7 @@
       label: 'Records',
       width: 110,
       align: 'end',
-      text: (row) => topicSum(row, 'records'),
+      text: (row) => formatTopicTotal(row, 'records'),
       sortBy: (row) => row.records,
       tip: 'Log end − log start of all partitions. An estimate: compaction and transaction markers leave holes.',
     },
@@ -121,7 +121,7 @@
       ...sizeLabel(model.current.facts, "The leaders' logs, without their copies (sampled)"),
       width: 96,
       align: 'end',
-      text: (row) => topicSum(row, 'leaderBytes'),
+      text: (row) => formatTopicTotal(row, 'leaderBytes'),
       sortBy: (row) => row.leaderBytes,
     },
     {
@@ -130,7 +130,7 @@
       width: 92,
       align: 'end',
       quiet: true,
-      text: (row) => topicSum(row, 'bytes'),
+      text: (row) => formatTopicTotal(row, 'bytes'),
       sortBy: (row) => row.bytes,
       tip: 'All replicas together (sampled)',
     },
@@ -173,7 +173,7 @@
       >{row.underReplicated} of {row.partitionCount} out of sync</span
     >
   {:else if row.moves.partitions > 0}
-    <StateGlyph shape="disc" tone="accent" /><span data-tip={moveText(row.moves)}
+    <StateGlyph shape="disc" tone="accent" /><span data-tip={moveProgressText(row.moves)}
       >{row.moves.partitions} moving{row.moves.share === null ? '' : `, ${formatPercent(row.moves.share)}`}</span
     >
   {:else}<StateGlyph shape="disc" tone="ok" /><span class="quiet">all in sync</span>{/if}

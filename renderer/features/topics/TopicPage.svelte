@@ -7,7 +7,7 @@
   import { topicRow } from './topic-rows.ts';
   import { missingTopicText } from '../../text/external-words.ts';
   import { formatCount, formatPercent, plural } from '../../text/format.ts';
-  import { topicSum } from './topic-sums.ts';
+  import { formatTopicTotal } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -46,13 +46,13 @@
     return [
       {
         label: 'Records',
-        value: topicSum(row, 'records'),
+        value: formatTopicTotal(row, 'records'),
         tip: 'Log end − log start of all partitions: an estimate, since compaction and transaction markers leave holes',
       },
       {
         ...sizeLabel(model.current.facts, "The leaders' logs, and those of all replicas (sampled)"),
-        value: topicSum(row, 'leaderBytes'),
-        note: row.bytes === null ? undefined : `${topicSum(row, 'bytes')} in all`,
+        value: formatTopicTotal(row, 'leaderBytes'),
+        note: row.bytes === null ? undefined : `${formatTopicTotal(row, 'bytes')} in all`,
       },
       {
         label: 'In',

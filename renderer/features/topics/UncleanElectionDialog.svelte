@@ -3,7 +3,7 @@
   import type { ElectionLoss } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { lossOf, lossText, totalLossText } from './election-losses.ts';
+  import { recordsAtRisk, lossText, totalLossText } from './election-losses.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -79,7 +79,7 @@
   >
 {/snippet}
 {#snippet lossCell(row: ElectionLoss)}
-  <span class={lossOf(row) === 0 ? 'quiet' : 'lost'}>{lossText(row)}</span>
+  <span class={recordsAtRisk(row) === 0 ? 'quiet' : 'lost'}>{lossText(row)}</span>
 {/snippet}
 
 <Dialog
@@ -109,7 +109,7 @@
     <ul class="consequences">
       <li role="status">
         {#if chosen.length > 0}{totalLossText(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
-            (each) => lossOf(each) !== 0,
+            (each) => recordsAtRisk(each) !== 0,
           )
             ? ', also records that were acknowledged with acks=all'
             : ''}.{/if}

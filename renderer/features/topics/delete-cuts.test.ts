@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { aPartition } from '../../state/fixtures.test-data.ts';
-import { deletionOffsets, deletionOffsetsAtTime, recordsBefore } from './delete-cuts.ts';
+import { testPartition } from '../../state/fixtures.test-data.ts';
+import { deletionOffsets, deletionOffsetsAtTime, countRecordsToDelete } from './delete-cuts.ts';
 
 const partitions = [
-  aPartition('orders', 0, { logStartOffset: 10, highWatermark: 100 }),
-  aPartition('orders', 1, { logStartOffset: 0, highWatermark: 50 }),
+  testPartition('orders', 0, { logStartOffset: 10, highWatermark: 100 }),
+  testPartition('orders', 1, { logStartOffset: 0, highWatermark: 50 }),
 ];
 
 test("clamps the offset to each partition's log start offset and high watermark", () => {
   const cuts = deletionOffsets(partitions, 70);
   expect(cuts.map(({ offset }) => offset)).toEqual([70, 50]);
-  expect(recordsBefore(cuts, partitions)).toBe(110);
-  expect(recordsBefore(deletionOffsets(partitions, 5), partitions)).toBe(5);
-  expect(recordsBefore(deletionOffsets(partitions, null), partitions)).toBe(140);
+  expect(countRecordsToDelete(cuts, partitions)).toBe(110);
+  expect(countRecordsToDelete(deletionOffsets(partitions, 5), partitions)).toBe(5);
+  expect(countRecordsToDelete(deletionOffsets(partitions, null), partitions)).toBe(140);
 });
 
 test('deleting up to a time keeps records that were written after the offsets were looked up', () => {
@@ -22,7 +22,7 @@ test('deleting up to a time keeps records that were written after the offsets we
   ]);
   const later = partitions.map((one) => ({ ...one, highWatermark: 1000 }));
   expect(cuts.map(({ offset }) => offset)).toEqual([40, 50]);
-  expect(recordsBefore(cuts, later)).toBe(80);
+  expect(countRecordsToDelete(cuts, later)).toBe(80);
 });
 
 test('deleting up to a time skips a partition whose offset was not found', () => {

@@ -33,7 +33,7 @@ export function deletionOffsetsAtTime(
   });
 }
 
-export function recordsBefore(cuts: readonly DeletionOffset[], partitions: readonly PartitionView[]): number {
+export function countRecordsToDelete(cuts: readonly DeletionOffset[], partitions: readonly PartitionView[]): number {
   const starts = new Map(partitions.map(({ partition, logStartOffset }) => [partition, logStartOffset ?? 0]));
   return cuts.reduce((sum, { partition, offset }) => sum + Math.max(0, offset - (starts.get(partition) ?? offset)), 0);
 }

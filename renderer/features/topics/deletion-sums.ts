@@ -1,11 +1,11 @@
 // Formats the total records and bytes of partitions or replicas, marking partial and unknown totals.
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
-import { recordsOf } from './topic-rows.ts';
+import { estimatedRecordCount } from './topic-rows.ts';
 import { formatBytes, plural, pluralEstimate } from '../../text/format.ts';
 
 export function totalRecordsText(partitions: readonly PartitionView[]): string {
-  const { sum, isWhole, isKnown } = sumOf(partitions.map(recordsOf));
+  const { sum, isWhole, isKnown } = sumOf(partitions.map(estimatedRecordCount));
   if (!isKnown) return 'an unknown number of records';
   return isWhole ? pluralEstimate(sum, 'record') : `at least ${plural(sum, 'record')}`;
 }

@@ -4,20 +4,20 @@ import type { ElectionLoss } from '../../../main/contract/endpoints/topics.ts';
 import { plural } from '../../text/format.ts';
 
 /** Returns the number of records that may be lost, or null if either offset is unknown. */
-export function lossOf({ logEndOffset, lastEndOffset }: ElectionLoss): number | null {
+export function recordsAtRisk({ logEndOffset, lastEndOffset }: ElectionLoss): number | null {
   return logEndOffset === null || lastEndOffset === null ? null : Math.max(0, lastEndOffset - logEndOffset);
 }
 
 export function lossText(loss: ElectionLoss): string {
   if (loss.brokerId === null) return '';
-  const lost = lossOf(loss);
+  const lost = recordsAtRisk(loss);
   return lost === null ? 'not known' : lost === 0 ? 'nothing' : plural(lost, 'record');
 }
 
 /** Summarizes the losses, for example “Up to 26,000 records may be lost”. */
 export function totalLossText(losses: readonly ElectionLoss[]): string {
-  const known = losses.reduce((sum, loss) => sum + (lossOf(loss) ?? 0), 0);
-  const isWhole = losses.every((loss) => lossOf(loss) !== null);
+  const known = losses.reduce((sum, loss) => sum + (recordsAtRisk(loss) ?? 0), 0);
+  const isWhole = losses.every((loss) => recordsAtRisk(loss) !== null);
   if (isWhole) return known === 0 ? 'No loss is expected' : `Up to ${plural(known, 'record')} may be lost`;
   return known === 0 ? 'An unknown number of records may be lost' : `At least ${plural(known, 'record')} may be lost`;
 }

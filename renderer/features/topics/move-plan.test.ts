@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { BrokerView } from '../../../main/contract/views.ts';
-import { aPartition } from '../../state/fixtures.test-data.ts';
+import { testPartition } from '../../state/fixtures.test-data.ts';
 import { type MovePlan, planMoves, preferLeader, toggleReplica, targetReplicas, moveCost } from './move-plan.ts';
 
 const sized = (brokerId: number, sizeBytes: number) => ({
@@ -10,7 +10,7 @@ const sized = (brokerId: number, sizeBytes: number) => ({
   highWatermark: 1,
   sizeBytes,
 });
-const partition = aPartition('orders', 0, { replicas: [sized(1, 100), sized(2, 100)], inSyncReplicas: [1, 2] });
+const partition = testPartition('orders', 0, { replicas: [sized(1, 100), sized(2, 100)], inSyncReplicas: [1, 2] });
 const none: MovePlan = new Map();
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, rack: null, process, registration: 'active' }) as BrokerView;
@@ -32,8 +32,8 @@ test('counts only added replicas as bytes to copy', () => {
 });
 
 test('a plan to empty a broker covers all topics and lists the partitions that cannot move', () => {
-  const other = aPartition('payments', 3, { replicas: [sized(2, 7)], leader: 2, inSyncReplicas: [2] });
-  const whole = aPartition('audit', 0, { replicas: [sized(1, 1), sized(2, 1), sized(3, 1)] });
+  const other = testPartition('payments', 3, { replicas: [sized(2, 7)], leader: 2, inSyncReplicas: [2] });
+  const whole = testPartition('audit', 0, { replicas: [sized(1, 1), sized(2, 1), sized(3, 1)] });
   const brokers = [broker(1), broker(2), broker(3), broker(4, 'unreachable')];
   const { plan, stuck } = planMoves({ kind: 'empty', brokerId: 2 }, [partition, other, whole], brokers);
   expect(plan.get('orders-0')).toEqual([1, 3]);

@@ -15,14 +15,14 @@ export type MoveGoal =
   | { readonly kind: 'factor'; readonly factor: number }
   | { readonly kind: 'empty'; readonly brokerId: number };
 
-export const nameOf = ({ topic, partition }: PartitionView): string => partitionName(topic, partition);
+export const partitionViewName = ({ topic, partition }: PartitionView): string => partitionName(topic, partition);
 
-export function replicasOf(partition: PartitionView): readonly number[] {
+export function replicaBrokerIds(partition: PartitionView): readonly number[] {
   return partition.replicas.map((replica) => replica.brokerId);
 }
 
 export function targetReplicas(plan: MovePlan, partition: PartitionView): readonly number[] {
-  return plan.get(nameOf(partition)) ?? replicasOf(partition);
+  return plan.get(partitionViewName(partition)) ?? replicaBrokerIds(partition);
 }
 
 /** Adds a broker to the end of the replica list, or removes it. The only remaining replica cannot be removed. */
@@ -39,8 +39,8 @@ export function preferLeader(plan: MovePlan, partition: PartitionView, brokerId:
 
 function withWanted(plan: MovePlan, partition: PartitionView, wanted: readonly number[]): MovePlan {
   const next = new Map(plan);
-  if (wanted.join() === replicasOf(partition).join()) next.delete(nameOf(partition));
-  else next.set(nameOf(partition), wanted);
+  if (wanted.join() === replicaBrokerIds(partition).join()) next.delete(partitionViewName(partition));
+  else next.set(partitionViewName(partition), wanted);
   return next;
 }
 
@@ -56,7 +56,7 @@ export function planMoves(
   const placed = partitions.map((each): PartitionPlacement => ({
     topic: each.topic,
     partition: each.partition,
-    replicas: replicasOf(each),
+    replicas: replicaBrokerIds(each),
   }));
   const up = brokers.filter(isBrokerUp).map(({ id, rack }): BrokerWithRack => ({ id, rack }));
   const asPlan = (moves: readonly PartitionPlacement[]): MovePlan =>
@@ -87,10 +87,10 @@ export function moveCost(plan: MovePlan, partitions: readonly PartitionView[]): 
   let bytes = 0;
   let isPartial = false;
   for (const partition of partitions) {
-    const wanted = plan.get(nameOf(partition));
+    const wanted = plan.get(partitionViewName(partition));
     if (wanted === undefined) continue;
     const size = partition.replicas.find(({ brokerId }) => brokerId === partition.leader)?.sizeBytes ?? null;
-    const now = replicasOf(partition);
+    const now = replicaBrokerIds(partition);
     for (const id of wanted) {
       if (now.includes(id)) continue;
       isPartial ||= size === null;

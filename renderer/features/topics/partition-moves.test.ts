@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { modelOf } from '../../state/cluster-model.ts';
+import { buildClusterModel } from '../../state/cluster-model.ts';
 import { clusterStatus } from '../../state/cluster-status.ts';
-import { aPartition, aView } from '../../state/fixtures.test-data.ts';
+import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
 import { isUnderReplicated } from '../../state/matrix-rows.ts';
-import { moveProgress, moveText } from './partition-moves.ts';
+import { moveProgress, moveProgressText } from './partition-moves.ts';
 
 const replica = (brokerId: number, sizeBytes: number | null) => ({
   brokerId,
@@ -12,20 +12,20 @@ const replica = (brokerId: number, sizeBytes: number | null) => ({
   highWatermark: null,
   state: brokerId === 1 ? ('leader' as const) : ('lagging' as const),
 });
-const moving = aPartition('orders', 0, {
+const moving = testPartition('orders', 0, {
   replicas: [replica(1, 100), replica(2, 100), replica(3, 25)],
   inSyncReplicas: [1, 2],
   move: { adding: [3], removing: [2] },
 });
 
 test('reports the fraction of bytes that has been copied', () => {
-  expect(moveProgress([moving, aPartition('orders', 1)])).toEqual({ partitions: 1, share: 0.25 });
-  expect(moveText({ partitions: 3, share: 0.624 })).toBe('3 partitions moving, 62 %');
+  expect(moveProgress([moving, testPartition('orders', 1)])).toEqual({ partitions: 1, share: 0.25 });
+  expect(moveProgressText({ partitions: 3, share: 0.624 })).toBe('3 partitions moving, 62 %');
   expect(moveProgress([{ ...moving, move: { adding: [], removing: [2] } }])).toEqual({ partitions: 1, share: null });
 });
 
 test('a partition being reassigned is not under-replicated while its original replicas are in sync', () => {
   expect(isUnderReplicated(moving)).toBe(false);
   expect(isUnderReplicated({ ...moving, inSyncReplicas: [1] })).toBe(true);
-  expect(clusterStatus(modelOf(aView({ partitions: [moving] })))).toBe('ready');
+  expect(clusterStatus(buildClusterModel(testClusterView({ partitions: [moving] })))).toBe('ready');
 });

@@ -28,6 +28,6 @@ export function moveProgress(partitions: Iterable<PartitionView>): MoveProgress 
 }
 
 /** Formats the progress, for example “3 partitions moving, 62 %”. */
-export function moveText({ partitions, share }: MoveProgress): string {
+export function moveProgressText({ partitions, share }: MoveProgress): string {
   return `${plural(partitions, 'partition')} moving${share === null ? '' : `, ${formatPercent(share)}`}`;
 }

@@ -3,7 +3,7 @@
 
 import { formatBytes, formatPeriod } from '../../text/format.ts';
 
-export type ConfigNote = {
+export type ConfigHint = {
   readonly unit?: 'ms' | 'bytes';
   /** The values offered in a drop-down list. */
   readonly options?: readonly string[];
@@ -11,7 +11,7 @@ export type ConfigNote = {
 
 const booleans = ['true', 'false'];
 
-export const topicConfigNotes: Readonly<Record<string, ConfigNote>> = {
+export const topicConfigHints: Readonly<Record<string, ConfigHint>> = {
   'cleanup.policy': { options: ['delete', 'compact', 'compact,delete'] },
   'compression.type': { options: ['producer', 'uncompressed', 'gzip', 'snappy', 'lz4', 'zstd'] },
   'delete.retention.ms': { unit: 'ms' },
@@ -42,8 +42,8 @@ export const topicConfigNotes: Readonly<Record<string, ConfigNote>> = {
 const longest = '9223372036854775807';
 
 /** Returns a readable form of a value, such as `7 d` for `604800000`, or null if the raw value is already clear. */
-export function readableValue(name: string, value: string | null): string | null {
-  const unit = topicConfigNotes[name]?.unit;
+export function readableConfigValue(name: string, value: string | null): string | null {
+  const unit = topicConfigHints[name]?.unit;
   if (value === null) return null;
   if (value === longest) return 'unlimited';
   const number = Number(value);

@@ -3,9 +3,9 @@
 import type { PartitionView, TopicView } from '../../../main/contract/views.ts';
 import { type MoveProgress, moveProgress } from './partition-moves.ts';
 import { rateSum, type RateSum } from '../../state/rate-sum.ts';
-import { isLeaderless, isUnderReplicated, preferredLeader, replicaOn } from '../../state/matrix-rows.ts';
+import { isLeaderless, isUnderReplicated, preferredLeader, replicaOnBroker } from '../../state/matrix-rows.ts';
 
-export type TopicSum = 'records' | 'leaderBytes' | 'bytes';
+export type TopicTotalName = 'records' | 'leaderBytes' | 'bytes';
 
 export type TopicRow = {
   readonly topic: string;
@@ -20,7 +20,7 @@ export type TopicRow = {
   readonly leaderBytes: number | null;
   readonly bytes: number | null;
   /** The names of the totals that are incomplete, because a partition or replica has an unknown value. */
-  readonly partial: ReadonlySet<TopicSum>;
+  readonly partial: ReadonlySet<TopicTotalName>;
   readonly messagesIn: RateSum;
   readonly underReplicated: number;
   readonly offline: number;
@@ -47,9 +47,9 @@ export class TopicRows {
 }
 
 export function topicRow(topic: TopicView, partitions: readonly PartitionView[]): TopicRow {
-  const partial = new Set<TopicSum>();
+  const partial = new Set<TopicTotalName>();
   for (const partition of partitions) {
-    if (recordsOf(partition) === null) partial.add('records');
+    if (estimatedRecordCount(partition) === null) partial.add('records');
     if (leaderBytesOf(partition) === null) partial.add('leaderBytes');
     if (partition.replicas.some(({ sizeBytes }) => sizeBytes === null)) partial.add('bytes');
   }
@@ -59,7 +59,7 @@ export function topicRow(topic: TopicView, partitions: readonly PartitionView[])
     internal: topic.internal,
     partitionCount: topic.partitionCount,
     replicationFactor: topic.replicationFactor,
-    records: total(partitions, recordsOf),
+    records: total(partitions, estimatedRecordCount),
     leaderBytes: total(partitions, leaderBytesOf),
     bytes: total(partitions, (partition) => total(partition.replicas, (replica) => replica.sizeBytes)),
     messagesIn: rateSum(partitions.map(({ messagesInPerSecond }) => messagesInPerSecond)),
@@ -71,10 +71,10 @@ export function topicRow(topic: TopicView, partitions: readonly PartitionView[])
 }
 
 function leaderBytesOf(partition: PartitionView): number | null {
-  return replicaOn(partition, partition.leader)?.sizeBytes ?? null;
+  return replicaOnBroker(partition, partition.leader)?.sizeBytes ?? null;
 }
 
-export function recordsOf(partition: PartitionView): number | null {
+export function estimatedRecordCount(partition: PartitionView): number | null {
   if (partition.logEndOffset === null) return null;
   return Math.max(0, partition.logEndOffset - (partition.logStartOffset ?? 0));
 }

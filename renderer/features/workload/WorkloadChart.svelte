@@ -1,7 +1,7 @@
 <!-- A canvas chart of the workload's last minute, with a summary table for screen readers. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { gapsSince, marksSince } from './workload-gaps.ts';
+  import { writeOutagesSince, chartMarkersSince } from './workload-gaps.ts';
   import { historySpanMs } from '../../state/workload-history.ts';
   import { formatDuration, formatRate } from '../../text/format.ts';
   import { type ChartTheme, drawChart } from './draw-chart.ts';
@@ -15,9 +15,9 @@
   const height = 92;
 
   const sinceMs = $derived(model.current.facts.wallMs - historySpanMs);
-  const marks = $derived(marksSince(model.current.events, sinceMs));
+  const marks = $derived(chartMarkersSince(model.current.events, sinceMs));
   const gaps = $derived(
-    gapsSince(model.current.events, model.current.facts.workload, model.current.facts.wallMs, sinceMs),
+    writeOutagesSince(model.current.events, model.current.facts.workload, model.current.facts.wallMs, sinceMs),
   );
 
   const look = $derived.by((): ChartTheme => {

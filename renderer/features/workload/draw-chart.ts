@@ -1,7 +1,7 @@
 // Draws the workload's last minute on a canvas: the acknowledged and consumed rates, gaps without acknowledgements, and
 // marks for faults and elections. This module does not depend on Svelte.
 
-import type { Gap, Mark } from './workload-gaps.ts';
+import type { WriteOutage, ChartMarker } from './workload-gaps.ts';
 import type { WorkloadHistory } from '../../state/workload-history.ts';
 import { formatCompactNumber } from '../../text/format.ts';
 
@@ -10,10 +10,10 @@ export type ChartTheme = Readonly<
   Record<'acknowledged' | 'fill' | 'consumed' | 'line' | 'text' | 'lost' | 'lostSoft' | 'ok' | 'font', string>
 >;
 
-export type Chart = {
+export type WorkloadChartData = {
   readonly history: WorkloadHistory;
-  readonly gaps: readonly Gap[];
-  readonly marks: readonly Mark[];
+  readonly gaps: readonly WriteOutage[];
+  readonly marks: readonly ChartMarker[];
   readonly nowMs: number;
   readonly spanMs: number;
   readonly look: ChartTheme;
@@ -23,10 +23,15 @@ const axisHeight = 14;
 /** Samples further apart than this are not connected, because nothing was reported between them. */
 const joinMs = 2_500;
 
-export function drawChart(context: CanvasRenderingContext2D, width: number, height: number, chart: Chart): void {
+export function drawChart(
+  context: CanvasRenderingContext2D,
+  width: number,
+  height: number,
+  chart: WorkloadChartData,
+): void {
   const plotHeight = height - axisHeight;
   const x = (atMs: number): number => width - ((chart.nowMs - atMs) / chart.spanMs) * width;
-  const ceiling = niceCeiling(highest(chart));
+  const ceiling = roundedAxisMaximum(highest(chart));
   const y = (value: number): number => plotHeight - (value / ceiling) * (plotHeight - 12);
 
   context.clearRect(0, 0, width, height);
@@ -40,7 +45,7 @@ export function drawChart(context: CanvasRenderingContext2D, width: number, heig
   for (const mark of chart.marks) drawMark(context, x(mark.atMs), plotHeight, mark, chart.look);
 }
 
-function highest({ history }: Chart): number {
+function highest({ history }: WorkloadChartData): number {
   let most = 1;
   for (let index = 0; index < history.count; index++)
     most = Math.max(most, history.acknowledged(index), history.consumed(index));
@@ -48,7 +53,7 @@ function highest({ history }: Chart): number {
 }
 
 /** Returns a round axis maximum at least 10 % above `value`: 1, 1.5, 2, 3, 5 or 7.5 times a power of ten. */
-export function niceCeiling(value: number): number {
+export function roundedAxisMaximum(value: number): number {
   const wanted = value * 1.1;
   const power = 10 ** Math.floor(Math.log10(wanted));
   for (const step of [1, 1.5, 2, 3, 5, 7.5]) if (step * power >= wanted) return step * power;
@@ -61,7 +66,7 @@ function drawAxis(
   plotHeight: number,
   y: (value: number) => number,
   ceiling: number,
-  chart: Chart,
+  chart: WorkloadChartData,
 ): void {
   context.strokeStyle = chart.look.line;
   context.lineWidth = 1;
@@ -117,7 +122,7 @@ function drawArea(
   plotHeight: number,
   x: (atMs: number) => number,
   y: (value: number) => number,
-  { history, look }: Chart,
+  { history, look }: WorkloadChartData,
 ): void {
   if (history.count === 0) return;
   context.fillStyle = look.fill;
@@ -140,7 +145,7 @@ function drawLine(
   context: CanvasRenderingContext2D,
   x: (atMs: number) => number,
   y: (value: number) => number,
-  { history }: Chart,
+  { history }: WorkloadChartData,
   valueAt: (index: number) => number,
   colour: string,
   width: number,
@@ -166,7 +171,7 @@ function drawMark(
   context: CanvasRenderingContext2D,
   x: number,
   plotHeight: number,
-  mark: Mark,
+  mark: ChartMarker,
   look: ChartTheme,
 ): void {
   if (x < 0) return;

@@ -3,43 +3,44 @@
 // workload's status.
 
 import type { JournalEvent, WorkloadView } from '../../../main/contract/views.ts';
-import { FaultFinder, timeOf } from '../../state/bursts.ts';
+import { LatestFaultTracker, eventTimeMs } from '../../state/bursts.ts';
 
 /** A period without acknowledged writes. `untilMs` is null while it is ongoing. */
-export type Gap = { readonly fromMs: number; readonly untilMs: number | null };
+export type WriteOutage = { readonly fromMs: number; readonly untilMs: number | null };
 
-export function gapsSince(
+export function writeOutagesSince(
   events: readonly JournalEvent[],
   workload: WorkloadView,
   reportedAtMs: number,
   sinceMs: number,
-): readonly Gap[] {
-  const gaps: Gap[] = [];
+): readonly WriteOutage[] {
+  const gaps: WriteOutage[] = [];
   for (const event of events) {
-    if (event.entry.kind !== 'client.recovered' || timeOf(event) < sinceMs) continue;
-    gaps.push({ fromMs: timeOf(event) - event.entry.unavailableMs, untilMs: timeOf(event) });
+    if (event.entry.kind !== 'client.recovered' || eventTimeMs(event) < sinceMs) continue;
+    gaps.push({ fromMs: eventTimeMs(event) - event.entry.unavailableMs, untilMs: eventTimeMs(event) });
   }
   if (workload.unavailableForMs !== null)
     gaps.push({ fromMs: reportedAtMs - workload.unavailableForMs, untilMs: null });
   return gaps;
 }
 
-export type Mark = { readonly atMs: number; readonly tone: 'bad' | 'good' };
+export type ChartMarker = { readonly atMs: number; readonly tone: 'bad' | 'good' };
 
 /** Elections closer together than this share one mark. */
 const electionGapMs = 200;
 
 /** Faults and elections to mark on the chart. */
-export function marksSince(events: readonly JournalEvent[], sinceMs: number): readonly Mark[] {
-  const finder = new FaultFinder();
-  const marks: Mark[] = [];
+export function chartMarkersSince(events: readonly JournalEvent[], sinceMs: number): readonly ChartMarker[] {
+  const finder = new LatestFaultTracker();
+  const marks: ChartMarker[] = [];
   for (const event of events) {
     const fault = finder.isFault(event.entry);
-    if (timeOf(event) < sinceMs) continue;
-    if (fault) marks.push({ atMs: timeOf(event), tone: 'bad' });
+    if (eventTimeMs(event) < sinceMs) continue;
+    if (fault) marks.push({ atMs: eventTimeMs(event), tone: 'bad' });
     else if (event.entry.kind === 'controller.active' || event.entry.kind === 'partition.leaderElected') {
       const last = marks.findLast((mark) => mark.tone === 'good');
-      if (!last || timeOf(event) - last.atMs > electionGapMs) marks.push({ atMs: timeOf(event), tone: 'good' });
+      if (!last || eventTimeMs(event) - last.atMs > electionGapMs)
+        marks.push({ atMs: eventTimeMs(event), tone: 'good' });
     }
   }
   return marks;

@@ -11,7 +11,11 @@
   import { rateText } from '../../state/rate-sum.ts';
   import { profileDescriptions } from '../../state/status-styles.ts';
   import { protocolDescriptions } from '../../text/external-words.ts';
-  import { environmentBadge, workspaceActionBlocker, workspaceStatusStyle } from '../../state/workspace-words.ts';
+  import {
+    environmentBadge,
+    workspaceActionDisabledReason,
+    workspaceStatusStyle,
+  } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -120,16 +124,16 @@
       {#if figures !== null}
         <Button look="primary" onclick={() => router.enter(workspace.id)}>Open <ArrowRight size={14} /></Button>
         <Button
-          disabled={workspaceActionBlocker('stop', workspace) !== null}
-          tip={workspaceActionBlocker('stop', workspace) ?? undefined}
+          disabled={workspaceActionDisabledReason('stop', workspace) !== null}
+          tip={workspaceActionDisabledReason('stop', workspace) ?? undefined}
           onclick={() => void workspaceActions.stop(workspace)}
           ><Square size={14} /> {isElsewhere ? 'Disconnect' : 'Stop'}</Button
         >
       {:else}
         <Button
           look="primary"
-          disabled={workspaceActionBlocker('start', workspace) !== null}
-          tip={workspaceActionBlocker('start', workspace) ?? undefined}
+          disabled={workspaceActionDisabledReason('start', workspace) !== null}
+          tip={workspaceActionDisabledReason('start', workspace) ?? undefined}
           onclick={() => void workspaceActions.start(workspace)}
           ><Play size={14} /> {isElsewhere ? 'Connect' : 'Start'}</Button
         >

@@ -11,12 +11,13 @@ import Trash from '@lucide/svelte/icons/trash';
 import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
 import { isSecretSetting } from '../../../main/core/secret-settings.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
-import { workspaceActionBlocker } from '../../state/workspace-words.ts';
+import { workspaceActionDisabledReason } from '../../state/workspace-words.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 
 export function workspaceMenu(workspace: WorkspaceView, actions: WorkspaceActions): MenuItem[] {
   const isElsewhere = workspace.settings.kind === 'external';
-  const blocked = (verb: Parameters<typeof workspaceActionBlocker>[0]) => workspaceActionBlocker(verb, workspace);
+  const blocked = (verb: Parameters<typeof workspaceActionDisabledReason>[0]) =>
+    workspaceActionDisabledReason(verb, workspace);
   return [
     {
       kind: 'action',

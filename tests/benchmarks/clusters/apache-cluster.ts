@@ -5,8 +5,8 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Observer } from '../observer.ts';
-import { freePorts, killAndWait, until, type Cluster, type ClusterOptions, type Node } from './cluster.ts';
+import { ClusterObserver } from '../observer.ts';
+import { freePorts, killAndWait, pollUntil, type Cluster, type ClusterOptions, type Node } from './cluster.ts';
 
 const performanceOptions = [
   '-server',
@@ -166,9 +166,9 @@ async function end(member: Member): Promise<void> {
 
 async function ready(members: readonly Member[]): Promise<void> {
   for (const member of members) {
-    await until(`node ${member.id} to see all`, 90_000, async () => {
+    await pollUntil(`node ${member.id} to see all`, 90_000, async () => {
       if (member.process?.exitCode !== null) throw new Error(`node ${member.id} ended`);
-      return (await Observer.seesAll(member, members.length)) ? true : null;
+      return (await ClusterObserver.seesAll(member, members.length)) ? true : null;
     });
   }
 }

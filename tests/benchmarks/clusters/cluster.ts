@@ -88,7 +88,7 @@ export async function freePorts(count: number): Promise<number[]> {
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Polls until the result is not null. `what` describes the awaited condition in the timeout error. */
-export async function until<T>(
+export async function pollUntil<T>(
   what: string,
   timeoutMs: number,
   ask: () => Promise<T | null>,
@@ -114,5 +114,5 @@ export function isAlive(pid: number): boolean {
 
 export async function killAndWait(pid: number): Promise<void> {
   process.kill(pid, 'SIGKILL');
-  await until(`the end of process ${pid}`, 10_000, () => Promise.resolve(isAlive(pid) ? null : true), 5);
+  await pollUntil(`the end of process ${pid}`, 10_000, () => Promise.resolve(isAlive(pid) ? null : true), 5);
 }

@@ -4,7 +4,15 @@
 import { execFile, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { killAndWait, projectRoot, until, isAlive, type Cluster, type ClusterOptions, type Node } from './cluster.ts';
+import {
+  killAndWait,
+  projectRoot,
+  pollUntil,
+  isAlive,
+  type Cluster,
+  type ClusterOptions,
+  type Node,
+} from './cluster.ts';
 
 type BrokerLine = Node & { readonly pid: number | null };
 type ReadyLine = {
@@ -106,7 +114,7 @@ function pidIn(answer: string, id: number): number | null {
 }
 
 function pidFromStatus(cli: string, dataDir: string, id: number): Promise<number> {
-  return until(`the process of broker ${id}`, 10_000, async () => {
+  return pollUntil(`the process of broker ${id}`, 10_000, async () => {
     const status = await command(cli, ['status', '--json', '--data', dataDir]);
     const { brokers } = JSON.parse(status) as { readonly brokers: readonly (BrokerLine & { alive: boolean })[] };
     return brokers.find((each) => each.id === id && each.alive)?.pid ?? null;

@@ -14,7 +14,7 @@ const timeoutMs = 30_000;
 export type ConsumeResult = { readonly records: number; readonly seconds: number };
 
 /** Reads every partition from its beginning to its end. */
-export async function consumeLoad(
+export async function runConsumeLoad(
   view: TopicView,
   nodes: readonly Node[],
   ends: ReadonlyMap<number, number>,

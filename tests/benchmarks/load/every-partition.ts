@@ -4,16 +4,16 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { until, type Node } from '../clusters/cluster.ts';
-import { connectClient, type Observer } from '../observer.ts';
+import { pollUntil, type Node } from '../clusters/cluster.ts';
+import { connectClient, type ClusterObserver } from '../observer.ts';
 
 const pollMs = 20;
 const timeoutMs = 60_000;
 
 /** Resolves once a record has been acknowledged on every partition of the topics. */
-export async function untilAllAcknowledge(
+export async function writeToEveryPartition(
   nodes: readonly Node[],
-  observer: Observer,
+  observer: ClusterObserver,
   names: readonly string[],
   patienceMs: number,
 ): Promise<void> {
@@ -47,7 +47,7 @@ export async function untilAllAcknowledge(
     return view.partitions.every(({ partitionIndex }) => acknowledged.has(`${name}-${partitionIndex}`)) ? true : null;
   };
   try {
-    for (const name of names) await until(`records in all of ${name}`, patienceMs, () => write(name), pollMs);
+    for (const name of names) await pollUntil(`records in all of ${name}`, patienceMs, () => write(name), pollMs);
   } finally {
     for (const client of clients.values()) client.close();
   }

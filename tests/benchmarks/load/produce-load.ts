@@ -8,7 +8,7 @@ import type { Node } from '../clusters/cluster.ts';
 import { connectClient, type TopicView } from '../observer.ts';
 import { recordBytes, type PreparedBatch } from './values.ts';
 
-export type ProduceLoad = {
+export type ProduceLoadOptions = {
   readonly topic: string;
   readonly view: TopicView;
   readonly nodes: readonly Node[];
@@ -25,7 +25,7 @@ const inFlightMax = 5;
 const timeoutMs = 30_000;
 
 /** Resolves when the last request is acknowledged. */
-export async function produceLoad(load: ProduceLoad): Promise<ProduceResult> {
+export async function runProduceLoad(load: ProduceLoadOptions): Promise<ProduceResult> {
   const lanes: Lane[] = [];
   const partitionsTotal = load.view.partitions.length;
   for (const node of load.nodes) {
@@ -50,14 +50,14 @@ export async function produceLoad(load: ProduceLoad): Promise<ProduceResult> {
 
 /** One connection to one broker. */
 class Lane {
-  readonly #load: ProduceLoad;
+  readonly #load: ProduceLoadOptions;
   readonly #connection: RpcClient;
   readonly #partitions: readonly number[];
   readonly #bytesWanted: number;
   #bytesSent = 0;
   #nextBatch = 0;
 
-  constructor(load: ProduceLoad, connection: RpcClient, partitions: readonly number[], bytesWanted: number) {
+  constructor(load: ProduceLoadOptions, connection: RpcClient, partitions: readonly number[], bytesWanted: number) {
     this.#load = load;
     this.#connection = connection;
     this.#partitions = partitions;

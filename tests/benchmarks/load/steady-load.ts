@@ -11,7 +11,7 @@ import { startMetronome } from './metronome.ts';
 const connectionsPerBroker = 48;
 const timeoutMs = 30_000;
 
-export type SteadyLoad = {
+export type SteadyLoadOptions = {
   readonly topic: string;
   readonly view: TopicView;
   readonly nodes: readonly Node[];
@@ -22,7 +22,14 @@ export type SteadyLoad = {
 };
 
 /** Resolves once every request has been acknowledged with acks=all. */
-export async function steadyLoad({ topic, view, nodes, requests, perSecond, batchAt }: SteadyLoad): Promise<void> {
+export async function runSteadyLoad({
+  topic,
+  view,
+  nodes,
+  requests,
+  perSecond,
+  batchAt,
+}: SteadyLoadOptions): Promise<void> {
   const free = new Map<number, RpcClient[]>();
   const all: RpcClient[] = [];
   for (const { id, host, port } of nodes) {

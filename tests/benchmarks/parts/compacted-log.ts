@@ -5,9 +5,9 @@ import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { describeLogDirsApi } from '../../../main/wire/protocol/messages/describe-log-dirs.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { until, type Node } from '../clusters/cluster.ts';
+import { pollUntil, type Node } from '../clusters/cluster.ts';
 import { connectClient } from '../observer.ts';
-import type { PartInput } from './figures.ts';
+import type { BenchmarkContext } from './figures.ts';
 
 const patienceMs = 120_000;
 const keys = 2000;
@@ -27,7 +27,7 @@ export class CompactedLog {
     this.#client = client;
   }
 
-  static async create({ cluster, observer }: PartInput, name: string): Promise<CompactedLog> {
+  static async create({ cluster, observer }: BenchmarkContext, name: string): Promise<CompactedLog> {
     const { topicId, partitions } = await observer.createTopic(name, 1, configs);
     const leader = cluster.nodes.find(({ id }) => id === partitions[0]?.leaderId);
     if (leader === undefined) throw new Error('the topic has no leader');
@@ -49,7 +49,7 @@ export class CompactedLog {
       if (errorCode !== 0) throw new Error(`Produce: ${errorName(errorCode)}`);
     }
     const isShrunk = async (): Promise<true | null> => ((await this.#sizeBytes()) < writtenBytes / 3 ? true : null);
-    await until('a compacted log', patienceMs, isShrunk, 100);
+    await pollUntil('a compacted log', patienceMs, isShrunk, 100);
   }
 
   close(): void {

@@ -7,16 +7,16 @@ import { pause } from '../clusters/cluster.ts';
 import { CompactedLog } from './compacted-log.ts';
 import { connectClient } from '../observer.ts';
 import { cpuSeconds } from '../processes.ts';
-import type { Figure, Part, PartInput } from './figures.ts';
+import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
 
-const shrunk: Figure = { key: 'compaction-time', title: '96 MB written and compacted', unit: 's', better: 'less' };
-const cpu: Figure = { key: 'compaction-cpu', title: 'broker CPU for that', unit: 'CPU s', better: 'less' };
+const shrunk: Metric = { key: 'compaction-time', title: '96 MB written and compacted', unit: 's', better: 'less' };
+const cpu: Metric = { key: 'compaction-cpu', title: 'broker CPU for that', unit: 'CPU s', better: 'less' };
 
 const pauseMs = 1000;
 /** The default cleaner backoff. Waiting this long lets a backoff that began under the old setting expire. */
 const formerPauseMs = 15_000;
 
-export const compactionPart: Part = {
+export const compactionBenchmark: Benchmark = {
   name: 'compaction',
   report: 'upkeep',
   profile: 'kafka',
@@ -38,7 +38,7 @@ export const compactionPart: Part = {
   },
 };
 
-async function shortenPauses({ cluster }: PartInput): Promise<void> {
+async function shortenPauses({ cluster }: BenchmarkContext): Promise<void> {
   const [node] = cluster.nodes;
   if (node === undefined) throw new Error('no nodes');
   const client = await connectClient(node);

@@ -5,12 +5,12 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { pause, until, type Node } from '../clusters/cluster.ts';
+import { pause, pollUntil, type Node } from '../clusters/cluster.ts';
 import { createValue } from '../load/values.ts';
-import { connectClient, findActiveController, Observer } from '../observer.ts';
-import type { Figure, Part, PartInput } from './figures.ts';
+import { connectClient, findActiveController, ClusterObserver } from '../observer.ts';
+import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
 
-const figure = (key: string, title: string): Figure => ({ key, title, unit: 'ms', better: 'less' });
+const figure = (key: string, title: string): Metric => ({ key, title, unit: 'ms', better: 'less' });
 const newLeader = figure('leader-killed-leader', 'leader killed: until a new one is known');
 const leaderAck = figure('leader-killed-ack', 'leader killed: until acks=all succeeds');
 const newController = figure('controller-killed-controller', 'controller killed: until a new one is active');
@@ -24,7 +24,7 @@ const pollMs = 10;
 /** Time for the previous round's caches, sessions and elections to settle. */
 const settleMs = 3_000;
 
-export const failoverPart: Part = {
+export const failoverBenchmark: Benchmark = {
   name: 'failover',
   profile: 'laptop',
   figures: [newLeader, leaderAck, newController, otherAck, back],
@@ -37,11 +37,11 @@ export const failoverPart: Part = {
   },
 };
 
-async function round({ cluster, note, say }: PartInput, victimIs: 'leader' | 'controller'): Promise<void> {
-  const before = new Observer(cluster.nodes);
+async function round({ cluster, note, say }: BenchmarkContext, victimIs: 'leader' | 'controller'): Promise<void> {
+  const before = new ClusterObserver(cluster.nodes);
   const view = await before.untilInSync(topic);
   await pause(settleMs);
-  const controller = await until('a controller', patienceMs, () => findActiveController(cluster.nodes));
+  const controller = await pollUntil('a controller', patienceMs, () => findActiveController(cluster.nodes));
   before.close();
   const isController = (id: number): boolean => id === controller.id;
   // Watch a partition that the controller does not lead, so that leader and controller failures are measured
@@ -50,7 +50,7 @@ async function round({ cluster, note, say }: PartInput, victimIs: 'leader' | 'co
   if (watched === undefined) throw new Error(`broker ${controller.id} is controller and leads everything`);
   const victim = victimIs === 'leader' ? watched.leaderId : controller.id;
   const survivors = cluster.nodes.filter(({ id }) => id !== victim);
-  const observer = new Observer(survivors);
+  const observer = new ClusterObserver(survivors);
   const writer = new Writer(survivors, view.topicId, watched.partitionIndex);
   if (victimIs === 'controller') await writer.untilAcknowledged(watched.leaderId);
 
@@ -58,7 +58,7 @@ async function round({ cluster, note, say }: PartInput, victimIs: 'leader' | 'co
   const since = (): number => performance.now() - killedMs;
   const gone = cluster.kill(victim);
   if (victimIs === 'leader') {
-    const leader = await until(
+    const leader = await pollUntil(
       'a new leader',
       patienceMs,
       async () => {
@@ -76,7 +76,7 @@ async function round({ cluster, note, say }: PartInput, victimIs: 'leader' | 'co
     note(leaderAck, since());
   } else {
     const acknowledged = writer.untilAcknowledged(watched.leaderId).then(() => note(otherAck, since()));
-    await until(
+    await pollUntil(
       'a new controller',
       patienceMs,
       async () => {
@@ -95,7 +95,7 @@ async function round({ cluster, note, say }: PartInput, victimIs: 'leader' | 'co
 
   const restartedMs = performance.now();
   await cluster.start(victim);
-  const after = new Observer(cluster.nodes);
+  const after = new ClusterObserver(cluster.nodes);
   await after.untilInSync(topic);
   note(back, performance.now() - restartedMs);
   after.close();
@@ -118,7 +118,7 @@ class Writer {
     const records = buildBatch({}, [{ key: null, value: createValue(1), timestamp: Date.now() }]);
     const partitionData = [{ index: this.#partition, records }];
     const topicData = [{ name: topic, topicId: this.#topicId, partitionData }];
-    await until(
+    await pollUntil(
       'an acknowledgement',
       patienceMs,
       async () => {

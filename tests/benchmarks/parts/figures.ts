@@ -2,11 +2,11 @@
 
 import type { ProfileName } from '../../../main/cluster/supervisor/profiles.ts';
 import type { Cluster } from '../clusters/cluster.ts';
-import type { Observer } from '../observer.ts';
+import type { ClusterObserver } from '../observer.ts';
 
 export type Unit = 'ms' | 's' | 'MB' | 'MB/s' | '% of a core' | 'CPU s/GB' | 'CPU s' | 'records/s';
 
-export type Figure = {
+export type Metric = {
   readonly key: string;
   readonly title: string;
   readonly unit: Unit;
@@ -15,7 +15,7 @@ export type Figure = {
 
 export type Samples = Map<string, number[]>;
 
-export type PartOptions = {
+export type BenchmarkOptions = {
   readonly megabytes: number;
   readonly warmUpMegabytes: number;
   readonly idleSeconds: number;
@@ -27,27 +27,27 @@ export type PartOptions = {
   readonly searchRecords: number;
 };
 
-export type PartInput = {
+export type BenchmarkContext = {
   readonly cluster: Cluster;
-  readonly observer: Observer;
-  readonly options: PartOptions;
+  readonly observer: ClusterObserver;
+  readonly options: BenchmarkOptions;
   /** Records one sample of a metric. */
-  note(figure: Figure, value: number): void;
+  note(figure: Metric, value: number): void;
   /** Logs progress. */
   say(text: string): void;
 };
 
-export type Part = {
+export type Benchmark = {
   readonly name: string;
   /**
    * The timeout profile for both Highwater and Kafka. Benchmarks that do not measure failover need long timeouts, so
    * that brokers keep their sessions under load.
    */
   readonly profile: ProfileName;
-  readonly figures: readonly Figure[];
+  readonly figures: readonly Metric[];
   /** The benchmark's own page in docs/reports, if it has one. */
   readonly report?: string;
-  run(input: PartInput): Promise<void>;
+  run(input: BenchmarkContext): Promise<void>;
 };
 
 export function median(values: readonly number[]): number {

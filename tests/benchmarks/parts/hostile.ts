@@ -17,7 +17,7 @@ import { longestWaitMs, openSocket } from '../load/bystander.ts';
 import { connectClient } from '../observer.ts';
 import { cpuSeconds, proportionalSetBytes } from '../processes.ts';
 import { measureResponseLimitCost } from './bound-cost.ts';
-import type { Figure, Part, PartInput } from './figures.ts';
+import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
 
 const mebibyte = 1024 * 1024;
 const silentClients = 100;
@@ -30,7 +30,7 @@ const settleMs = 5000;
 /** The last Fetch version that identifies topics by name. */
 const fetchVersion = 12;
 
-const figure = (key: string, title: string, unit: Figure['unit']): Figure => ({ key, title, unit, better: 'less' });
+const figure = (key: string, title: string, unit: Metric['unit']): Metric => ({ key, title, unit, better: 'less' });
 const fetching = figure('silent-fetch', `largest broker, ${silentClients} consumers that never read`, 'MB');
 const asking = figure('silent-configs', `the same with ${silentClients} clients that asked for settings`, 'MB');
 const beside = figure('beside-silent', 'a client beside them: longest wait for Metadata', 'ms');
@@ -55,7 +55,7 @@ async function fill(node: Node, name: string, topicId: string): Promise<void> {
 }
 
 /** Opens connections that each send the request once and never read. Returns the memory of the largest broker in MB. */
-async function measureNonReadingClients({ cluster }: PartInput, node: Node, request: Buffer): Promise<number> {
+async function measureNonReadingClients({ cluster }: BenchmarkContext, node: Node, request: Buffer): Promise<number> {
   const sockets: Socket[] = [];
   for (let count = 0; count < silentClients; count++) {
     const socket = await openSocket(node);
@@ -93,7 +93,7 @@ async function sendCorruptedRequests(node: Node): Promise<void> {
   }
 }
 
-export const hostilePart: Part = {
+export const hostileClientsBenchmark: Benchmark = {
   name: 'hostile',
   report: 'hostile-clients',
   profile: 'kafka',

@@ -2,20 +2,20 @@
 
 import { pause } from '../clusters/cluster.ts';
 import { cpuSeconds, proportionalSetBytes } from '../processes.ts';
-import type { Figure, Part } from './figures.ts';
+import type { Metric, Benchmark } from './figures.ts';
 
-const memory: Figure = {
+const memory: Metric = {
   key: 'idle-memory',
   title: 'idle memory (PSS of all processes)',
   unit: 'MB',
   better: 'less',
 };
-const cpu: Figure = { key: 'idle-cpu', title: 'idle CPU (all processes)', unit: '% of a core', better: 'less' };
+const cpu: Metric = { key: 'idle-cpu', title: 'idle CPU (all processes)', unit: '% of a core', better: 'less' };
 
 /** The time allowed for the brokers to finish their startup work before measuring. */
 const settleMs = 10_000;
 
-export const idlePart: Part = {
+export const idleClusterBenchmark: Benchmark = {
   name: 'idle',
   profile: 'kafka',
   figures: [memory, cpu],

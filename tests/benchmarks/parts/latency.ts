@@ -4,14 +4,14 @@
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { RecordCursor } from '../../../main/wire/records/record.ts';
-import { until } from '../clusters/cluster.ts';
+import { pollUntil } from '../clusters/cluster.ts';
 import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
 import { PacedProducer } from '../load/paced-producer.ts';
 import { createValue } from '../load/values.ts';
 import { connectClient, type TopicView } from '../observer.ts';
-import { quantile, type Figure, type Part, type PartInput } from './figures.ts';
+import { quantile, type Metric, type Benchmark, type BenchmarkContext } from './figures.ts';
 
-const figure = (key: string, title: string): Figure => ({
+const figure = (key: string, title: string): Metric => ({
   key,
   title: `end-to-end latency, ${title}`,
   unit: 'ms',
@@ -25,11 +25,11 @@ const partitionCount = 12;
 const warmUpSeconds = 5;
 const patienceMs = 30_000;
 
-export const latencyPart: Part = {
+export const latencyBenchmark: Benchmark = {
   name: 'latency',
   profile: 'kafka',
   figures: [p50, p99, p999],
-  run: async ({ cluster, observer, options, note, say }: PartInput) => {
+  run: async ({ cluster, observer, options, note, say }: BenchmarkContext) => {
     const topic = 'latency';
     const view = await observer.createTopic(topic, partitionCount);
     const count = (warmUpSeconds + options.latencySeconds) * options.ratePerSecond;
@@ -53,7 +53,7 @@ export const latencyPart: Part = {
     });
     await Promise.race([
       failed,
-      until('every record to arrive', patienceMs, () => Promise.resolve(arrivals.missing === 0 ? true : null)),
+      pollUntil('every record to arrive', patienceMs, () => Promise.resolve(arrivals.missing === 0 ? true : null)),
     ]);
     arrivals.isOver = true;
     for (const connection of connections) connection.close();

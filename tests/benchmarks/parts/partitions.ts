@@ -2,14 +2,14 @@
 // time, and the delay for other clients meanwhile. CPU time is reported too, because it is not distorted on a shared
 // machine.
 
-import { pause, until } from '../clusters/cluster.ts';
+import { pause, pollUntil } from '../clusters/cluster.ts';
 import { longestWaitMs } from '../load/bystander.ts';
-import { untilAllAcknowledge } from '../load/every-partition.ts';
-import { findActiveController, Observer } from '../observer.ts';
+import { writeToEveryPartition } from '../load/every-partition.ts';
+import { findActiveController, ClusterObserver } from '../observer.ts';
 import { cpuSeconds, proportionalSetBytes } from '../processes.ts';
-import type { Figure, Part, Unit } from './figures.ts';
+import type { Metric, Benchmark, Unit } from './figures.ts';
 
-const figure = (key: string, title: string, unit: Unit = 's'): Figure => ({ key, title, unit, better: 'less' });
+const figure = (key: string, title: string, unit: Unit = 's'): Metric => ({ key, title, unit, better: 'less' });
 const create = figure('many-create', 'slowest CreateTopics');
 const ready = figure('many-ready', 'until each has acknowledged a record');
 const createCpu = figure('many-create-cpu', 'CPU until then', 'CPU s');
@@ -35,7 +35,7 @@ type Partition = {
   readonly replicaNodes: readonly number[];
 };
 
-export const partitionsPart: Part = {
+export const manyPartitionsBenchmark: Benchmark = {
   name: 'partitions',
   report: 'many-partitions',
   // Use Kafka's default timeouts. With one-second sessions, Apache Kafka's brokers repeatedly lose their sessions on
@@ -48,9 +48,13 @@ export const partitionsPart: Part = {
   run: async ({ cluster, observer, options, note, say }) => {
     const names = Array.from({ length: options.topics }, (_, index) => `many-${index}`);
     /** Waits until `from` reports that every partition satisfies the condition. */
-    const all = async (what: string, from: Observer, isRight: (partition: Partition) => boolean): Promise<void> => {
+    const all = async (
+      what: string,
+      from: ClusterObserver,
+      isRight: (partition: Partition) => boolean,
+    ): Promise<void> => {
       const left = new Set(names);
-      await until(
+      await pollUntil(
         what,
         patienceMs,
         async () => {
@@ -77,7 +81,7 @@ export const partitionsPart: Part = {
         slowest = Math.max(slowest, seconds(askedMs));
       }
       note(create, slowest);
-      await untilAllAcknowledge(cluster.nodes, observer, names, patienceMs);
+      await writeToEveryPartition(cluster.nodes, observer, names, patienceMs);
       note(ready, seconds(startedMs));
     });
     note(createCpu, cpuSeconds(cluster.pids()) - usedBefore);
@@ -92,10 +96,10 @@ export const partitionsPart: Part = {
     note(idle, (100 * (cpuSeconds(cluster.pids()) - usedBefore)) / options.idleSeconds);
     note(memory, proportionalSetBytes(cluster.pids()) / 1e6);
 
-    const controller = await until('a controller', patienceMs, () => findActiveController(cluster.nodes));
+    const controller = await pollUntil('a controller', patienceMs, () => findActiveController(cluster.nodes));
     const victim = cluster.nodes.find(({ id }) => id !== controller.id)?.id ?? 0;
     const others = cluster.nodes.filter(({ id }) => id !== victim);
-    const survivors = new Observer(others);
+    const survivors = new ClusterObserver(others);
     const pids = [...cluster.pids()].filter((pid) => pid !== cluster.brokerPids().get(victim));
     usedBefore = cpuSeconds(pids);
     const failoverMs = await longestWaitMs(others, async () => {

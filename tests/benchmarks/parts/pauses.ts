@@ -3,21 +3,21 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { consumerGroupHeartbeatApi } from '../../../main/wire/protocol/messages/consumer-group-heartbeat.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
-import { until, type Node } from '../clusters/cluster.ts';
+import { pollUntil, type Node } from '../clusters/cluster.ts';
 import { longestWaitMs } from '../load/bystander.ts';
 import { CompactedLog } from './compacted-log.ts';
 import { connectClient } from '../observer.ts';
-import type { Figure, Part, PartInput } from './figures.ts';
+import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
 
 const members = 100;
-const figure = (key: string, title: string): Figure => ({ key, title, unit: 'ms', better: 'less' });
+const figure = (key: string, title: string): Metric => ({ key, title, unit: 'ms', better: 'less' });
 const compacting = figure('compaction-wait', 'longest wait beside compaction');
 const joining = figure('join-wait', `longest wait while ${members} consumers join`);
 const joined = figure('join-time', 'until all of them have their partitions');
 
 const patienceMs = 120_000;
 
-export const pausesPart: Part = {
+export const brokerPausesBenchmark: Benchmark = {
   name: 'pauses',
   profile: 'laptop',
   figures: [compacting, joining, joined],
@@ -27,7 +27,7 @@ export const pausesPart: Part = {
   },
 };
 
-async function whileCompacting(input: PartInput): Promise<number> {
+async function whileCompacting(input: BenchmarkContext): Promise<number> {
   const log = await CompactedLog.create(input, 'compacted');
   try {
     return await longestWaitMs([log.leader], () => log.fillAndShrink());
@@ -36,7 +36,7 @@ async function whileCompacting(input: PartInput): Promise<number> {
   }
 }
 
-async function whileJoining({ cluster, observer, note }: PartInput): Promise<number> {
+async function whileJoining({ cluster, observer, note }: BenchmarkContext): Promise<number> {
   const topic = 'joined';
   await observer.createTopic(topic, members);
   const [any] = cluster.nodes;
@@ -61,7 +61,7 @@ async function whileJoining({ cluster, observer, note }: PartInput): Promise<num
 async function coordinatorOf(nodes: readonly Node[], any: Node, groupId: string): Promise<Node> {
   const client = await connectClient(any);
   try {
-    return await until('a coordinator', patienceMs, async () => {
+    return await pollUntil('a coordinator', patienceMs, async () => {
       const answer = await client.send(findCoordinatorApi, { keyType: 0, coordinatorKeys: [groupId] });
       const id = answer.coordinators[0]?.errorCode === 0 ? answer.coordinators[0].nodeId : -1;
       return nodes.find((node) => node.id === id) ?? null;
@@ -84,7 +84,7 @@ async function untilOneEach(
 ): Promise<void> {
   type Owned = { readonly topicId: string; readonly partitions: readonly number[] }[];
   let [memberEpoch, owned]: [number, Owned] = [0, []];
-  await until('one partition for each member', patienceMs, async () => {
+  await pollUntil('one partition for each member', patienceMs, async () => {
     const answer = await client.send(consumerGroupHeartbeatApi, {
       groupId,
       memberId,

@@ -1,28 +1,28 @@
 // Measures how long a broker takes to get back in sync after a SIGKILL, with 1.3 GB of possibly unflushed data in one
 // partition.
 
-import { until } from '../clusters/cluster.ts';
-import { produceLoad } from '../load/produce-load.ts';
+import { pollUntil } from '../clusters/cluster.ts';
+import { runProduceLoad } from '../load/produce-load.ts';
 import { prepareBatches } from '../load/values.ts';
-import { findActiveController, Observer } from '../observer.ts';
+import { findActiveController, ClusterObserver } from '../observer.ts';
 import { cpuSeconds } from '../processes.ts';
 import { warmMemory } from '../warm-memory.ts';
-import type { Figure, Part } from './figures.ts';
+import type { Metric, Benchmark } from './figures.ts';
 
-const back: Figure = {
+const back: Metric = {
   key: 'recovery-back',
   title: 'SIGKILL with 1.3 GB: restart until in sync',
   unit: 's',
   better: 'less',
 };
-const cpu: Figure = { key: 'recovery-cpu', title: 'CPU of the broker until then', unit: 'CPU s', better: 'less' };
+const cpu: Metric = { key: 'recovery-cpu', title: 'CPU of the broker until then', unit: 'CPU s', better: 'less' };
 
 const topic = 'recovery';
 const bytes = 1.3e9;
 const replicas = 3;
 const patienceMs = 60_000;
 
-export const recoveryPart: Part = {
+export const crashRecoveryBenchmark: Benchmark = {
   name: 'recovery',
   report: 'upkeep',
   profile: 'kafka',
@@ -31,13 +31,13 @@ export const recoveryPart: Part = {
     const view = await observer.createTopic(topic, 1);
     const { nodes } = cluster;
     await warmMemory(bytes * replicas);
-    await produceLoad({ topic, view, nodes, batches: prepareBatches(24, 'none'), acks: -1, bytes });
+    await runProduceLoad({ topic, view, nodes, batches: prepareBatches(24, 'none'), acks: -1, bytes });
     await observer.untilInSync(topic);
-    const controller = await until('a controller', patienceMs, () => findActiveController(nodes));
+    const controller = await pollUntil('a controller', patienceMs, () => findActiveController(nodes));
     const victim = nodes.find(({ id }) => id !== controller.id)?.id ?? 0;
-    const survivors = new Observer(nodes.filter(({ id }) => id !== victim));
+    const survivors = new ClusterObserver(nodes.filter(({ id }) => id !== victim));
     await cluster.kill(victim);
-    await until('its death to be noticed', patienceMs, async () => {
+    await pollUntil('its death to be noticed', patienceMs, async () => {
       const now = (await survivors.topic(topic))?.partitions[0];
       return now !== undefined && !now.isrNodes.includes(victim) ? true : null;
     });

@@ -13,7 +13,7 @@ import { TestCluster } from '../../support/cluster.ts';
 import { createTopic, kafkaFor } from '../../support/kafkajs.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
 import { proportionalSetBytes } from '../processes.ts';
-import type { Figure, Part, PartInput } from './figures.ts';
+import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
 
 const figures = {
   rate: { key: 'search-rate', title: 'filtered search, Avro', unit: 'records/s', better: 'more' },
@@ -21,7 +21,7 @@ const figures = {
   step: { key: 'search-step', title: 'longest wait for progress or Stop', unit: 'ms', better: 'less' },
   firstHalf: { key: 'search-memory-1', title: 'peak engine memory (PSS), first half', unit: 'MB', better: 'less' },
   secondHalf: { key: 'search-memory-2', title: 'peak engine memory (PSS), second half', unit: 'MB', better: 'less' },
-} satisfies Record<string, Figure>;
+} satisfies Record<string, Metric>;
 
 const partitions = 3;
 const recordsPerImport = 10_000;
@@ -42,7 +42,7 @@ const schemas = [fields, [...fields, { name: 'vip', type: 'boolean', default: fa
   JSON.stringify({ type: 'record', name: 'Order', fields: own }),
 );
 
-export const searchPart: Part = {
+export const messageSearchBenchmark: Benchmark = {
   name: 'search',
   report: 'search',
   profile: 'kafka',
@@ -96,7 +96,7 @@ async function writeOrders(cluster: TestCluster, engine: Bridge, count: number):
   }
 }
 
-async function searchWithEngine(engine: Bridge, pid: number, { options, note }: PartInput): Promise<void> {
+async function searchWithEngine(engine: Bridge, pid: number, { options, note }: BenchmarkContext): Promise<void> {
   const [topic, isolation] = ['avro', 'read_uncommitted'] as const;
   const query = { topic, isolation, text: '', expression: 'value.country == "NO" and value.amount > 100' };
   const limits = { limit: messagesLimitMax, scanMax, waitMs: 0, control: false, previewBytes: 4096 };
@@ -131,7 +131,7 @@ async function searchWithEngine(engine: Bridge, pid: number, { options, note }: 
   note(figures.secondHalf, peak.secondHalf);
 }
 
-async function searchWithKcat(bootstrap: string, { options, note, say }: PartInput): Promise<void> {
+async function searchWithKcat(bootstrap: string, { options, note, say }: BenchmarkContext): Promise<void> {
   const isInstalled = await run('sh', ['-c', 'command -v kcat && command -v jq']).then(
     () => true,
     () => false,

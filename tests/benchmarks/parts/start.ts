@@ -1,11 +1,11 @@
 // Reports the time from the start command until the cluster serves requests, as measured while starting it.
 
-import type { Figure, Part } from './figures.ts';
+import type { Metric, Benchmark } from './figures.ts';
 
-const start: Figure = { key: 'start', title: 'start: command to ready', unit: 'ms', better: 'less' };
-const format: Figure = { key: 'format', title: 'formatting before the first start', unit: 'ms', better: 'less' };
+const start: Metric = { key: 'start', title: 'start: command to ready', unit: 'ms', better: 'less' };
+const format: Metric = { key: 'format', title: 'formatting before the first start', unit: 'ms', better: 'less' };
 
-export const startPart: Part = {
+export const startupBenchmark: Benchmark = {
   name: 'start',
   profile: 'laptop',
   figures: [start, format],

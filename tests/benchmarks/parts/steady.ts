@@ -4,20 +4,20 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
-import { steadyLoad, type SteadyLoad } from '../load/steady-load.ts';
+import { runSteadyLoad, type SteadyLoadOptions } from '../load/steady-load.ts';
 import { createValue, recordBytes } from '../load/values.ts';
 import { connectClient, type TopicView } from '../observer.ts';
 import { cpuSeconds } from '../processes.ts';
 import { warmMemory } from '../warm-memory.ts';
-import type { Figure, Part, PartInput } from './figures.ts';
+import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
 
-const single: Figure = {
+const single: Metric = {
   key: 'steady-single',
   title: 'broker CPU for 75,000 records, one a request',
   unit: 'CPU s',
   better: 'less',
 };
-const tail: Figure = {
+const tail: Metric = {
   key: 'steady-tail',
   title: 'broker CPU at 20 MB/s with a consumer at the end',
   unit: 'CPU s/GB',
@@ -33,7 +33,7 @@ const singlesPerSecond = 5000;
 const recordsPerBatch = 15;
 const tailBytesPerSecond = 20e6;
 
-export const steadyPart: Part = {
+export const steadyLoadBenchmark: Benchmark = {
   name: 'steady',
   report: 'upkeep',
   profile: 'kafka',
@@ -49,7 +49,7 @@ export const steadyPart: Part = {
 
 /** Runs the load after a warm-up and returns the CPU seconds that the brokers used. */
 async function measure(
-  { cluster, observer }: PartInput,
+  { cluster, observer }: BenchmarkContext,
   topic: string,
   records: number,
   perSecond: number,
@@ -59,13 +59,13 @@ async function measure(
   const rows = Array.from({ length: records }, (_, n) => ({ key: null, value: createValue(n), timestamp: Date.now() }));
   const batch = buildBatch({}, rows);
   const load = { topic, view, nodes: cluster.nodes, perSecond, batchAt: () => batch };
-  const run = (overSeconds: number): SteadyLoad => ({ ...load, requests: Math.round(perSecond * overSeconds) });
+  const run = (overSeconds: number): SteadyLoadOptions => ({ ...load, requests: Math.round(perSecond * overSeconds) });
   const reader = isRead ? await Reader.start(cluster.nodes, view) : null;
-  await steadyLoad(run(warmUpSeconds));
+  await runSteadyLoad(run(warmUpSeconds));
   await warmMemory(batch.length * run(seconds).requests * cluster.nodes.length);
   const pids = [...cluster.brokerPids().values()];
   const usedBefore = cpuSeconds(pids);
-  await steadyLoad(run(seconds));
+  await runSteadyLoad(run(seconds));
   const used = cpuSeconds(pids) - usedBefore;
   await reader?.stop((run(warmUpSeconds).requests + run(seconds).requests) * records);
   await observer.deleteTopic(topic);
@@ -85,7 +85,7 @@ class Reader {
     this.#loops.catch(() => undefined);
   }
 
-  static async start(nodes: PartInput['cluster']['nodes'], view: TopicView): Promise<Reader> {
+  static async start(nodes: BenchmarkContext['cluster']['nodes'], view: TopicView): Promise<Reader> {
     const clients = new Map<number, RpcClient>();
     for (const node of nodes) clients.set(node.id, await connectClient(node));
     return new Reader(clients, view);

@@ -2,23 +2,23 @@
 // possible, and then reads them back. Sizes count record values before compression. Broker CPU is counted until every
 // replica has caught up.
 
-import { until } from '../clusters/cluster.ts';
-import { consumeLoad } from '../load/consume-load.ts';
-import { produceLoad } from '../load/produce-load.ts';
+import { pollUntil } from '../clusters/cluster.ts';
+import { runConsumeLoad } from '../load/consume-load.ts';
+import { runProduceLoad } from '../load/produce-load.ts';
 import { prepareBatches, recordBytes, type PreparedBatch } from '../load/values.ts';
-import type { Observer, TopicView } from '../observer.ts';
+import type { ClusterObserver, TopicView } from '../observer.ts';
 import { cpuSeconds } from '../processes.ts';
 import { warmMemory } from '../warm-memory.ts';
-import type { Figure, Part, PartInput } from './figures.ts';
+import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
 
 type Case = {
   readonly name: string;
   readonly acks: 1 | -1;
   readonly compression: 'none' | 'lz4';
-  readonly produced: Figure;
-  readonly produceCpu: Figure;
-  readonly consumed: Figure;
-  readonly consumeCpu: Figure;
+  readonly produced: Metric;
+  readonly produceCpu: Metric;
+  readonly consumed: Metric;
+  readonly consumeCpu: Metric;
 };
 
 const partitionCount = 12;
@@ -30,7 +30,7 @@ const megabyte = 1e6;
 
 const caseOf = (acks: 1 | -1, compression: 'none' | 'lz4'): Case => {
   const name = `acks=${acks === 1 ? '1' : 'all'}, ${compression}`;
-  const figure = (key: string, title: string, unit: Figure['unit'], better: Figure['better']): Figure => ({
+  const figure = (key: string, title: string, unit: Metric['unit'], better: Metric['better']): Metric => ({
     key: `${key}-acks-${acks === 1 ? '1' : 'all'}-${compression}`,
     title: `${title} (${name})`,
     unit,
@@ -49,7 +49,7 @@ const caseOf = (acks: 1 | -1, compression: 'none' | 'lz4'): Case => {
 
 const cases = [caseOf(-1, 'none'), caseOf(-1, 'lz4'), caseOf(1, 'none'), caseOf(1, 'lz4')];
 
-export const throughputPart: Part = {
+export const throughputBenchmark: Benchmark = {
   name: 'throughput',
   profile: 'kafka',
   figures: cases.flatMap((each) => [each.produced, each.produceCpu, each.consumed, each.consumeCpu]),
@@ -63,17 +63,17 @@ export const throughputPart: Part = {
   },
 };
 
-async function warmUp({ cluster, observer, options, say }: PartInput, batches: PreparedBatch[]): Promise<void> {
+async function warmUp({ cluster, observer, options, say }: BenchmarkContext, batches: PreparedBatch[]): Promise<void> {
   say(`warming up with ${options.warmUpMegabytes} MB`);
   const topic = 'warm-up';
   const view = await observer.createTopic(topic, partitionCount);
   const bytes = options.warmUpMegabytes * megabyte;
-  await produceLoad({ topic, view, nodes: cluster.nodes, batches, acks: -1, bytes });
-  await consumeLoad(view, cluster.nodes, await observer.endOffsets(topic));
+  await runProduceLoad({ topic, view, nodes: cluster.nodes, batches, acks: -1, bytes });
+  await runConsumeLoad(view, cluster.nodes, await observer.endOffsets(topic));
   await observer.deleteTopic(topic);
 }
 
-async function measure(input: PartInput, what: Case, batches: readonly PreparedBatch[]): Promise<void> {
+async function measure(input: BenchmarkContext, what: Case, batches: readonly PreparedBatch[]): Promise<void> {
   const { cluster, observer, options, note, say } = input;
   const { nodes } = cluster;
   const topic = `throughput-${what.acks === 1 ? '1' : 'all'}-${what.compression}`;
@@ -83,14 +83,14 @@ async function measure(input: PartInput, what: Case, batches: readonly PreparedB
   const bytes = options.megabytes * megabyte;
   await warmMemory(bytes * pageCacheShare);
   const beforeProduce = cpu();
-  const produced = await produceLoad({ topic, view, nodes, batches, acks: what.acks, bytes });
+  const produced = await runProduceLoad({ topic, view, nodes, batches, acks: what.acks, bytes });
   const ends = await untilReplicated(observer, topic, produced.bytes / recordBytes);
   const produceCpu = cpu() - beforeProduce;
   note(what.produced, produced.bytes / megabyte / produced.seconds);
   note(what.produceCpu, produceCpu / (produced.bytes / gigabyte));
 
   const beforeConsume = cpu();
-  const consumed = await consumeLoad(await leadersNow(observer, topic), nodes, ends);
+  const consumed = await runConsumeLoad(await leadersNow(observer, topic), nodes, ends);
   const consumedBytes = consumed.records * recordBytes;
   note(what.consumed, consumedBytes / megabyte / consumed.seconds);
   note(what.consumeCpu, (cpu() - beforeConsume) / (consumedBytes / gigabyte));
@@ -106,11 +106,11 @@ async function measure(input: PartInput, what: Case, batches: readonly PreparedB
 
 /** Waits until the high watermarks add up to `records` and every replica is in sync. */
 async function untilReplicated(
-  observer: Observer,
+  observer: ClusterObserver,
   topic: string,
   records: number,
 ): Promise<ReadonlyMap<number, number>> {
-  const ends = await until(`${records} records of ${topic} on every replica`, 120_000, async () => {
+  const ends = await pollUntil(`${records} records of ${topic} on every replica`, 120_000, async () => {
     const found = await observer.endOffsets(topic);
     return [...found.values()].reduce((sum, each) => sum + each, 0) >= records ? found : null;
   });
@@ -118,6 +118,6 @@ async function untilReplicated(
   return ends;
 }
 
-async function leadersNow(observer: Observer, topic: string): Promise<TopicView> {
-  return until(`leaders of ${topic}`, 30_000, () => observer.topic(topic));
+async function leadersNow(observer: ClusterObserver, topic: string): Promise<TopicView> {
+  return pollUntil(`leaders of ${topic}`, 30_000, () => observer.topic(topic));
 }

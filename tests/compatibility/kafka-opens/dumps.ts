@@ -10,13 +10,18 @@ const complaint = /exception|mismatch|isvalid: false|out of order|not consecutiv
 
 const zeros = ' (zeros kept ahead)';
 
-export type Dump = { readonly files: number; readonly complaints: readonly string[] };
+export type DumpLogResult = { readonly files: number; readonly complaints: readonly string[] };
 
 /**
  * Dumps a node's log directory. After a kill, indexes end in preallocated zeros, which the tool mistakes for entries in
  * Kafka's files as well as Highwater's. `isKilled` suppresses those complaints.
  */
-export async function dump(jars: string, directory: string, outputDirectory: string, isKilled: boolean): Promise<Dump> {
+export async function runDumpLogSegments(
+  jars: string,
+  directory: string,
+  outputDirectory: string,
+  isKilled: boolean,
+): Promise<DumpLogResult> {
   const files = {
     data: [] as string[],
     metadata: [] as string[],

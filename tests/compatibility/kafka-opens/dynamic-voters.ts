@@ -7,8 +7,15 @@ import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe
 import { removeRaftVoterApi } from '../../../main/wire/protocol/messages/remove-raft-voter.ts';
 import { updateFeaturesApi } from '../../../main/wire/protocol/messages/update-features.ts';
 import { createTopic, fillCluster, group, produce } from './contents.ts';
-import { differences, readClusterState } from './facts.ts';
-import { KafkaNode, nodeIds, HighwaterCluster, upArguments, untilClusterInSync, type Properties } from './nodes.ts';
+import { listDifferences, readClusterState } from './facts.ts';
+import {
+  KafkaNode,
+  nodeIds,
+  HighwaterCluster,
+  freePortArguments,
+  untilClusterInSync,
+  type Properties,
+} from './nodes.ts';
 import type { StageContext } from './stage.ts';
 import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
@@ -23,7 +30,7 @@ type Quorum = {
 };
 
 export async function runDynamicVotersStage({ jars, directory, say }: StageContext): Promise<string[]> {
-  const ours = await HighwaterCluster.up(`${directory}/cluster`, await upArguments());
+  const ours = await HighwaterCluster.up(`${directory}/cluster`, await freePortArguments());
   const { wire } = ours;
   const quorum = new Voters(wire, (id) => controllerOf(ours, id));
   const running: { kafka: KafkaNode | null } = { kafka: null };
@@ -77,7 +84,7 @@ export async function runDynamicVotersStage({ jars, directory, say }: StageConte
     await untilClusterInSync(wire);
     const { 'made-by-kafka': made, ...topics } = (await readClusterState(wire, read)).topics;
     const problems = made === undefined ? ['made-by-kafka, which was created while Kafka led, is gone'] : [];
-    return [...problems, ...differences(before.topics, topics).map((line) => `at the end: ${line}`)];
+    return [...problems, ...listDifferences(before.topics, topics).map((line) => `at the end: ${line}`)];
   } finally {
     await running.kafka?.kill();
     await ours.down();

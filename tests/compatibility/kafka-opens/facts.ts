@@ -6,7 +6,7 @@ import { describeConfigsApi } from '../../../main/wire/protocol/messages/describ
 import { describeProducersApi } from '../../../main/wire/protocol/messages/describe-producers.ts';
 import { listOffsetsApi } from '../../../main/wire/protocol/messages/list-offsets.ts';
 import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
-import { batchesOf } from './reading.ts';
+import { readBatches } from './reading.ts';
 import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 type PartitionState = {
@@ -78,7 +78,7 @@ async function partitionFacts(
   let batches = 0;
   let records = 0;
   if (!isCleaned) {
-    for await (const batch of batchesOf(wire, topic, partition, startOffset, endOffset)) {
+    for await (const batch of readBatches(wire, topic, partition, startOffset, endOffset)) {
       hash.update(batch.bytes);
       batches += 1;
       if (!batch.isControl) records += batch.recordCount ?? 0;
@@ -165,12 +165,12 @@ async function groupOffsets(wire: RetryingClient, groupId: string): Promise<stri
 }
 
 /** Compares two values recursively and returns one line per difference. */
-export function differences(expected: unknown, actual: unknown, path = ''): string[] {
+export function listDifferences(expected: unknown, actual: unknown, path = ''): string[] {
   if (Object.is(expected, actual)) return [];
   const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
   if (!isObject(expected) || !isObject(actual))
     return [`${path}: ${JSON.stringify(expected)} became ${JSON.stringify(actual)}`];
   return [...new Set([...Object.keys(expected), ...Object.keys(actual)])].flatMap((key) =>
-    differences(expected[key], actual[key], path === '' ? key : `${path}.${key}`),
+    listDifferences(expected[key], actual[key], path === '' ? key : `${path}.${key}`),
   );
 }

@@ -1,15 +1,15 @@
 // A cluster that mixes Highwater and Kafka nodes. Each node can be switched between the two implementations, killed and
 // restarted.
 
-import { KafkaNode, HighwaterCluster, upArguments, untilClusterInSync } from './nodes.ts';
+import { KafkaNode, HighwaterCluster, freePortArguments, untilClusterInSync } from './nodes.ts';
 import type { RetryingClient } from './wire.ts';
 
-export type Product = 'ours' | 'kafka';
+export type BrokerImplementation = 'ours' | 'kafka';
 
 export class MixedCluster {
   /** Starts a cluster of Highwater nodes. `options` are extra arguments for `highwater up`. */
   static async up(jars: string, directory: string, options: readonly string[] = []): Promise<MixedCluster> {
-    const args = [...(await upArguments()), ...options];
+    const args = [...(await freePortArguments()), ...options];
     return new MixedCluster(jars, directory, await HighwaterCluster.up(`${directory}/cluster`, args));
   }
 
@@ -29,7 +29,7 @@ export class MixedCluster {
     return this.#ours.wire;
   }
 
-  product(id: number): Product {
+  product(id: number): BrokerImplementation {
     return this.#kafka.has(id) ? 'kafka' : 'ours';
   }
 
@@ -46,7 +46,7 @@ export class MixedCluster {
    * Stops a node cleanly, runs `meanwhile`, restarts the node on the same directory as Highwater or Kafka according to
    * `to`, and waits until the cluster is in sync.
    */
-  async exchange(id: number, to: Product, meanwhile: () => Promise<void>): Promise<void> {
+  async exchange(id: number, to: BrokerImplementation, meanwhile: () => Promise<void>): Promise<void> {
     if (to === 'kafka') await this.#ours.broker('stop', id);
     else await this.#kafka.get(id)?.stop();
     this.#kafka.delete(id);

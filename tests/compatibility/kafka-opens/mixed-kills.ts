@@ -11,7 +11,7 @@ import { recordsOf } from '../../../main/wire/records/record.ts';
 import { createTopic, fillCluster, newProducer, produce, recordsPerBatch, type Producer } from './contents.ts';
 import { MixedCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
-import { batchesOf } from './reading.ts';
+import { readBatches } from './reading.ts';
 import type { StageContext } from './stage.ts';
 import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
@@ -112,7 +112,7 @@ class Writer {
     const problems: string[] = [];
     let sequence = 0;
     const end = (this.#offsets.at(-1) ?? 0) + recordsPerBatch;
-    for await (const batch of batchesOf(this.#wire, topic, this.#partition, 0, end)) {
+    for await (const batch of readBatches(this.#wire, topic, this.#partition, 0, end)) {
       const expected = this.#offsets[sequence / recordsPerBatch];
       if (batch.baseOffset !== expected)
         problems.push(`${topic}-${this.#partition}: batch ${sequence} at ${batch.baseOffset}, told ${expected}`);

@@ -4,7 +4,7 @@
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { electLeadersApi } from '../../../main/wire/protocol/messages/elect-leaders.ts';
 import { fillCluster, group, produce, type Producer } from './contents.ts';
-import { differences, readClusterState, type ClusterState } from './facts.ts';
+import { listDifferences, readClusterState, type ClusterState } from './facts.ts';
 import { MixedCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
 import type { StageContext } from './stage.ts';
@@ -53,8 +53,8 @@ async function exchanged(
         (facts.topics['plain']?.partitions ?? []).map(({ endOffset }, index) => [`plain-${index}`, endOffset] as const),
       );
       const where = isToKafka ? `nodes ${ids.join(', ')} are Kafka` : 'all nodes are ours again';
-      problems.push(...differences(ends, served).map((line) => `${where}: end of ${line}`));
-      problems.push(...differences(before, untouched(facts)).map((line) => `${where}: ${line}`));
+      problems.push(...listDifferences(ends, served).map((line) => `${where}: end of ${line}`));
+      problems.push(...listDifferences(before, untouched(facts)).map((line) => `${where}: ${line}`));
       say(`${where}; ends ${Object.values(served).join(', ')}`);
     }
   } finally {

@@ -5,7 +5,7 @@ import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { freePorts, killAndWait, projectRoot, until } from '../../benchmarks/clusters/cluster.ts';
+import { freePorts, killAndWait, projectRoot, pollUntil } from '../../benchmarks/clusters/cluster.ts';
 import { retry, RetryingClient } from './wire.ts';
 
 const readyTimeoutMs = 240_000;
@@ -190,7 +190,7 @@ function killOnExit(child: ChildProcess): void {
 async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   const isGone = () => child.exitCode !== null || child.signalCode !== null;
   child.kill(signal);
-  await until(`the end of process ${child.pid}`, endTimeoutMs, () => Promise.resolve(isGone() ? true : null)).catch(
+  await pollUntil(`the end of process ${child.pid}`, endTimeoutMs, () => Promise.resolve(isGone() ? true : null)).catch(
     (error: unknown) => {
       child.kill('SIGKILL');
       throw error;
@@ -199,8 +199,8 @@ async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
 }
 
 /** Returns `--port` arguments for which the broker ports and the controller ports, 100 higher, are all free. */
-export async function upArguments(): Promise<string[]> {
-  const first = await until('six ports in a row and a hundred above', 10_000, async () => {
+export async function freePortArguments(): Promise<string[]> {
+  const first = await pollUntil('six ports in a row and a hundred above', 10_000, async () => {
     const [port = 0] = await freePorts(1);
     const wanted = nodeIds.flatMap((id) => [port + id - 1, port + id + 99]);
     const free = await Promise.all(wanted.map((each) => isFree(each)));
@@ -225,7 +225,7 @@ export async function untilLogStartCheckpointed(
   offset: number,
 ): Promise<void> {
   const line = `${topic} ${partition} ${offset}\n`;
-  await until(`${line.trim()} in each log-start-offset-checkpoint`, readyTimeoutMs, () =>
+  await pollUntil(`${line.trim()} in each log-start-offset-checkpoint`, readyTimeoutMs, () =>
     Promise.resolve(
       nodeIds.every((id) => {
         const file = join(directory, `node-${id}`, 'log-start-offset-checkpoint');

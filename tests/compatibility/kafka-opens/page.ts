@@ -1,14 +1,14 @@
 // Generates docs/reports/kafka-opens.md from the outcomes of a run.
 
 import { provenanceLine } from '../../support/reports.ts';
-import { countsTable, type Handover } from './counts.ts';
+import { countsTable, type HandoverCounts } from './counts.ts';
 import { stages } from './stages.ts';
 
 export type Outcome = {
   /** The name of the stage. */
   readonly name: string;
   readonly problems: readonly string[];
-  readonly handovers: readonly Handover[];
+  readonly handovers: readonly HandoverCounts[];
 };
 
 /** Renders the page. If a stage has several outcomes, the last one is used. */

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { projectRoot } from '../../benchmarks/clusters/cluster.ts';
-import { handover, type Handover } from './counts.ts';
+import { compareRecordCounts, type HandoverCounts } from './counts.ts';
 import type { StageContext } from './stage.ts';
 import { stages } from './stages.ts';
 import { renderReport, type Outcome } from './page.ts';
@@ -48,12 +48,12 @@ async function main(): Promise<number> {
     const startedMs = performance.now();
     const own = join(directory, stage.name);
     mkdirSync(own);
-    const handovers: Handover[] = [];
+    const handovers: HandoverCounts[] = [];
     const setting: StageContext = {
       jars,
       directory: own,
       say: (text) => console.log(`  ${text}`),
-      handedOver: (label, before, after) => void handovers.push(handover(label, before, after)),
+      handedOver: (label, before, after) => void handovers.push(compareRecordCounts(label, before, after)),
     };
     const problems = await stage.run(setting).catch(reason);
     outcomes.push({ name: stage.name, problems, handovers });

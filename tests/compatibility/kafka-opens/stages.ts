@@ -14,9 +14,9 @@ import {
   produce,
   type Producer,
 } from './contents.ts';
-import { dump } from './dumps.ts';
+import { runDumpLogSegments } from './dumps.ts';
 import { runDynamicVotersStage } from './dynamic-voters.ts';
-import { differences, readClusterState, type ClusterState } from './facts.ts';
+import { listDifferences, readClusterState, type ClusterState } from './facts.ts';
 import {
   sharedConfigs,
   spawnJava,
@@ -24,7 +24,7 @@ import {
   HighwaterCluster,
   startKafka,
   untilLogStartCheckpointed,
-  upArguments,
+  freePortArguments,
   untilClusterInSync,
   writeProperties,
   type KafkaNode,
@@ -93,7 +93,7 @@ async function runHandoverStage(
   const { directory, say } = setting;
   const problems: string[] = [];
   const original = join(directory, 'ours');
-  const ours = await HighwaterCluster.up(original, await upArguments());
+  const ours = await HighwaterCluster.up(original, await freePortArguments());
   const wire = ours.wire;
   const producer = await fillCluster(wire);
   await untilClusterInSync(wire);
@@ -118,7 +118,7 @@ async function runHandoverStage(
     await untilClusterInSync(wire);
     const served = await readClusterState(wire, read);
     setting.handedOver(`Kafka ${isKilled ? 'killed' : 'stopped'}, Highwater reopens`, afterKafka, served);
-    problems.push(...differences(afterKafka, served).map((line) => `ours after Kafka: ${line}`));
+    problems.push(...listDifferences(afterKafka, served).map((line) => `ours after Kafka: ${line}`));
     problems.push(...(await continued(wire, producer, afterKafka)).map((line) => `ours after Kafka: ${line}`));
   } finally {
     await again.down();
@@ -136,7 +136,7 @@ async function readByTools(
   const problems: string[] = [];
   let files = 0;
   for (const id of nodeIds) {
-    const dumped = await dump(jars, join(cluster, `node-${id}`), directory, isKilled);
+    const dumped = await runDumpLogSegments(jars, join(cluster, `node-${id}`), directory, isKilled);
     files += dumped.files;
     problems.push(...dumped.complaints.map((line) => `DumpLogSegments, node ${id}: ${line}`));
   }
@@ -178,7 +178,7 @@ async function inKafka(
     say('Kafka runs on the copies');
     const served = await readClusterState(wire, read);
     handedOver(`Highwater ${run.isKilled ? 'killed' : 'stopped'}, Kafka opens`, run.before, served);
-    problems.push(...differences(run.before, served).map((line) => `Kafka: ${line}`));
+    problems.push(...listDifferences(run.before, served).map((line) => `Kafka: ${line}`));
     problems.push(...(await continued(wire, producer, served)).map((line) => `Kafka: ${line}`));
     await createTopic(wire, 'made-by-kafka', 2, { 'max.message.bytes': '200000' });
     await produce(wire, producer, 'made-by-kafka', 1, 'snappy');
@@ -222,13 +222,13 @@ async function runKafkaCreatedStage({ jars, directory, say, handedOver }: StageC
     const copy = join(directory, isKilled ? 'killed' : 'stopped');
     mkdirSync(copy);
     for (const id of nodeIds) cpSync(join(directory, `node-${id}`), join(copy, `node-${id}`), { recursive: true });
-    const ours = await HighwaterCluster.up(copy, await upArguments());
+    const ours = await HighwaterCluster.up(copy, await freePortArguments());
     try {
       await untilClusterInSync(ours.wire);
       const label = `ours after Kafka ${isKilled ? 'killed' : 'stopped'}`;
       const served = await readClusterState(ours.wire, read);
       handedOver(`Kafka’s own ${isKilled ? 'killed' : 'stopped'}, Highwater opens`, facts, served);
-      problems.push(...differences(facts, served).map((line) => `${label}: ${line}`));
+      problems.push(...listDifferences(facts, served).map((line) => `${label}: ${line}`));
       const copied = { ...producer, nextSequence: new Map(producer.nextSequence) };
       problems.push(...(await continued(ours.wire, copied, facts)).map((line) => `${label}: ${line}`));
     } finally {

@@ -40,7 +40,7 @@ export const latestOutcomes = (outcomes: readonly Outcome[]): Outcome[] => [
   ...new Map(outcomes.map((each) => [each.id, each])).values(),
 ];
 
-export function countsOf(outcomes: readonly Outcome[]): Record<Outcome['is'], number> {
+export function countOutcomes(outcomes: readonly Outcome[]): Record<Outcome['is'], number> {
   const counts = { passed: 0, failed: 0, differs: 0, inside: 0, repeated: 0 };
   for (const { is } of outcomes) counts[is] += 1;
   return counts;
@@ -48,16 +48,16 @@ export function countsOf(outcomes: readonly Outcome[]): Record<Outcome['is'], nu
 
 /** Formats a class's outcomes for the terminal. */
 export function formatOutcomes(className: string, outcomes: readonly Outcome[]): string[] {
-  const { passed, failed, differs, inside } = countsOf(outcomes);
+  const { passed, failed, differs, inside } = countOutcomes(outcomes);
   const others = [
     ...(failed === 0 ? [] : [`${failed} FAILED`]),
     ...(differs === 0 ? [] : [`${differs} differ`]),
     ...(inside === 0 ? [] : [`${inside} need Kafka's internals`]),
   ];
   return [
-    `${simpleName(className)}: ${[`${passed} passed`, ...others].join(', ')}`,
+    `${simpleClassName(className)}: ${[`${passed} passed`, ...others].join(', ')}`,
     ...outcomes.filter(({ is }) => is === 'failed').map(({ name, reason }) => `  ${name}: ${reason}`),
   ];
 }
 
-export const simpleName = (className: string): string => className.slice(className.lastIndexOf('.') + 1);
+export const simpleClassName = (className: string): string => className.slice(className.lastIndexOf('.') + 1);

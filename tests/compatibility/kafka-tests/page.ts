@@ -2,18 +2,18 @@
 
 import { provenanceLine } from '../../support/reports.ts';
 import { testClassGroups } from './classes.ts';
-import { countsOf, simpleName, type Outcome } from './outcomes.ts';
+import { countOutcomes, simpleClassName, type Outcome } from './outcomes.ts';
 
 export function renderReport(found: readonly Outcome[]): string {
   const known = new Set(testClassGroups.flatMap(({ classes }) => classes));
   const outcomes = found.filter(({ className }) => known.has(className));
-  const all = countsOf(outcomes);
+  const all = countOutcomes(outcomes);
   const sections = testClassGroups.flatMap(({ title, classes }) => {
     const rows = classes.flatMap((name) => {
       const own = outcomes.filter(({ className }) => className === name);
       if (own.length === 0) return [];
-      const { passed, failed, differs, inside } = countsOf(own);
-      return [`| ${simpleName(name)} | ${[passed, failed, differs, inside].map(shown).join(' | ')} |`];
+      const { passed, failed, differs, inside } = countOutcomes(own);
+      return [`| ${simpleClassName(name)} | ${[passed, failed, differs, inside].map(shown).join(' | ')} |`];
     });
     if (rows.length === 0) return [];
     return [
@@ -29,7 +29,7 @@ export function renderReport(found: readonly Outcome[]): string {
   for (const { className, name, is, reason } of outcomes) {
     if (is !== 'differs' && is !== 'failed') continue;
     const names = reasons.get(reason) ?? [];
-    reasons.set(reason, [...names, `${simpleName(className)}.${name}`]);
+    reasons.set(reason, [...names, `${simpleClassName(className)}.${name}`]);
   }
   return `${[
     '# Apache Kafka’s own tests',

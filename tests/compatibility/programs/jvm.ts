@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { projectRoot, until } from '../../benchmarks/clusters/cluster.ts';
+import { projectRoot, pollUntil } from '../../benchmarks/clusters/cluster.ts';
 import { MissingPrerequisiteError, requireCommand, pinnedVersions, run, type InstallOptions } from '../clients.ts';
 
 const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-Dlog4j2.level=ERROR'];
@@ -143,7 +143,7 @@ export class Jvm {
 
   /** Waits until the output matches `pattern`. Throws if the JVM exits first. */
   async says(pattern: RegExp, timeoutMs = 60_000): Promise<void> {
-    await until(`${pattern} from ${this.#child.spawnargs.join(' ').slice(-200)}: ${this.#out}`, timeoutMs, () => {
+    await pollUntil(`${pattern} from ${this.#child.spawnargs.join(' ').slice(-200)}: ${this.#out}`, timeoutMs, () => {
       if (pattern.test(this.#out)) return Promise.resolve(true);
       if (this.hasEnded) throw new Error(`ended with ${this.#end} without saying ${pattern}: ${this.#out}`);
       return Promise.resolve(null);
@@ -152,7 +152,7 @@ export class Jvm {
 
   async ended(timeoutMs = 120_000): Promise<JvmExit> {
     try {
-      await until('the end', timeoutMs, () => Promise.resolve(this.hasEnded ? true : null));
+      await pollUntil('the end', timeoutMs, () => Promise.resolve(this.hasEnded ? true : null));
     } catch (error) {
       this.#child.kill('SIGKILL');
       throw new Error(`not ended within ${timeoutMs} ms: ${this.#out}`, { cause: error });

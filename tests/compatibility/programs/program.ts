@@ -2,7 +2,7 @@
 // output (without ports, ids and times), so that two clusters can be compared.
 
 import type { Cluster } from '../../benchmarks/clusters/cluster.ts';
-import { Observer } from '../../benchmarks/observer.ts';
+import { ClusterObserver } from '../../benchmarks/observer.ts';
 import type { InstallOptions } from '../clients.ts';
 
 export type CaseContext = {
@@ -79,11 +79,11 @@ export function expectEqual(found: string, expected: string, what: string): void
 }
 
 /** Runs `action` with a temporary Observer, for example to create topics or read end offsets. */
-export async function withObserver<T>(
+export async function withClusterObserver<T>(
   { cluster }: CaseContext,
-  action: (observer: Observer) => Promise<T>,
+  action: (observer: ClusterObserver) => Promise<T>,
 ): Promise<T> {
-  const observer = new Observer(cluster.nodes);
+  const observer = new ClusterObserver(cluster.nodes);
   try {
     return await action(observer);
   } finally {

@@ -10,7 +10,15 @@ import { logConfigFromSettings } from '../../../main/broker/log/log-config.ts';
 import { PartitionLog } from '../../../main/broker/log/partition-log.ts';
 import type { Disk } from '../../../main/runtime/runtime.ts';
 import { forEachBatch } from '../../../main/wire/records/record-batch.ts';
-import { parseJson, sameJson, show, type Json, type JsonObject, type Report, type Suite } from '../suite.ts';
+import {
+  parseJson,
+  sameJson,
+  formatJsonForFailure,
+  type Json,
+  type JsonObject,
+  type CaseReporter,
+  type Suite,
+} from '../suite.ts';
 import { fixedClock, type TestDisk } from './partition-files.ts';
 import { simulatedDisk } from './suite.ts';
 import { readTarGz } from './tar.ts';
@@ -37,7 +45,13 @@ export const datadirSuite = (makeDisk: () => TestDisk = simulatedDisk): Suite =>
   },
 });
 
-function checkNode(archive: string, name: string, expected: JsonObject, testDisk: TestDisk, report: Report): void {
+function checkNode(
+  archive: string,
+  name: string,
+  expected: JsonObject,
+  testDisk: TestDisk,
+  report: CaseReporter,
+): void {
   const nodeId = Number(name.at(-1));
   unpack(archive, testDisk);
   const directory = openDirectory(testDisk, nodeId);
@@ -169,10 +183,12 @@ function wholeSeconds(facts: Json | undefined): Json | undefined {
 }
 
 function compare(found: JsonObject, expected: JsonObject): string | null {
-  if (found['readable'] !== expected['logEndOffset']) return `reading ended at ${show(found['readable'])}`;
+  if (found['readable'] !== expected['logEndOffset'])
+    return `reading ended at ${formatJsonForFailure(found['readable'])}`;
   const differing = Object.keys(expected).filter(
     (name) => !sameJson(wholeSeconds(found[name]), wholeSeconds(expected[name])),
   );
-  const line = (name: string): string => `${name}: ours ${show(found[name])}, Kafka ${show(expected[name] as Json)}`;
+  const line = (name: string): string =>
+    `${name}: ours ${formatJsonForFailure(found[name])}, Kafka ${formatJsonForFailure(expected[name] as Json)}`;
   return differing.length === 0 ? null : differing.map(line).join('; ');
 }

@@ -11,7 +11,15 @@ import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { batchesIn, RecordBatch } from '../../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../../main/wire/records/record.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
-import { readLines, sameJson, show, type Json, type JsonObject, type Report, type Suite } from '../suite.ts';
+import {
+  readGzippedJsonLines,
+  sameJson,
+  formatJsonForFailure,
+  type Json,
+  type JsonObject,
+  type CaseReporter,
+  type Suite,
+} from '../suite.ts';
 import { compareFiles, openLog, readFiles, writeFiles, type TestDisk } from './partition-files.ts';
 
 export function simulatedDisk(): TestDisk {
@@ -25,8 +33,8 @@ type Check = (line: JsonObject, testDisk: TestDisk) => string | null;
 function suiteOf(name: string, file: string, check: Check, makeDisk: () => TestDisk): Suite {
   return {
     name,
-    run(directory: string, report: Report) {
-      for (const line of readLines(join(directory, 'records', file))) {
+    run(directory: string, report: CaseReporter) {
+      for (const line of readGzippedJsonLines(join(directory, 'records', file))) {
         const testDisk = makeDisk();
         let problem: string | null;
         try {
@@ -69,7 +77,7 @@ function checkSegments(line: JsonObject, { disk, root }: TestDisk): string | nul
     if (problem !== null) return problem;
   }
   if (log.logEndOffset !== line['logEndOffset'])
-    return `log end offset ${log.logEndOffset}, not ${show(line['logEndOffset'])}`;
+    return `log end offset ${log.logEndOffset}, not ${formatJsonForFailure(line['logEndOffset'])}`;
   for (const write of later.splice(0)) write();
   const open = line['sizesWhileOpen'] as JsonObject;
   for (const [name, size] of Object.entries(open)) {
@@ -77,7 +85,7 @@ function checkSegments(line: JsonObject, { disk, root }: TestDisk): string | nul
     const ours = disk.exists(path) ? disk.readFile(path).length : -1;
     // Unlike Kafka, the log preallocates its indexes only at the first append, so that idle partitions use no space.
     const isUnwritten = log.logEndOffset === startOffset && ours === 0;
-    if (ours !== size && !isUnwritten) return `${name} has ${ours} bytes while open, not ${show(size)}`;
+    if (ours !== size && !isUnwritten) return `${name} has ${ours} bytes while open, not ${formatJsonForFailure(size)}`;
   }
   log.close();
   return compareFiles(readFiles(disk, `${root}/t-0`), line['filesAfterClose'] as JsonObject);
@@ -86,7 +94,7 @@ function checkSegments(line: JsonObject, { disk, root }: TestDisk): string | nul
 function segmentStep(log: PartitionLog, step: JsonObject): string | null {
   if (step['do'] === 'roll') {
     const base = log.roll();
-    return base === step['baseOffset'] ? null : `rolled at ${base}, not at ${show(step['baseOffset'])}`;
+    return base === step['baseOffset'] ? null : `rolled at ${base}, not at ${formatJsonForFailure(step['baseOffset'])}`;
   }
   const result = log.appendAsLeader(Buffer.from(step['hex'] as string, 'hex'), {
     leaderEpoch: toLeaderEpoch((step['leaderEpoch'] as number | undefined) ?? 0),
@@ -98,7 +106,7 @@ function segmentStep(log: PartitionLog, step: JsonObject): string | null {
   const expected = step['firstOffset'];
   return expected === undefined || result.firstOffset === expected
     ? null
-    : `first offset ${result.firstOffset}, not ${show(expected)}`;
+    : `first offset ${result.firstOffset}, not ${formatJsonForFailure(expected)}`;
 }
 
 /**
@@ -129,7 +137,8 @@ function checkRecovery(line: JsonObject, { disk, root }: TestDisk): string | nul
     latestEpoch: log.latestEpoch,
   };
   for (const [name, value] of Object.entries(found)) {
-    if (line[name] !== value) return `${name} is ${show(value)}, not ${show(line[name])}`;
+    if (line[name] !== value)
+      return `${name} is ${formatJsonForFailure(value)}, not ${formatJsonForFailure(line[name])}`;
   }
   log.close();
   return compareFiles(readFiles(disk, directory), line['filesAfterOpenAndClose'] as JsonObject);
@@ -144,10 +153,10 @@ function checkSequences(line: JsonObject, { disk, root }: TestDisk): string | nu
   }
   const aborted = log.abortedTransactions(0, log.logEndOffset);
   if (JSON.stringify(aborted) !== JSON.stringify(line['abortedTransactions'])) {
-    return `aborted transactions ${JSON.stringify(aborted)}, not ${show(line['abortedTransactions'])}`;
+    return `aborted transactions ${JSON.stringify(aborted)}, not ${formatJsonForFailure(line['abortedTransactions'])}`;
   }
   const stored = Buffer.concat(log.read(0, 1 << 20, 'log-end', true).records).toString('hex');
-  return stored === line['storedHex'] ? null : `stored ${stored}, not ${show(line['storedHex'])}`;
+  return stored === line['storedHex'] ? null : `stored ${stored}, not ${formatJsonForFailure(line['storedHex'])}`;
 }
 
 function sequenceStep(log: PartitionLog, step: JsonObject): string | null {
@@ -157,7 +166,7 @@ function sequenceStep(log: PartitionLog, step: JsonObject): string | null {
   log.updateHighWatermark(log.logEndOffset);
   if (log.logEndOffset !== expected['logEndOffset']) return `log end offset ${log.logEndOffset}`;
   if (log.lastStableOffset !== step['lastStableOffset']) {
-    return `last stable offset ${log.lastStableOffset}, not ${show(step['lastStableOffset'])}`;
+    return `last stable offset ${log.lastStableOffset}, not ${formatJsonForFailure(step['lastStableOffset'])}`;
   }
   return null;
 }
@@ -193,13 +202,16 @@ function compareResult(result: AppendResult | LogError, expected: JsonObject): s
   if (result instanceof LogError) {
     if (expected['ok'] === true) return `refused: ${result.message}`;
     if (result.errorCode !== expected['errorCode'])
-      return `error ${result.errorCode} (${result.message}), not ${show(expected)}`;
+      return `error ${result.errorCode} (${result.message}), not ${formatJsonForFailure(expected)}`;
     if (result.errorCode === ErrorCode.UNKNOWN_SERVER_ERROR) return null;
-    return result.message === expected['message'] ? null : `says "${result.message}", not ${show(expected['message'])}`;
+    return result.message === expected['message']
+      ? null
+      : `says "${result.message}", not ${formatJsonForFailure(expected['message'])}`;
   }
-  if (expected['ok'] !== true) return `accepted, but ${show(expected)}`;
+  if (expected['ok'] !== true) return `accepted, but ${formatJsonForFailure(expected)}`;
   for (const name of ['firstOffset', 'lastOffset', 'validBytes'] as const) {
-    if (result[name] !== expected[name]) return `${name} is ${result[name]}, not ${show(expected[name])}`;
+    if (result[name] !== expected[name])
+      return `${name} is ${result[name]}, not ${formatJsonForFailure(expected[name])}`;
   }
   return null;
 }
@@ -234,10 +246,12 @@ function checkCompaction(line: JsonObject): string | null {
   const expected = { ...(line['result'] as JsonObject) };
   // Compressors produce different bytes, so compare the contents of compressed batches instead.
   if (isCompressed) expected['bytesRetained'] = result.bytesRetained;
-  if (!sameJson(result, expected)) return `${show(result)}, not ${show(expected)}`;
+  if (!sameJson(result, expected)) return `${formatJsonForFailure(result)}, not ${formatJsonForFailure(expected)}`;
   const ours = Buffer.concat(output);
   if (!isCompressed)
-    return ours.toString('hex') === line['hex'] ? null : `${ours.toString('hex')}, not ${show(line['hex'])}`;
+    return ours.toString('hex') === line['hex']
+      ? null
+      : `${ours.toString('hex')}, not ${formatJsonForFailure(line['hex'])}`;
   const theirs = Buffer.from(line['hex'] as string, 'hex');
   return describeContents(ours) === describeContents(theirs)
     ? null

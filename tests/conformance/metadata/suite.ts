@@ -10,7 +10,7 @@ import { bootstrapRecords } from '../../../main/broker/metadata/features.ts';
 import { MetadataLoader } from '../../../main/broker/metadata/metadata-loader.ts';
 import { imageToRecords, type MetadataImage } from '../../../main/broker/metadata/metadata-image.ts';
 import { encodeMetadataRecord, type MetadataRecord } from '../../../main/wire/protocol/metadata-record-frame.ts';
-import type { Report, Suite } from '../suite.ts';
+import type { CaseReporter, Suite } from '../suite.ts';
 import { readMetadata, type DecodedMetadata, type DecodedSnapshot } from './metadata-log.ts';
 
 export const metadataSuite: Suite = {
@@ -30,7 +30,7 @@ export const metadataSuite: Suite = {
   },
 };
 
-function check(name: string, metadata: DecodedMetadata, report: Report): void {
+function check(name: string, metadata: DecodedMetadata, report: CaseReporter): void {
   const { batches, snapshots, bootstrap } = metadata;
   const all = [...batches, ...snapshots].flatMap((each) => each.records);
   const differing = all.find(({ frame, record }) => !encodeMetadataRecord(record).equals(frame));
@@ -64,7 +64,7 @@ function canonicalImage(image: MetadataImage): string[] {
   return [...imageToRecords(image)].map(canonical).sort();
 }
 
-function checkSnapshot(name: string, image: MetadataImage, snapshot: DecodedSnapshot, report: Report): void {
+function checkSnapshot(name: string, image: MetadataImage, snapshot: DecodedSnapshot, report: CaseReporter): void {
   const replayed = canonicalImage(image);
   const theirs = snapshot.records.map(({ record }) => canonical(record)).sort();
   const missing = theirs.find((record) => !replayed.includes(record));

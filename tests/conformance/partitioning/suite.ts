@@ -15,7 +15,7 @@ import { uuidFromBytes, uuidHash, uuidToBytes } from '../../../main/wire/protoco
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { WireWriter } from '../../../main/wire/protocol/wire-writer.ts';
 import { crc32c, crc32cPortable } from '../../../main/wire/records/crc32c.ts';
-import { parseJson, sameJson, show, type Json, type JsonObject, type Suite } from '../suite.ts';
+import { parseJson, sameJson, formatJsonForFailure, type Json, type JsonObject, type Suite } from '../suite.ts';
 
 /** Computes the results for one entry. Each must equal the entry's field of the same name. */
 type Check = (entry: JsonObject) => JsonObject;
@@ -150,7 +150,11 @@ export const partitioningSuite: Suite = {
         }
         const actual = check(entry);
         const expected = expectedOf(section, entry, actual);
-        report(sameJson(actual, expected), name, `${show(actual)} instead of ${show(expected)}`);
+        report(
+          sameJson(actual, expected),
+          name,
+          `${formatJsonForFailure(actual)} instead of ${formatJsonForFailure(expected)}`,
+        );
       });
     }
   },

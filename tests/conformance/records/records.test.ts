@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Suite } from '../suite.ts';
-import { appendSuite, batchesSuite, invalidSuite, kraftControlSuite, legacySuite } from './suite.ts';
+import { appendSuite, batchesSuite, invalidBatchesSuite, kraftControlSuite, legacyFormatsSuite } from './suite.ts';
 
 const vectors = fileURLToPath(new URL('../vectors', import.meta.url));
 
@@ -23,10 +23,10 @@ test.each([
     count: 146,
     fact: 'reads and builds format 2 batches as Kafka does',
   },
-  { suite: legacySuite, count: 28, fact: 'message formats 0 and 1 are read, compressed or not' },
+  { suite: legacyFormatsSuite, count: 28, fact: 'message formats 0 and 1 are read, compressed or not' },
   { suite: kraftControlSuite, count: 15, fact: 'control records of the metadata log are read and written' },
   { suite: appendSuite, count: 27, fact: 'a leader stores the bytes that Kafka stores' },
-  { suite: invalidSuite, count: 129, fact: 'rejects invalid batches with Kafka’s error codes and messages' },
+  { suite: invalidBatchesSuite, count: 129, fact: 'rejects invalid batches with Kafka’s error codes and messages' },
 ])('$fact', ({ suite, count }) => {
   const { passed, failures } = outcome(suite);
   expect(failures).toEqual([]);

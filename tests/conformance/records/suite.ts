@@ -24,7 +24,14 @@ import {
   validateForFollower,
   validateForLeader,
 } from '../../../main/wire/records/validation.ts';
-import { type JsonObject, readLines, type Report, sameJson, show, type Suite } from '../suite.ts';
+import {
+  type JsonObject,
+  readGzippedJsonLines,
+  type CaseReporter,
+  sameJson,
+  formatJsonForFailure,
+  type Suite,
+} from '../suite.ts';
 import { describeBatch } from './describe-batch.ts';
 
 await prepareCompression('zstd');
@@ -32,8 +39,8 @@ await prepareCompression('zstd');
 function suiteOf(name: string, file: string, check: (line: JsonObject) => string | null): Suite {
   return {
     name,
-    run(directory: string, report: Report) {
-      for (const line of readLines(join(directory, 'records', file))) {
+    run(directory: string, report: CaseReporter) {
+      for (const line of readGzippedJsonLines(join(directory, 'records', file))) {
         let problem: string | null;
         try {
           problem = check(line);
@@ -51,14 +58,20 @@ function bytesOf(line: JsonObject, name: string): Buffer {
 }
 
 export const batchesSuite = suiteOf('record batches', 'batches.jsonl.gz', checkBatches);
-export const legacySuite = suiteOf('old message formats', 'legacy.jsonl.gz', checkBatches);
+export const legacyFormatsSuite = suiteOf('old message formats', 'legacy.jsonl.gz', checkBatches);
 export const kraftControlSuite = suiteOf('kraft control records', 'kraft-control.jsonl.gz', (line) => {
   return checkBatches(line) ?? checkControlRewrite(line);
 });
 export const appendSuite = suiteOf('append as leader', 'append.jsonl.gz', checkAppend);
-export const invalidSuite = suiteOf('refused records', 'invalid.jsonl.gz', checkInvalid);
+export const invalidBatchesSuite = suiteOf('refused records', 'invalid.jsonl.gz', checkInvalid);
 
-export const recordSuites: readonly Suite[] = [batchesSuite, legacySuite, kraftControlSuite, appendSuite, invalidSuite];
+export const recordSuites: readonly Suite[] = [
+  batchesSuite,
+  legacyFormatsSuite,
+  kraftControlSuite,
+  appendSuite,
+  invalidBatchesSuite,
+];
 
 function checkBatches(line: JsonObject): string | null {
   const buffer = bytesOf(line, 'hex');
@@ -68,7 +81,7 @@ function checkBatches(line: JsonObject): string | null {
     found.push(describeBatch(batch));
   });
   if (!sameJson(found, line['batches']))
-    return `read as ${show(found, 2000)} instead of ${show(line['batches'], 2000)}`;
+    return `read as ${formatJsonForFailure(found, 2000)} instead of ${formatJsonForFailure(line['batches'], 2000)}`;
   const validBytes = (line['validBytes'] ?? buffer.length) as number;
   if (end !== validBytes) return `whole batches end at ${end}, not ${validBytes}`;
   for (const batch of batchesIn(buffer)) {
@@ -110,7 +123,7 @@ function checkRewrite(batch: RecordBatch): string | null {
     again.ensureValid();
     const contents = comparable(again);
     if (!sameJson(contents, comparable(batch)))
-      return `built with ${batch.compression} it reads ${show(contents, 2000)}`;
+      return `built with ${batch.compression} it reads ${formatJsonForFailure(contents, 2000)}`;
   }
   return null;
 }
@@ -181,14 +194,15 @@ function checkAppend(line: JsonObject): string | null {
   const result = validateForLeader(bytesOf(line, 'inputHex'), settings);
   if (!result.ok) return `refused: ${result.message}`;
   for (const name of ['firstOffset', 'lastOffset', 'maxTimestamp'] as const) {
-    if (result[name] !== line[name]) return `${name} is ${result[name]}, not ${show(line[name])}`;
+    if (result[name] !== line[name]) return `${name} is ${result[name]}, not ${formatJsonForFailure(line[name])}`;
   }
   if (result.logAppendTimeMs !== line['logAppendTime']) return `logAppendTime is ${result.logAppendTimeMs}`;
   const stored = new RecordBatch(result.records);
   stored.ensureValid();
   const expected = new RecordBatch(bytesOf(line, 'hex'));
   if (settings.compressionType === 'gzip') {
-    if (!sameJson(comparable(stored), comparable(expected))) return `stored ${show(describeBatch(stored), 2000)}`;
+    if (!sameJson(comparable(stored), comparable(expected)))
+      return `stored ${formatJsonForFailure(describeBatch(stored), 2000)}`;
   } else if (result.records.toString('hex') !== line['hex']) {
     return `stored ${result.records.toString('hex')}`;
   }
@@ -277,7 +291,7 @@ function compare(expected: Expected, result: AppendFailure | AppendValidation | 
   const message = expected.innerMessage ?? expected.message;
   if (result.message !== message) return `says "${result.message}" instead of "${message ?? ''}"`;
   const recordErrors = expected.recordErrors ?? [];
-  if (!sameJson(result.recordErrors, recordErrors)) return `record errors ${show(result.recordErrors)}`;
+  if (!sameJson(result.recordErrors, recordErrors)) return `record errors ${formatJsonForFailure(result.recordErrors)}`;
   return null;
 }
 

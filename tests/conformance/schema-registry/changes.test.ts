@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ParsedSchema } from '../../../main/registry/formats/parsed-schema.ts';
 import { parseSchema } from '../../../main/registry/formats/parse-schema.ts';
-import { changeCases, type ChangeCase } from './golden-cases.ts';
+import { compatibilityCases, type CompatibilityCase } from './golden-cases.ts';
 
 /** Cases in which the verdict deliberately differs from the real registry's, by case number. */
 const ours = new Map([
@@ -34,11 +34,11 @@ function judged(reader: ParsedSchema, writer: ParsedSchema): readonly string[] {
   );
 }
 
-function expected(errors: ChangeCase['backwardErrors']): readonly string[] {
+function expected(errors: CompatibilityCase['backwardErrors']): readonly string[] {
   return (errors ?? []).map(([type, path]) => `${type} ${path}`).sort();
 }
 
-test.each(changeCases)('matches the recorded compatibility verdict for $format: $about ($n)', (change) => {
+test.each(compatibilityCases)('matches the recorded compatibility verdict for $format: $about ($n)', (change) => {
   const parse = (text: string) => parseSchema(change.format, text, { references: [], isNew: true });
   const [old, next] = [parse(change.old), parse(change.new)];
   const { backward, forward } = ours.get(change.n)?.verdict ?? {

@@ -24,7 +24,7 @@ export type RestCase = {
 };
 
 /** A pair of schemas and the real registry's verdicts, where `true` means compatible. */
-export type ChangeCase = {
+export type CompatibilityCase = {
   readonly kind: 'change';
   readonly n: number;
   readonly format: 'AVRO' | 'PROTOBUF' | 'JSON';
@@ -40,7 +40,7 @@ export type ChangeCase = {
 };
 
 /** A value and the bytes that confluent-kafka's serializers produced for it. */
-export type BytesCase = {
+export type SerializationCase = {
   readonly kind: 'bytes';
   readonly n: number;
   readonly format: 'AVRO' | 'PROTOBUF' | 'JSON';
@@ -56,7 +56,7 @@ export type BytesCase = {
   readonly headers?: readonly (readonly [name: string, hex: string])[];
 };
 
-type Case = RestCase | ChangeCase | BytesCase;
+type Case = RestCase | CompatibilityCase | SerializationCase;
 
 const file = new URL('../vectors/schema-registry.jsonl.gz', import.meta.url);
 const cases = gunzipSync(readFileSync(file))
@@ -66,5 +66,5 @@ const cases = gunzipSync(readFileSync(file))
   .map((line) => JSON.parse(line) as Case);
 
 export const restCases = cases.filter((each) => each.kind === 'rest');
-export const changeCases = cases.filter((each) => each.kind === 'change');
-export const bytesCases = cases.filter((each) => each.kind === 'bytes');
+export const compatibilityCases = cases.filter((each) => each.kind === 'change');
+export const serializationCases = cases.filter((each) => each.kind === 'bytes');

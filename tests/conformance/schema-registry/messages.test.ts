@@ -4,15 +4,16 @@ import { expect, test } from 'vitest';
 import { decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
 import { framed, schemaHeader } from '../../../main/serde/schemas/framing.ts';
 import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
-import { bytesCases, type BytesCase } from './golden-cases.ts';
+import { serializationCases, type SerializationCase } from './golden-cases.ts';
 
 /** A schema that the Protobuf cases import. */
 const money = 'syntax = "proto3";\npackage ser;\nmessage Money { sint64 units = 1; string currency = 2; }\n';
 
-const textOf = ({ format, schema }: BytesCase): string => (format === 'PROTOBUF' ? `${schema}\n${money}` : schema);
+const textOf = ({ format, schema }: SerializationCase): string =>
+  format === 'PROTOBUF' ? `${schema}\n${money}` : schema;
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-test.each(bytesCases.map((each) => [`${each.format}, ${each.about}`, each] as const))(
+test.each(serializationCases.map((each) => [`${each.format}, ${each.about}`, each] as const))(
   'writes the same bytes as Confluent: %s',
   (_name, each) => {
     const writer = messageWriter({ kind: each.format, text: textOf(each) }).writing(each.message ?? null);
@@ -24,7 +25,7 @@ test.each(bytesCases.map((each) => [`${each.format}, ${each.about}`, each] as co
 );
 
 test('decodes Confluent’s Avro and Protobuf bytes to the original values', () => {
-  for (const each of bytesCases) {
+  for (const each of serializationCases) {
     if (each.format === 'JSON') continue;
     const kind = each.format === 'AVRO' ? 'avro' : 'protobuf';
     const schema = { name: 's', kind, text: textOf(each), message: each.message ?? null, isMainFirst: true } as const;

@@ -23,7 +23,15 @@ import type { WritableMetadataRecord } from '../../../main/wire/protocol/metadat
 import { Message } from '../../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { WireWriter } from '../../../main/wire/protocol/wire-writer.ts';
-import { readLines, sameJson, show, type Json, type JsonObject, type Report, type Suite } from '../suite.ts';
+import {
+  readGzippedJsonLines,
+  sameJson,
+  formatJsonForFailure,
+  type Json,
+  type JsonObject,
+  type CaseReporter,
+  type Suite,
+} from '../suite.ts';
 import { fromJson, toJson } from './json-form.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -48,7 +56,10 @@ function allMessages(): ReadonlyMap<string, Message<unknown>> {
  * 2^63−1.
  */
 function holdsEngineDefault(line: JsonObject): boolean {
-  return line['api'] === 'Fetch' && show(line['json'], Infinity).includes(`"highWatermark":${Number.MAX_SAFE_INTEGER}`);
+  return (
+    line['api'] === 'Fetch' &&
+    formatJsonForFailure(line['json'], Infinity).includes(`"highWatermark":${Number.MAX_SAFE_INTEGER}`)
+  );
 }
 
 function checkBody(line: JsonObject, message: Message<unknown>): string | null {
@@ -60,7 +71,8 @@ function checkBody(line: JsonObject, message: Message<unknown>): string | null {
     const values = message.decode(reader, version) as Values;
     if (reader.remaining !== 0) return `${reader.remaining} bytes are left after decoding`;
     const json = toJson(message.fields, version, values);
-    if (!sameJson(json, line['json'])) return `decoded to ${show(json)} instead of ${show(line['json'])}`;
+    if (!sameJson(json, line['json']))
+      return `decoded to ${formatJsonForFailure(json)} instead of ${formatJsonForFailure(line['json'])}`;
     const tagProblem = checkUnknownTags(line, values);
     if (tagProblem !== null) return tagProblem;
     const again = message.encodeToBuffer(version, values).toString('hex');
@@ -80,7 +92,8 @@ function checkUnknownTags(line: JsonObject, values: Values): string | null {
     const found = (at as { unknownTaggedFields?: { tag: number; data: Buffer }[] }).unknownTaggedFields?.find(
       (field) => field.tag === unknown['tag'],
     );
-    if (found?.data.toString('hex') !== unknown['hex']) return `unknown tag ${show(unknown)} was not kept`;
+    if (found?.data.toString('hex') !== unknown['hex'])
+      return `unknown tag ${formatJsonForFailure(unknown)} was not kept`;
   }
   return null;
 }
@@ -152,7 +165,7 @@ function checkWholeFrame(line: JsonObject): string | null {
   return differs(Buffer.concat(encoded.chunks), line['frame'] as string);
 }
 
-function attempt(report: Report, name: string, check: () => string | null): void {
+function attempt(report: CaseReporter, name: string, check: () => string | null): void {
   try {
     const problem = check();
     report(problem === null, name, problem ?? undefined);
@@ -173,7 +186,7 @@ export const wireSuite: Suite = {
     const messages = allMessages();
     for (const file of readdirSync(folder).sort()) {
       if (!file.endsWith('.jsonl.gz')) continue;
-      readLines(join(folder, file)).forEach((line, index) => {
+      readGzippedJsonLines(join(folder, file)).forEach((line, index) => {
         const label = [line['api'], line['type'], line['version'], line['case']].map(text).join(' ');
         const name = `wire/${file}:${index + 1} ${label}`;
         if (file === 'frames.jsonl.gz') {

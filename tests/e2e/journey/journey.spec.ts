@@ -4,9 +4,9 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { screenDefinitions } from '../../../renderer/state/screen-list.ts';
 import { customers, JourneyCluster } from './journey-cluster.ts';
-import { PageWatch } from './page-watch.ts';
+import { PageErrorWatcher } from './page-watch.ts';
 
-const test = base.extend<{ watch: PageWatch }, { journey: JourneyCluster }>({
+const test = base.extend<{ watch: PageErrorWatcher }, { journey: JourneyCluster }>({
   journey: [
     async ({ browser }, use) => {
       const journey = await JourneyCluster.start();
@@ -24,7 +24,7 @@ const test = base.extend<{ watch: PageWatch }, { journey: JourneyCluster }>({
   ],
   watch: [
     async ({ page }, use) => {
-      const watch = new PageWatch(page);
+      const watch = new PageErrorWatcher(page);
       await use(watch);
       expect(watch.errors).toEqual([]);
     },

@@ -11,7 +11,7 @@ const stayMs = 2500;
  */
 const startsQuery = /"subscribe"|"messages\.positions"/;
 
-export class PageWatch {
+export class PageErrorWatcher {
   readonly errors: string[] = [];
   readonly #starts: string[] = [];
   #lastUpdateMs = 0;

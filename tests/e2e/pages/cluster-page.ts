@@ -2,7 +2,11 @@
 
 import { expect, type Locator, type Page } from '@playwright/test';
 
-export type ReplicaReading = { readonly brokerId: number; readonly word: string; readonly logEndOffset: number | null };
+export type ReplicaCellContent = {
+  readonly brokerId: number;
+  readonly word: string;
+  readonly logEndOffset: number | null;
+};
 
 export class ClusterPage {
   readonly page: Page;

@@ -20,7 +20,7 @@ import type { Connection, Random } from '../../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import { cpuMs, Finding, isBug, oneOf, type FuzzTarget } from '../fuzz-target.ts';
 import { mutate } from '../mutate.ts';
-import { randomStruct, type Vocabulary } from '../schema-values.ts';
+import { randomStruct, type KnownFieldValues } from '../schema-values.ts';
 
 const clientNode = 1;
 const serverNode = 2;
@@ -122,7 +122,7 @@ const engineCalls: readonly EngineCall[] = [
   ],
 ];
 
-const words: Vocabulary = {
+const words: KnownFieldValues = {
   texts: ['orders', 'group', 'consumer', 'range', 'Stable', `node-${serverNode}`],
   uuids: [topicId],
   blobs: [

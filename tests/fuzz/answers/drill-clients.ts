@@ -128,7 +128,7 @@ async function run(random: Random): Promise<number> {
   return corrupter.count;
 }
 
-export const drillClients: FuzzTarget = {
+export const drillClientsTarget: FuzzTarget = {
   name: 'answers:drills',
   run: (random) => run(random),
 };

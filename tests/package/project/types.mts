@@ -1,6 +1,6 @@
 import { startCluster, type ClusterView, type RunningCluster } from 'highwater';
 
-export async function ready(): Promise<string> {
+export async function startAndStopCluster(): Promise<string> {
   const cluster: RunningCluster = await startCluster({ brokers: 1, configs: { 'num.partitions': '2' } });
   const view: ClusterView = cluster.view();
   await cluster.kill(1);
@@ -9,4 +9,4 @@ export async function ready(): Promise<string> {
 }
 
 // @ts-expect-error: a misspelled option must be rejected, which proves that the types are not `any`.
-export const wrong = () => startCluster({ broker: 1 });
+export const startWithMisspelledOption = () => startCluster({ broker: 1 });

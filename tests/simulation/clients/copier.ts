@@ -22,7 +22,7 @@ import type { HistoryRecorder } from '../history-recorder.ts';
 import { Fetcher } from './fetcher.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-export type CopierOptions = {
+export type TransactionalCopierOptions = {
   readonly transactionalId: string;
   readonly group: string;
   readonly input: string;
@@ -64,9 +64,9 @@ const retriable: ReadonlySet<number> = new Set([
 /** A step failed permanently, and the copier must restart. */
 class FatalStepError extends Error {}
 
-export class Copier {
+export class TransactionalCopier {
   readonly #client: SimulatedClient;
-  readonly #options: CopierOptions;
+  readonly #options: TransactionalCopierOptions;
   readonly #history: HistoryRecorder;
   readonly #fetcher: Fetcher;
   readonly #coordinators = new Map<string, number>();
@@ -81,7 +81,7 @@ export class Copier {
   /** The number of transactions whose commit was confirmed. */
   commits = 0;
 
-  constructor(client: SimulatedClient, options: CopierOptions, history: HistoryRecorder) {
+  constructor(client: SimulatedClient, options: TransactionalCopierOptions, history: HistoryRecorder) {
     this.#client = client;
     this.#options = options;
     this.#history = history;

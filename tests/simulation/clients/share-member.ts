@@ -10,7 +10,7 @@ import { shareGroupHeartbeatApi } from '../../../main/wire/protocol/messages/sha
 import { randomUuid } from '../../../main/wire/protocol/uuid.ts';
 import { batchesIn } from '../../../main/wire/records/record-batch.ts';
 import { storedRecords } from '../history-recorder.ts';
-import type { SharedRecord, ShareLedger } from '../share-ledger.ts';
+import type { ShareGroupRecord, ShareLedger } from '../share-ledger.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
 export type ShareMemberOptions = {
@@ -21,7 +21,7 @@ export type ShareMemberOptions = {
 };
 
 type Outcome = 'accept' | 'release' | 'reject';
-type Held = { readonly record: SharedRecord; readonly outcome: Outcome };
+type Held = { readonly record: ShareGroupRecord; readonly outcome: Outcome };
 /** The share session with one leader. `held` lists the acquired records that have not been acknowledged yet. */
 type Session = { epoch: number; held: readonly Held[] };
 type Rows = ShareFetchResponse['responses'][number]['partitions'];

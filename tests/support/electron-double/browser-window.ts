@@ -152,7 +152,7 @@ class WebContents extends EventEmitter implements PageOwner {
   }
 }
 
-export function windowClass(world: World) {
+export function createBrowserWindowClass(world: World) {
   const all: BrowserWindow[] = [];
   let lastId = 0;
 

@@ -2,11 +2,11 @@
 
 import { EventEmitter } from 'node:events';
 import { DoubleApp } from './app.ts';
-import { windowClass } from './browser-window.ts';
+import { createBrowserWindowClass } from './browser-window.ts';
 import { ChromiumHost } from './chromium-host.ts';
 import { Menu } from './menu.ts';
 import { net } from './net.ts';
-import { createNatives } from './natives.ts';
+import { createNativeUiDoubles } from './natives.ts';
 import { DoubleProtocol, DoubleSession } from './session.ts';
 
 export function createElectron(options: { isPackaged: boolean; onReady: (debuggingPort: number) => void }) {
@@ -15,8 +15,8 @@ export function createElectron(options: { isPackaged: boolean; onReady: (debuggi
   const ipcMain = new EventEmitter();
   const app = new DoubleApp(options.isPackaged);
   const chromium = new ChromiumHost({ protocol, session: defaultSession, userDataDir: app.getPath('userData') });
-  const BrowserWindow = windowClass({ app, chromium, ipcMain });
-  const natives = createNatives();
+  const BrowserWindow = createBrowserWindowClass({ app, chromium, ipcMain });
+  const natives = createNativeUiDoubles();
   app.connect({ windows: () => BrowserWindow.getAllWindows(), closeBrowser: () => chromium.close() });
   Menu.quit = () => app.quit();
   Menu.closeWindow = () => BrowserWindow.getFocusedWindow()?.close();

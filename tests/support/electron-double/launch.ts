@@ -45,7 +45,7 @@ export type ShellApp = {
 export const electronArguments = (process.env['ELECTRON_ARGS'] ?? '').split(' ').filter((each) => each !== '');
 
 /** Returns the launcher for a Playwright project. */
-export function launchFor(project: string): (options: LaunchOptions) => Promise<ShellApp> {
+export function launcherForProject(project: string): (options: LaunchOptions) => Promise<ShellApp> {
   return project === 'electron' ? launchElectron : launchDouble;
 }
 

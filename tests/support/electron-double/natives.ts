@@ -7,7 +7,7 @@ import { wholeScreen } from './browser-window.ts';
 type Box = { readonly message?: string; readonly detail?: string; readonly buttons?: readonly string[] };
 type BoxAnswer = { readonly response: number; readonly checkboxChecked: boolean };
 
-export function createNatives() {
+export function createNativeUiDoubles() {
   const errorBoxes: { title: string; content: string }[] = [];
   const opened: string[] = [];
   const trays: Tray[] = [];

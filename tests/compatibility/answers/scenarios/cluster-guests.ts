@@ -184,4 +184,4 @@ async function tokens(side: ScenarioClient): Promise<void> {
   await side.ask('none such expired', expireDelegationTokenApi, 2, { hmac: unknown, expiryTimePeriodMs: -1 });
 }
 
-export const clusterGuestScenarios: readonly Scenario[] = [outside];
+export const clusterAuthorizationScenarios: readonly Scenario[] = [outside];

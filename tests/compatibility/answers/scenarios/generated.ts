@@ -2,7 +2,7 @@
 // the same order.
 
 import { oneOf } from '../../../fuzz/fuzz-target.ts';
-import { randomStruct, type Vocabulary } from '../../../fuzz/schema-values.ts';
+import { randomStruct, type KnownFieldValues } from '../../../fuzz/schema-values.ts';
 import { advertisedByKafka, ApiKey } from '../../../../main/wire/protocol/api-keys.ts';
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-producer-id.ts';
@@ -56,7 +56,7 @@ export function generatedScenario(seed: number, count: number): Scenario {
         const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
         const version = least + random.below(versions.max - least + 1);
         // The topic id differs between the clusters, so it is supplied here and must not influence the random sequence.
-        const words: Vocabulary = {
+        const words: KnownFieldValues = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
           uuids: [topicId],
           blobs: [batch()],

@@ -318,4 +318,4 @@ async function ofTransactions(side: ScenarioClient, topics: readonly Topic[]): P
   });
 }
 
-export const guestScenarios: readonly Scenario[] = [outside];
+export const resourceAuthorizationScenarios: readonly Scenario[] = [outside];

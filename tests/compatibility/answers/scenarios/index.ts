@@ -3,18 +3,18 @@
 import type { Scenario } from '../side.ts';
 import { accessScenarios } from './access.ts';
 import { classicGroupScenarios } from './classic-groups.ts';
-import { clusterGuestScenarios } from './cluster-guests.ts';
+import { clusterAuthorizationScenarios } from './cluster-guests.ts';
 import { clusterScenarios } from './cluster.ts';
 import { configScenarios } from './configs.ts';
 import { controllerScenarios } from './controller.ts';
 import { noGroupsScenario, seedRegressionScenarios } from './found-by-seeds.ts';
-import { guestScenarios } from './guests.ts';
-import { newerGroupScenarios } from './newer-groups.ts';
+import { resourceAuthorizationScenarios } from './guests.ts';
+import { heartbeatProtocolGroupScenarios } from './newer-groups.ts';
 import { offsetScenarios } from './offsets.ts';
 import { produceScenarios } from './produce.ts';
 import { readingScenarios } from './reading.ts';
 import { reconciliationScenarios } from './reconciliation.ts';
-import { sharingScenarios } from './sharing.ts';
+import { shareFetchScenarios } from './sharing.ts';
 import { threeNodeScenarios } from './three-nodes.ts';
 import { topicScenarios } from './topics.ts';
 import { transactionReadScenarios } from './transaction-reads.ts';
@@ -29,17 +29,17 @@ export const scenarios: readonly Scenario[] = [
   ...topicScenarios,
   ...classicGroupScenarios,
   ...offsetScenarios,
-  ...newerGroupScenarios,
+  ...heartbeatProtocolGroupScenarios,
   ...transactionScenarios,
   ...clusterScenarios,
   ...controllerScenarios,
   ...accessScenarios,
   ...configScenarios,
   ...reconciliationScenarios,
-  ...sharingScenarios,
+  ...shareFetchScenarios,
   ...transactionReadScenarios,
   ...seedRegressionScenarios,
   ...threeNodeScenarios,
-  ...guestScenarios,
-  ...clusterGuestScenarios,
+  ...resourceAuthorizationScenarios,
+  ...clusterAuthorizationScenarios,
 ];

@@ -248,4 +248,4 @@ const streams: Scenario = {
   },
 };
 
-export const newerGroupScenarios: readonly Scenario[] = [consumers, shares, streams];
+export const heartbeatProtocolGroupScenarios: readonly Scenario[] = [consumers, shares, streams];

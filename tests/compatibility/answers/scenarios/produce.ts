@@ -7,7 +7,7 @@ import { produceApi, type ProduceRequest } from '../../../../main/wire/protocol/
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
-import { batch, changedBatch, corruptBatch, keylessBatch, pastTimestampMs, legacyMessage } from './records.ts';
+import { batch, modifiedBatch, corruptBatch, keylessBatch, pastTimestampMs, legacyMessage } from './records.ts';
 
 type Target = { readonly name: string; readonly topicId?: string };
 
@@ -71,7 +71,7 @@ const refusals: Scenario = {
       timeoutMs: 1000,
       topicData: ['refusals', 'nowhere'].map((name) => ({ name, partitionData: [{ index: 1, records: batch() }] })),
     });
-    const spoilt = changedBatch((bytes) => bytes.writeInt8(3, 16));
+    const spoilt = modifiedBatch((bytes) => bytes.writeInt8(3, 16));
     await side.ask('one is no batch, one is fine', produceApi, 9, {
       acks: 1,
       timeoutMs: 1000,
@@ -116,7 +116,7 @@ const settings: Scenario = {
     const stamped = await make('stamped', { 'message.timestamp.type': 'LogAppendTime' });
     await side.askEach('the time of the log', produceApi, to(stamped, batch()));
     const future = await make('future', { 'message.timestamp.after.max.ms': '1000' });
-    const later = changedBatch((bytes) => {
+    const later = modifiedBatch((bytes) => {
       bytes.writeBigInt64BE(4_000_000_000_000n, 27);
       bytes.writeBigInt64BE(4_000_000_000_000n, 35);
     });
@@ -127,7 +127,7 @@ const settings: Scenario = {
     for (const compression of ['gzip', 'snappy', 'lz4'] as const) {
       await side.ask(`compressed with ${compression}`, produceApi, 3, to(stamped, batch({ compression }, 3))(3));
     }
-    const zstdBits = changedBatch((bytes) => bytes.writeInt16BE(4, 21));
+    const zstdBits = modifiedBatch((bytes) => bytes.writeInt16BE(4, 21));
     await side.askEach('zstd before version 7', produceApi, to(stamped, zstdBits), { to: 6 });
     await side.ask(
       'a compression nobody knows',
@@ -135,7 +135,7 @@ const settings: Scenario = {
       9,
       to(
         stamped,
-        changedBatch((bytes) => bytes.writeInt16BE(5, 21)),
+        modifiedBatch((bytes) => bytes.writeInt16BE(5, 21)),
       )(9),
     );
   },
@@ -208,22 +208,22 @@ const contents: Scenario = {
   async run(side) {
     const topic = { name: 'odd', topicId: await side.createTopic('odd') };
     const odd: [string, Buffer][] = [
-      ['more records than it says', changedBatch((bytes) => bytes.writeInt32BE(1, 57), {}, 2)],
-      ['fewer records than it says', changedBatch((bytes) => bytes.writeInt32BE(3, 57), {}, 2)],
-      ['no records', changedBatch((bytes) => bytes.writeInt32BE(0, 57))],
-      ['a negative count', changedBatch((bytes) => bytes.writeInt32BE(-1, 57))],
-      ['a last offset delta too large', changedBatch((bytes) => bytes.writeInt32BE(5, 23))],
-      ['a negative last offset delta', changedBatch((bytes) => bytes.writeInt32BE(-1, 23))],
+      ['more records than it says', modifiedBatch((bytes) => bytes.writeInt32BE(1, 57), {}, 2)],
+      ['fewer records than it says', modifiedBatch((bytes) => bytes.writeInt32BE(3, 57), {}, 2)],
+      ['no records', modifiedBatch((bytes) => bytes.writeInt32BE(0, 57))],
+      ['a negative count', modifiedBatch((bytes) => bytes.writeInt32BE(-1, 57))],
+      ['a last offset delta too large', modifiedBatch((bytes) => bytes.writeInt32BE(5, 23))],
+      ['a negative last offset delta', modifiedBatch((bytes) => bytes.writeInt32BE(-1, 23))],
       [
         'a maximum timestamp that is wrong',
-        changedBatch((bytes) => bytes.writeBigInt64BE(BigInt(pastTimestampMs + 99), 35)),
+        modifiedBatch((bytes) => bytes.writeBigInt64BE(BigInt(pastTimestampMs + 99), 35)),
       ],
-      ['a maximum timestamp of −1', changedBatch((bytes) => bytes.writeBigInt64BE(-1n, 35))],
-      ['attribute bits nobody knows', changedBatch((bytes) => bytes.writeInt16BE(0x100, 21))],
-      ['the bit of log append time', changedBatch((bytes) => bytes.writeInt16BE(8, 21))],
-      ['format 3', changedBatch((bytes) => bytes.writeInt8(3, 16))],
-      ['a negative format', changedBatch((bytes) => bytes.writeInt8(-1, 16))],
-      ['gzip bits on plain records', changedBatch((bytes) => bytes.writeInt16BE(1, 21))],
+      ['a maximum timestamp of −1', modifiedBatch((bytes) => bytes.writeBigInt64BE(-1n, 35))],
+      ['attribute bits nobody knows', modifiedBatch((bytes) => bytes.writeInt16BE(0x100, 21))],
+      ['the bit of log append time', modifiedBatch((bytes) => bytes.writeInt16BE(8, 21))],
+      ['format 3', modifiedBatch((bytes) => bytes.writeInt8(3, 16))],
+      ['a negative format', modifiedBatch((bytes) => bytes.writeInt8(-1, 16))],
+      ['gzip bits on plain records', modifiedBatch((bytes) => bytes.writeInt16BE(1, 21))],
     ];
     for (const [what, records] of odd) await side.ask(what, produceApi, 9, to(topic, records)(9));
     const sized = (length: number): Buffer => {

@@ -30,7 +30,7 @@ export function corruptBatch(): Buffer {
 }
 
 /** Returns a batch modified by `change`, with its checksum recomputed. */
-export function changedBatch(change: (bytes: Buffer) => void, options: BatchOptions = {}, count = 1): Buffer {
+export function modifiedBatch(change: (bytes: Buffer) => void, options: BatchOptions = {}, count = 1): Buffer {
   const bytes = batch(options, count);
   change(bytes);
   new RecordBatch(bytes).updateChecksum();

@@ -166,4 +166,4 @@ const idle: Scenario = {
   },
 };
 
-export const sharingScenarios: readonly Scenario[] = [taking, idle];
+export const shareFetchScenarios: readonly Scenario[] = [taking, idle];

@@ -14,7 +14,7 @@ import { createPartitionsApi } from '../../../../main/wire/protocol/messages/cre
 import { offsetCommitApi } from '../../../../main/wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-fetch.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
-import { sequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomWalk } from './walk.ts';
 
 type Member = {
   readonly name: string;
@@ -221,7 +221,7 @@ class Group {
   }
 }
 
-export const consumerGroupSequence = sequence('Consumer groups', async (walk) => {
+export const consumerGroupSequence = defineSequence('Consumer groups', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark, evenly);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);

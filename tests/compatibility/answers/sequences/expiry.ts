@@ -11,13 +11,13 @@ import { offsetFetchApi } from '../../../../main/wire/protocol/messages/offset-f
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import type { ScenarioClient } from '../side.ts';
-import { sequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomWalk } from './walk.ts';
 
 const briefMs = 1000;
 /** The broker's retention of one minute, plus a margin. */
 const minuteMs = 64_000;
 
-export const offsetExpirySequence = sequence(
+export const offsetExpirySequence = defineSequence(
   'Expiring offsets',
   async (walk) => {
     const { side, mark } = walk;

@@ -19,8 +19,8 @@ import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { pastTimestampMs } from '../scenarios/records.ts';
 import { initProducer, untilMarkersWritten, type Producer } from '../scenarios/transactions.ts';
 import type { ScenarioClient } from '../side.ts';
-import { contentsOf, describeBatch, recordContents, recordProducers, type PartitionRef } from './reading.ts';
-import { sequence, type RandomWalk } from './walk.ts';
+import { readLogAsLines, describeBatch, recordLogContents, recordProducers, type PartitionRef } from './reading.ts';
+import { defineSequence, type RandomWalk } from './walk.ts';
 
 const hourMs = 3_600_000;
 
@@ -196,7 +196,7 @@ class Log {
   }
 
   async recordState(): Promise<void> {
-    await recordContents(this.#walk.side, this.#walk.stepName('what it holds'), this.#place);
+    await recordLogContents(this.#walk.side, this.#walk.stepName('what it holds'), this.#place);
     const asked = { topics: [{ name: this.#place.name, partitionIndexes: [0] }] };
     await recordProducers(this.#walk.side, this.#walk.stepName('who writes'), asked);
   }
@@ -229,7 +229,7 @@ class Log {
     await last('last');
     await last('behind');
     await side.until('the log to be cleaned', async () => {
-      const contents = (await contentsOf(side, this.#place)).join('\n');
+      const contents = (await readLogAsLines(side, this.#place)).join('\n');
       return contents.split(' last=end').length === 2 ? true : null;
     });
     await this.recordState();
@@ -253,7 +253,7 @@ async function untilConfigsApplied(
   await pause(100);
 }
 
-export const logSequence = sequence('Logs', async (walk) => {
+export const logSequence = defineSequence('Logs', async (walk) => {
   const { side } = walk;
   await prepareCompression('zstd');
   // Prevent compaction until the end of the sequence.

@@ -15,7 +15,7 @@ const all = 0;
 const committedOnly = 1;
 
 /** Records the whole log, its start and end offsets, and the read_committed view of it. */
-export async function recordContents(side: ScenarioClient, step: string, place: PartitionRef): Promise<void> {
+export async function recordLogContents(side: ScenarioClient, step: string, place: PartitionRef): Promise<void> {
   const everything = await read(side, place, all);
   const { aborted, ...committed } = await read(side, place, committedOnly);
   side.note(step, { everything: everything.lines, ...committed, aborted: [...aborted].sort((a, b) => a - b) });
@@ -37,7 +37,7 @@ export async function recordProducers(
   side.note(step, told.sort());
 }
 
-export async function contentsOf(side: ScenarioClient, place: PartitionRef): Promise<readonly string[]> {
+export async function readLogAsLines(side: ScenarioClient, place: PartitionRef): Promise<readonly string[]> {
   return (await read(side, place, all)).lines;
 }
 

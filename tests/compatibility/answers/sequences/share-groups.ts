@@ -11,7 +11,7 @@ import { shareFetchApi } from '../../../../main/wire/protocol/messages/share-fet
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { batch } from '../scenarios/records.ts';
-import { sequence, type RandomWalk } from './walk.ts';
+import { defineSequence, type RandomWalk } from './walk.ts';
 
 const accept = 1;
 const release = 2;
@@ -208,7 +208,7 @@ class Group {
 const told = (rows: Rows): string =>
   rows.map((row) => ` (${row.firstOffset}–${row.lastOffset}: ${row.acknowledgeTypes.join()})`).join('');
 
-export const shareGroupSequence = sequence('Share groups', async (walk) => {
+export const shareGroupSequence = defineSequence('Share groups', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark);
   await walk.side.coordinator(walk.mark);
   const group = new Group(walk, topicId);

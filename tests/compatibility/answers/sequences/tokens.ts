@@ -8,7 +8,7 @@ import { expireDelegationTokenApi } from '../../../../main/wire/protocol/message
 import { renewDelegationTokenApi } from '../../../../main/wire/protocol/messages/renew-delegation-token.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { guest } from '../settings.ts';
-import { sequence } from './walk.ts';
+import { defineSequence } from './walk.ts';
 
 type Token = { readonly name: string; readonly tokenId: string; readonly hmac: Buffer };
 
@@ -20,7 +20,7 @@ const briefMs = 2000;
 const fromNow = (timeMs: number): number | string =>
   timeMs < Date.now() + 10_000 ? 'over' : Math.ceil((timeMs - Date.now()) / 120_000) * 2;
 
-export const delegationTokenSequence = sequence(
+export const delegationTokenSequence = defineSequence(
   'Delegation tokens',
   async (walk) => {
     const { side } = walk;

@@ -15,8 +15,8 @@ import { writeTxnMarkersApi } from '../../../../main/wire/protocol/messages/writ
 import { createStableGroup } from '../scenarios/classic-groups.ts';
 import { batch } from '../scenarios/records.ts';
 import { untilMarkersWritten } from '../scenarios/transactions.ts';
-import { recordContents, recordProducers } from './reading.ts';
-import { sequence, type RandomWalk } from './walk.ts';
+import { recordLogContents, recordProducers } from './reading.ts';
+import { defineSequence, type RandomWalk } from './walk.ts';
 
 type Producer = {
   readonly name: string;
@@ -195,7 +195,7 @@ class Producers {
     await this.settled();
     for (const partition of partitions) {
       const place = { name: this.#topic, topicId: this.#topicId, partition };
-      await recordContents(side, this.#walk.stepName(`what ${partition} holds`), place);
+      await recordLogContents(side, this.#walk.stepName(`what ${partition} holds`), place);
     }
     const asked = { topics: [{ name: this.#topic, partitionIndexes: partitions }] };
     await recordProducers(side, this.#walk.stepName('who writes'), asked);
@@ -221,7 +221,7 @@ class Producers {
   }
 }
 
-export const transactionSequence = sequence('Transactions', async (walk) => {
+export const transactionSequence = defineSequence('Transactions', async (walk) => {
   const topicId = await walk.side.createTopic(walk.mark, partitions.length);
   await createStableGroup(walk.side, `${walk.mark}-warm`);
   await walk.side.coordinator(walk.mark, 1);

@@ -48,7 +48,7 @@ export class RandomWalk {
 export type Sequence = (seed: number) => Scenario;
 
 /** Defines a sequence. By default it runs on a cluster with short timeouts (see settings.ts). */
-export function sequence(
+export function defineSequence(
   name: string,
   run: (walk: RandomWalk) => Promise<void>,
   place: ClusterSetup = 'one node in a hurry',

@@ -4,12 +4,12 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../../../benchmarks/clusters/cluster.ts';
+import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';
 import { compile, kafkaJars, requireJava, runJava } from '../jvm.ts';
 import { matchingLines } from '../normal.ts';
 import { expectEqual, expectMatch, expectThat, type CaseContext, type Case, type Program } from '../program.ts';
-import { Tools } from '../tools/kafka-tools.ts';
+import { KafkaCliTools } from '../tools/kafka-tools.ts';
 
 const topic = 'updates';
 const keyCount = 10_000;
@@ -25,12 +25,12 @@ export const compactionProgram: Program = {
     const classPath = await compile(['Updates'], jars, setting);
     return {
       version: pinnedVersions.java,
-      cases: (around) => [crashOfTheCleaner(classPath, around, new Tools(`${jars}/*`, around))],
+      cases: (around) => [crashOfTheCleaner(classPath, around, new KafkaCliTools(`${jars}/*`, around))],
     };
   },
 };
 
-function crashOfTheCleaner(classPath: string, around: CaseContext, tools: Tools): Case {
+function crashOfTheCleaner(classPath: string, around: CaseContext, tools: KafkaCliTools): Case {
   return {
     name: 'a million updates of 10,000 keys, the broker killed while its cleaner works',
     run: async () => {
@@ -55,7 +55,7 @@ function crashOfTheCleaner(classPath: string, around: CaseContext, tools: Tools)
         'configs',
         `--alter --entity-type topics --entity-name ${topic} --add-config cleanup.policy=compact`,
       );
-      await until('the cleaner at work', patienceMs, () => Promise.resolve(isCleaning(directory) ? true : null), 1);
+      await pollUntil('the cleaner at work', patienceMs, () => Promise.resolve(isCleaning(directory) ? true : null), 1);
       await cluster.kill(broker);
       const left = readdirSync(directory).filter((file) => file.endsWith('.cleaned'));
       expectThat(left.length > 0, 'to be killed while it cleans', readdirSync(directory).join(' '));
@@ -63,13 +63,13 @@ function crashOfTheCleaner(classPath: string, around: CaseContext, tools: Tools)
 
       await throttleCleaner(tools, '1.7976931348623157E308');
       await cluster.start(broker);
-      await until('the broker to be in sync again', patienceMs, async () =>
+      await pollUntil('the broker to be in sync again', patienceMs, async () =>
         (await tools.ok('topics', `--describe --topic ${topic} --under-replicated-partitions`)) === '' ? true : null,
       );
       await tools.any('leader-election', `--election-type preferred --topic ${topic} --partition 0`);
       expectMatch(await updates('read'), right);
 
-      await until('every replica to be cleaned', patienceMs, async () =>
+      await pollUntil('every replica to be cleaned', patienceMs, async () =>
         (await sizes(tools)).every((bytes) => bytes < 4_000_000) ? true : null,
       );
       expectMatch(await updates('read'), right);
@@ -79,7 +79,7 @@ function crashOfTheCleaner(classPath: string, around: CaseContext, tools: Tools)
   };
 }
 
-async function throttleCleaner(tools: Tools, bytesPerSecond: string): Promise<void> {
+async function throttleCleaner(tools: KafkaCliTools, bytesPerSecond: string): Promise<void> {
   const config = `log.cleaner.io.max.bytes.per.second=${bytesPerSecond}`;
   await tools.ok('configs', `--alter --entity-type brokers --entity-default --add-config ${config}`);
 }
@@ -93,26 +93,26 @@ type LogDirs = {
   }[];
 };
 
-async function logDirs(tools: Tools): Promise<LogDirs> {
+async function logDirs(tools: KafkaCliTools): Promise<LogDirs> {
   const args = ['--bootstrap-server', tools.around.bootstrap, '--describe', '--topic-list', topic];
   const { out } = await tools.bare('log-dirs', args);
   return JSON.parse(matchingLines(out, /^\{/)) as LogDirs;
 }
 
-async function directoryOf(tools: Tools): Promise<string> {
+async function directoryOf(tools: KafkaCliTools): Promise<string> {
   const { brokers } = await logDirs(tools);
   const logDir = brokers.find((each) => each.broker === broker)?.logDirs[0]?.logDir;
   if (logDir === undefined) throw new Error(`broker ${broker} names no directory`);
   return join(logDir, `${topic}-0`);
 }
 
-async function sizes(tools: Tools): Promise<number[]> {
+async function sizes(tools: KafkaCliTools): Promise<number[]> {
   const { brokers } = await logDirs(tools);
   return brokers.flatMap((each) => each.logDirs.flatMap(({ partitions }) => partitions.map(({ size }) => size)));
 }
 
 /** Uses kafka-dump-log to check the last value of each key in the segment files and the consistency of the indexes. */
-async function dumpIsRight(tools: Tools, directory: string): Promise<void> {
+async function dumpIsRight(tools: KafkaCliTools, directory: string): Promise<void> {
   const files = readdirSync(directory).sort();
   const paths = (suffix: string): string =>
     files

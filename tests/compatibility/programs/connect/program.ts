@@ -3,10 +3,10 @@
 
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts, until } from '../../../benchmarks/clusters/cluster.ts';
+import { freePorts, pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';
 import { Jvm, kafkaJars, requireJava } from '../jvm.ts';
-import { expectEqual, expectThat, withObserver, type CaseContext, type Case, type Program } from '../program.ts';
+import { expectEqual, expectThat, withClusterObserver, type CaseContext, type Case, type Program } from '../program.ts';
 
 const linesEach = 500;
 const patienceMs = 120_000;
@@ -29,7 +29,7 @@ function fileToFile(classPath: string, around: CaseContext): Case {
       const [from, to] = [join(directory, 'from.txt'), join(directory, 'to.txt')];
       const restPort = (await freePorts(1))[0] ?? 0;
       const files = propertyFiles(directory, { bootstrap: around.bootstrap, from, to, restPort });
-      await withObserver(around, (observer) => observer.createTopic('lines', 1));
+      await withClusterObserver(around, (observer) => observer.createTopic('lines', 1));
 
       writeFileSync(from, lines(0));
       const first = new Jvm(classPath, 'org.apache.kafka.connect.cli.ConnectStandalone', files);
@@ -40,7 +40,7 @@ function fileToFile(classPath: string, around: CaseContext): Case {
       await untilFileHas(to, 2 * linesEach, second);
       await second.end('SIGTERM');
       expectEqual(readFileSync(to, 'utf8'), readFileSync(from, 'utf8'), 'the same lines in both files');
-      const end = await withObserver(around, async (observer) => (await observer.endOffsets('lines')).get(0));
+      const end = await withClusterObserver(around, async (observer) => (await observer.endOffsets('lines')).get(0));
       expectThat(end === 2 * linesEach, `${2 * linesEach} records`, String(end));
       return `${end} lines through the topic, in order`;
     },
@@ -87,7 +87,7 @@ const lines = (first: number): string =>
   Array.from({ length: linesEach }, (_, index) => `line ${first + index}: what stands here goes through\n`).join('');
 
 async function untilFileHas(path: string, count: number, worker: Jvm): Promise<void> {
-  await until(`${count} lines: ${worker.out}`, patienceMs, () => {
+  await pollUntil(`${count} lines: ${worker.out}`, patienceMs, () => {
     if (worker.hasEnded) throw new Error(`Connect ended: ${worker.out.slice(-3000)}`);
     const found = existsSync(path) ? readFileSync(path, 'utf8').split('\n').length - 1 : 0;
     return Promise.resolve(found >= count ? true : null);

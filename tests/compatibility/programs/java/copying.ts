@@ -1,26 +1,26 @@
 // Two programs copy records exactly once (clients/java/Copier.java) while each broker is killed in turn, which hits
 // every leader and coordinator. One of the programs is killed too. No record may be missing or duplicated.
 
-import { until } from '../../../benchmarks/clusters/cluster.ts';
-import type { Observer } from '../../../benchmarks/observer.ts';
+import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
+import type { ClusterObserver } from '../../../benchmarks/observer.ts';
 import { Jvm, runJava } from '../jvm.ts';
-import { expectThat, withObserver, type CaseContext, type Case } from '../program.ts';
+import { expectThat, withClusterObserver, type CaseContext, type Case } from '../program.ts';
 
 const recordsPerKill = 4000;
 const patienceMs = 180_000;
 const internalTopics = ['__consumer_offsets', '__transaction_state'];
 
-export function copyingCases(classPath: string, around: CaseContext): readonly Case[] {
+export function exactlyOnceCopyCases(classPath: string, around: CaseContext): readonly Case[] {
   return (['classic', 'consumer'] as const).map((protocol) => ({
     name: `read, write and commit exactly once while all brokers are killed, protocol ${protocol}`,
-    run: () => withObserver(around, (observer) => copyUnderKills(classPath, around, observer, protocol)),
+    run: () => withClusterObserver(around, (observer) => copyUnderKills(classPath, around, observer, protocol)),
   }));
 }
 
 async function copyUnderKills(
   classPath: string,
   { bootstrap, cluster }: CaseContext,
-  observer: Observer,
+  observer: ClusterObserver,
   protocol: 'classic' | 'consumer',
 ): Promise<string> {
   const [from, to] = [`originals-${protocol}`, `copies-${protocol}`];
@@ -33,7 +33,9 @@ async function copyUnderKills(
     const before = await endOf(observer, to);
     const feeding = feed(classPath, [bootstrap, from, 'none', String(fed), String(recordsPerKill)]);
     fed += recordsPerKill;
-    await until('copies to be written', patienceMs, async () => ((await endOf(observer, to)) > before ? true : null));
+    await pollUntil('copies to be written', patienceMs, async () =>
+      (await endOf(observer, to)) > before ? true : null,
+    );
     await cluster.kill(id);
     if (id === cluster.nodes[0]?.id) {
       await copiers[0]?.end('SIGKILL');
@@ -43,7 +45,7 @@ async function copyUnderKills(
     await cluster.start(id);
     for (const topic of [from, to, ...internalTopics]) await observer.untilInSync(topic, patienceMs);
   }
-  const copied = await until('all to be copied', patienceMs, async () => {
+  const copied = await pollUntil('all to be copied', patienceMs, async () => {
     for (const each of copiers) if (each.hasEnded) throw new Error(`ended by itself: ${each.out}`);
     if ((await endOf(observer, to)) < fed) return null;
     const { out } = await runJava(classPath, 'Copier', ['read', bootstrap, to]);
@@ -65,8 +67,8 @@ async function feed(classPath: string, args: readonly string[]): Promise<void> {
   expectThat(code === 0, 'all to be acknowledged', out);
 }
 
-async function endOf(observer: Observer, topic: string): Promise<number> {
+async function endOf(observer: ClusterObserver, topic: string): Promise<number> {
   // Retry, because leadership may be changing.
-  const ends = await until(`the ends of ${topic}`, patienceMs, () => observer.endOffsets(topic).catch(() => null));
+  const ends = await pollUntil(`the ends of ${topic}`, patienceMs, () => observer.endOffsets(topic).catch(() => null));
   return [...ends.values()].reduce((sum, end) => sum + end, 0);
 }

@@ -2,9 +2,9 @@
 // while records are written continuously (group.consumer.migration.policy=bidirectional).
 
 import { Kafka, logLevel, type Admin } from 'kafkajs';
-import { until } from '../../../benchmarks/clusters/cluster.ts';
-import { Member } from '../../member.ts';
-import { expectThat, withObserver, type CaseContext, type Case } from '../program.ts';
+import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
+import { GroupMemberProcess } from '../../member.ts';
+import { expectThat, withClusterObserver, type CaseContext, type Case } from '../program.ts';
 
 const topic = 'moving';
 const group = 'movers';
@@ -16,7 +16,7 @@ export function migrationCase(classPath: string, around: CaseContext): Case {
   return {
     name: 'a group moves between protocols and back while it reads',
     run: async () => {
-      await withObserver(around, (observer) => observer.createTopic(topic, partitionCount));
+      await withClusterObserver(around, (observer) => observer.createTopic(topic, partitionCount));
       const kafka = new Kafka({ brokers: around.bootstrap.split(','), logLevel: logLevel.NOTHING });
       const admin = kafka.admin();
       const stream = new Stream(kafka);
@@ -82,8 +82,8 @@ class Movers {
   readonly #classPath: string;
   readonly #bootstrap: string;
   readonly #admin: Admin;
-  readonly #members = new Map<string, Member>();
-  readonly #gone: Member[] = [];
+  readonly #members = new Map<string, GroupMemberProcess>();
+  readonly #gone: GroupMemberProcess[] = [];
 
   constructor(classPath: string, bootstrap: string, admin: Admin) {
     this.#classPath = classPath;
@@ -93,7 +93,7 @@ class Movers {
 
   async join(name: string, protocol: 'classic' | 'consumer'): Promise<void> {
     const args = [`GROUP_PROTOCOL=${protocol}`, 'java', '-Xmx256m', '-cp', this.#classPath, 'Client'];
-    this.#members.set(name, new Member({ command: 'env', args }, this.#bootstrap, topic, group));
+    this.#members.set(name, new GroupMemberProcess({ command: 'env', args }, this.#bootstrap, topic, group));
     await this.#settled(`${name} (${protocol}) joined`);
   }
 
@@ -113,7 +113,7 @@ class Movers {
   /** Waits until every partition is assigned exactly once and every member has partitions and keeps reading. */
   async #settled(change: string): Promise<void> {
     const members = [...this.#members.values()];
-    await until(`${change}: each partition to be held once`, patienceMs, () => {
+    await pollUntil(`${change}: each partition to be held once`, patienceMs, () => {
       for (const member of members) member.check();
       const held = members.flatMap(({ assigned }) => [...(assigned ?? [])]);
       const isShared = members.every(({ assigned }) => (assigned?.size ?? 0) > 0);
@@ -122,7 +122,7 @@ class Movers {
       );
     });
     const before = members.map(({ records }) => records.length);
-    await until(`${change}: all members to read on`, patienceMs, () =>
+    await pollUntil(`${change}: all members to read on`, patienceMs, () =>
       Promise.resolve(members.every(({ records }, index) => records.length > (before[index] ?? 0) + 10) || null),
     );
     const { groups } = await this.#admin.describeGroups([group]);
@@ -133,7 +133,7 @@ class Movers {
   async untilRead(count: number): Promise<void> {
     const keys = (): string[] =>
       [...this.#gone, ...this.#members.values()].flatMap(({ records }) => records.map(({ key }) => key));
-    await until(`${count} records to be read`, patienceMs, () =>
+    await pollUntil(`${count} records to be read`, patienceMs, () =>
       Promise.resolve(new Set(keys()).size >= count || null),
     );
     expectThat(keys().length === count, `${count} records, none twice`, `${keys().length}`);

@@ -5,7 +5,7 @@ import { compile, kafkaJars, requireJava } from '../jvm.ts';
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';
 import type { Program } from '../program.ts';
 import { adminCase } from './admin.ts';
-import { copyingCases } from './copying.ts';
+import { exactlyOnceCopyCases } from './copying.ts';
 import { migrationCase } from './migration.ts';
 import { shareCase } from './share.ts';
 import { streamsCases } from './streams.ts';
@@ -23,7 +23,7 @@ export const javaPrograms: Program = {
         shareCase(classPath, around),
         ...streamsCases(classPath, around),
         migrationCase(classPath, around),
-        ...copyingCases(classPath, around),
+        ...exactlyOnceCopyCases(classPath, around),
       ],
     };
   },

@@ -2,13 +2,13 @@
 // records, and then two members that share a partition.
 
 import { runJava } from '../jvm.ts';
-import { expectEqual, expectThat, withObserver, type CaseContext, type Case } from '../program.ts';
+import { expectEqual, expectThat, withClusterObserver, type CaseContext, type Case } from '../program.ts';
 
 export function shareCase(classPath: string, around: CaseContext): Case {
   return {
     name: 'ShareConsumer: accept, release, reject; two members',
     run: async () => {
-      await withObserver(around, (observer) => observer.createTopic('shared', 1));
+      await withClusterObserver(around, (observer) => observer.createTopic('shared', 1));
       const args = [around.bootstrap, 'shared', 'share-walk'];
       const { code, out } = await runJava(classPath, 'ShareWalk', args, { timeoutMs: 180_000 });
       expectThat(code === 0, 'the walk to end with 0', out);

@@ -2,9 +2,9 @@
 // word may be lost or counted twice, with either group protocol.
 
 import { join } from 'node:path';
-import { until } from '../../../benchmarks/clusters/cluster.ts';
+import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import { Jvm, runJava } from '../jvm.ts';
-import { expectEqual, expectThat, withObserver, type CaseContext, type Case } from '../program.ts';
+import { expectEqual, expectThat, withClusterObserver, type CaseContext, type Case } from '../program.ts';
 
 const linesBefore = 4000;
 const linesAfter = 2000;
@@ -20,7 +20,7 @@ export function streamsCases(classPath: string, around: CaseContext): readonly C
 
 async function countKilled(classPath: string, around: CaseContext, protocol: 'classic' | 'streams'): Promise<string> {
   const [input, output, application] = [`lines-${protocol}`, `counts-${protocol}`, `word-count-${protocol}`];
-  await withObserver(around, async (observer) => {
+  await withClusterObserver(around, async (observer) => {
     await observer.createTopic(input, 4);
     await observer.createTopic(output, 4);
   });
@@ -29,13 +29,13 @@ async function countKilled(classPath: string, around: CaseContext, protocol: 'cl
   const directory = join(around.directory, application);
   const args = ['count', around.bootstrap, application, input, output, directory, protocol];
   const written = (): Promise<number> =>
-    withObserver(around, async (observer) => {
+    withClusterObserver(around, async (observer) => {
       const ends = await observer.endOffsets(output);
       return [...ends.values()].reduce((sum, end) => sum + end, 0);
     });
   await feed(0, linesBefore);
   const killed = new Jvm(classPath, 'WordCount', args);
-  await until('a tenth of the words to be counted', patienceMs, async () => {
+  await pollUntil('a tenth of the words to be counted', patienceMs, async () => {
     if (killed.hasEnded) throw new Error(`ended by itself: ${killed.out}`);
     return (await written()) > wordCount / 10 ? true : null;
   });
@@ -44,7 +44,7 @@ async function countKilled(classPath: string, around: CaseContext, protocol: 'cl
   expectThat(before.length < linesBefore * 5, 'to be killed half-way', `${before.length} words were counted already`);
   const again = new Jvm(classPath, 'WordCount', args);
   await feed(linesBefore, linesAfter);
-  await until('all words to be counted', patienceMs, async () => {
+  await pollUntil('all words to be counted', patienceMs, async () => {
     if (again.hasEnded) throw new Error(`ended by itself: ${again.out}`);
     return (await written()) >= wordCount && (await counts(classPath, around, output)).length >= wordCount
       ? true

@@ -8,7 +8,7 @@ import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../../../benchmarks/clusters/cluster.ts';
 import { TestCluster } from '../../../support/cluster.ts';
-import { requireCommand, run, type Program as Command, type InstallOptions } from '../../clients.ts';
+import { requireCommand, run, type ClientCommand as Command, type InstallOptions } from '../../clients.ts';
 import { expectEqual, type Case, type Program } from '../program.ts';
 
 const formats = ['avro', 'json', 'protobuf'] as const;

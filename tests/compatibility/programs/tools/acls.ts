@@ -2,9 +2,9 @@
 
 import { sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
-import type { Tools } from './kafka-tools.ts';
+import type { KafkaCliTools } from './kafka-tools.ts';
 
-export function aclCases(tools: Tools): readonly Case[] {
+export function aclCases(tools: KafkaCliTools): readonly Case[] {
   const ok = tools.ok.bind(tools);
   return [
     {

@@ -3,15 +3,15 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../../../benchmarks/clusters/cluster.ts';
+import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import { matchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
-import type { Tools } from './kafka-tools.ts';
+import type { KafkaCliTools } from './kafka-tools.ts';
 
 /** Timestamp of the first record in topic `timed`. Later records follow at one per millisecond. */
 const firstMs = Date.UTC(2026, 0, 1);
 
-export function groupCases(tools: Tools): readonly Case[] {
+export function groupCases(tools: KafkaCliTools): readonly Case[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [
@@ -44,7 +44,7 @@ export function groupCases(tools: Tools): readonly Case[] {
         const members = await ok('consumer-groups', '--describe --group readers --members --verbose');
         const list = matchingLines(await ok('consumer-groups', '--list --state --type'), /^(?:GROUP|readers )/);
         const all = matchingLines(await ok('groups', '--list'), /^(?:GROUP|readers )/);
-        return [sortedRows(described), withoutCoordinator(state), members, list, all].join('\n');
+        return [sortedRows(described), maskCoordinator(state), members, list, all].join('\n');
       },
     },
     { name: 'consumer groups: reset in every way', run: () => resets(tools) },
@@ -86,7 +86,7 @@ export function groupCases(tools: Tools): readonly Case[] {
   ];
 }
 
-async function resets(tools: Tools): Promise<string> {
+async function resets(tools: KafkaCliTools): Promise<string> {
   const at = (n: number): string => new Date(firstMs + n).toISOString().replace('Z', '');
   const answers: string[] = [];
   for (const how of [
@@ -140,7 +140,7 @@ async function resets(tools: Tools): Promise<string> {
   return [...answers, one, unknown, fresh, sortedRows(made)].join('\n');
 }
 
-async function resetFromFile(tools: Tools): Promise<string> {
+async function resetFromFile(tools: KafkaCliTools): Promise<string> {
   const file = join(tools.around.directory, 'offsets.csv');
   const exported = await tools.ok(
     'consumer-groups',
@@ -156,14 +156,14 @@ async function resetFromFile(tools: Tools): Promise<string> {
   return `${lines}\n${done}`;
 }
 
-async function activeMembers(tools: Tools, protocol: 'classic' | 'consumer'): Promise<string> {
+async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consumer'): Promise<string> {
   const group = `active-${protocol}`;
   const property = protocol === 'consumer' ? '--consumer-property group.protocol=consumer' : '';
   const command = protocol === 'consumer' ? property.replace('--consumer-property', '--command-property') : '';
   const consumer = tools.start('console-consumer', `--topic timed --group ${group} --from-beginning ${command}`);
   try {
-    await until(`${group} to be stable`, 60_000, async () =>
-      / Stable 1$/m.test(withoutCoordinator(await tools.any('consumer-groups', `--describe --group ${group} --state`)))
+    await pollUntil(`${group} to be stable`, 60_000, async () =>
+      / Stable 1$/m.test(maskCoordinator(await tools.any('consumer-groups', `--describe --group ${group} --state`)))
         ? true
         : null,
     );
@@ -185,7 +185,7 @@ async function activeMembers(tools: Tools, protocol: 'classic' | 'consumer'): Pr
     expectMatch(remove, /GroupNotEmptyException/);
     const deleteOffsets = await tools.any('consumer-groups', `--delete-offsets --group ${group} --topic timed`);
     expectMatch(deleteOffsets, /GroupSubscribedToTopicException|subscribed/i);
-    const state = withoutCoordinator(await describe('--state --verbose'));
+    const state = maskCoordinator(await describe('--state --verbose'));
     const list = matchingLines(await tools.ok('consumer-groups', '--list --state stable'), new RegExp(`^${group} `));
     return [members, withoutProgress(offsets), reset, remove, deleteOffsets, state, list].join('\n');
   } finally {
@@ -193,7 +193,7 @@ async function activeMembers(tools: Tools, protocol: 'classic' | 'consumer'): Pr
   }
 }
 
-async function shareGroups(tools: Tools): Promise<string> {
+async function shareGroups(tools: KafkaCliTools): Promise<string> {
   const config = '--alter --entity-type groups --entity-name sharers --add-config share.auto.offset.reset=earliest';
   await tools.ok('configs', config);
   const read = await tools.ok(
@@ -203,11 +203,11 @@ async function shareGroups(tools: Tools): Promise<string> {
   const values = new Set(read.split('\n').filter((line) => /^\d+$/.test(line)));
   expectThat(values.size === 100, '100 values', `${values.size}: ${read}`);
   const list = matchingLines(await tools.ok('share-groups', '--list --state'), /^(?:GROUP|sharers)/);
-  const offsets = await until('no lag', 30_000, async () => {
+  const offsets = await pollUntil('no lag', 30_000, async () => {
     const described = await tools.ok('share-groups', '--describe --group sharers --offsets');
     return [...described.matchAll(/^sharers timed \d \d+ 0$/gm)].length === 2 ? described : null;
   });
-  const state = withoutCoordinator(await tools.ok('share-groups', '--describe --group sharers --state'));
+  const state = maskCoordinator(await tools.ok('share-groups', '--describe --group sharers --state'));
   const members = await tools.any('share-groups', '--describe --group sharers --members');
   const reset = await tools.ok('share-groups', '--reset-offsets --group sharers --topic timed --to-earliest --execute');
   const late = await tools.ok('share-groups', '--reset-offsets --group sharers --topic timed --to-latest --dry-run');
@@ -227,7 +227,7 @@ function sortedRows(table: string): string {
 }
 
 /** Hides the coordinator, which depends on the random placement of the __consumer_offsets partitions. */
-export function withoutCoordinator(text: string): string {
+export function maskCoordinator(text: string): string {
   return text.replaceAll(/127\.0\.0\.1:PORT-\d \(\d\)/g, 'COORDINATOR');
 }
 

@@ -45,7 +45,7 @@ type Typed = string | readonly string[];
 
 const listOf = (args: Typed): readonly string[] => (typeof args === 'string' ? args.split(' ').filter(Boolean) : args);
 
-export class Tools {
+export class KafkaCliTools {
   readonly around: CaseContext;
   readonly #classPath: string;
 

@@ -3,10 +3,10 @@
 
 import { matchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
-import { withoutCoordinator } from './groups.ts';
-import type { Tools } from './kafka-tools.ts';
+import { maskCoordinator } from './groups.ts';
+import type { KafkaCliTools } from './kafka-tools.ts';
 
-export function loadCases(tools: Tools): readonly Case[] {
+export function loadToolCases(tools: KafkaCliTools): readonly Case[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [
@@ -88,7 +88,7 @@ export function loadCases(tools: Tools): readonly Case[] {
         const heads = (text: string): string => sortLines(matchingLines(text, /^[A-Z]/));
         return [
           anonymous(list),
-          anonymous(withoutCoordinator(described)),
+          anonymous(maskCoordinator(described)),
           missing,
           heads(producers),
           hanging,

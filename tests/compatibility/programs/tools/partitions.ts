@@ -3,12 +3,12 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../../../benchmarks/clusters/cluster.ts';
+import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import { matchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
-import type { Tools } from './kafka-tools.ts';
+import type { KafkaCliTools } from './kafka-tools.ts';
 
-export function partitionCases(tools: Tools): readonly Case[] {
+export function partitionCases(tools: KafkaCliTools): readonly Case[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [
@@ -91,7 +91,7 @@ type LogDirs = {
   }[];
 };
 
-async function reassign(tools: Tools): Promise<string> {
+async function reassign(tools: KafkaCliTools): Promise<string> {
   await tools.ok('topics', '--create --topic moved --replica-assignment 1:2,2:3');
   await tools.ok('verifiable-producer', '--topic moved --max-messages 1000 --acks -1');
   const file = (name: string, content: unknown): string => {
@@ -116,7 +116,7 @@ async function reassign(tools: Tools): Promise<string> {
     `--execute --reassignment-json-file ${plan} --throttle 100000000`,
   );
   expectMatch(executed, /Successfully started partition reassignments for moved-0,moved-1/);
-  const verified = await until('the reassignment to be complete', 30_000, async () => {
+  const verified = await pollUntil('the reassignment to be complete', 30_000, async () => {
     const out = await tools.ok('reassign-partitions', `--verify --reassignment-json-file ${plan}`);
     return /Reassignment of partition moved-0 is completed/.test(out) &&
       /Reassignment of partition moved-1 is completed/.test(out)
@@ -138,7 +138,7 @@ async function reassign(tools: Tools): Promise<string> {
   return [generated.split('Proposed')[0], executed, verified, leaders(described), list, cancelled, refused].join('\n');
 }
 
-async function elect(tools: Tools): Promise<string> {
+async function elect(tools: KafkaCliTools): Promise<string> {
   const { cluster } = tools.around;
   const preferred = '--election-type preferred --topic orders --partition 1';
   const notNeeded = await tools.any('leader-election', preferred);
@@ -147,12 +147,12 @@ async function elect(tools: Tools): Promise<string> {
     const out = await tools.ok('topics', '--describe --topic orders');
     return new RegExp(`Partition: ${partition} Leader: (\\w+)`).exec(out)?.[1] ?? '';
   };
-  await until('another leader than 2', 60_000, async () => ((await leaderOf(1)) === '2' ? null : true));
+  await pollUntil('another leader than 2', 60_000, async () => ((await leaderOf(1)) === '2' ? null : true));
   const without = await tools.ok('topics', '--describe --topic orders --under-replicated-partitions');
   const gone = await tools.any('leader-election', preferred);
   const unclean = await tools.any('leader-election', '--election-type unclean --topic orders --partition 1');
   await cluster.start(2);
-  await until('broker 2 to be in sync', 90_000, async () =>
+  await pollUntil('broker 2 to be in sync', 90_000, async () =>
     (await tools.ok('topics', '--describe --topic orders --under-replicated-partitions')) === '' ? true : null,
   );
   const done = await tools.any('leader-election', preferred);

@@ -5,8 +5,8 @@ import { kafkaJars, requireJava } from '../jvm.ts';
 import type { Program } from '../program.ts';
 import { aclCases } from './acls.ts';
 import { groupCases } from './groups.ts';
-import { Tools } from './kafka-tools.ts';
-import { loadCases } from './load.ts';
+import { KafkaCliTools } from './kafka-tools.ts';
+import { loadToolCases } from './load.ts';
 import { partitionCases } from './partitions.ts';
 import { quorumCases } from './quorum.ts';
 import { topicCases } from './topics.ts';
@@ -19,8 +19,8 @@ export const kafkaTools: Program = {
     return {
       version: pinnedVersions.java,
       cases: (around) => {
-        const tools = new Tools(`${jars}/*`, around);
-        return [topicCases, groupCases, partitionCases, loadCases, aclCases, quorumCases].flatMap((cases) =>
+        const tools = new KafkaCliTools(`${jars}/*`, around);
+        return [topicCases, groupCases, partitionCases, loadToolCases, aclCases, quorumCases].flatMap((cases) =>
           cases(tools),
         );
       },

@@ -4,11 +4,11 @@
 import { retry } from '../../kafka-opens/wire.ts';
 import { matchingLines, sortLines } from '../normal.ts';
 import { expectMatch, expectThat, type Case } from '../program.ts';
-import type { Tools } from './kafka-tools.ts';
+import type { KafkaCliTools } from './kafka-tools.ts';
 
 const stranger = '--controller-id 9 --controller-directory-id mBqxs8cdQJCZ9Yk5Gq6f2w';
 
-export function quorumCases(tools: Tools): readonly Case[] {
+export function quorumCases(tools: KafkaCliTools): readonly Case[] {
   const any = tools.any.bind(tools);
   return [
     {

@@ -5,12 +5,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { matchingLines, sortLines } from '../normal.ts';
 import { expectEqual, expectMatch, expectThat, type Case } from '../program.ts';
-import type { Tools } from './kafka-tools.ts';
+import type { KafkaCliTools } from './kafka-tools.ts';
 
 export const words = ['alpha', 'beta', 'gamma', 'delta', 'epsilon', 'zeta', 'eta', 'theta', 'iota', 'kappa'];
 const keyed = words.map((word, n) => `${word}:${n}\n`).join('');
 
-export function topicCases(tools: Tools): readonly Case[] {
+export function topicCases(tools: KafkaCliTools): readonly Case[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [
@@ -129,7 +129,7 @@ export function topicCases(tools: Tools): readonly Case[] {
   ];
 }
 
-async function impossibleTopics(tools: Tools): Promise<string> {
+async function impossibleTopics(tools: KafkaCliTools): Promise<string> {
   const answers = [];
   for (const args of [
     '--topic orders',
@@ -148,7 +148,7 @@ async function impossibleTopics(tools: Tools): Promise<string> {
   return answers.join('\n');
 }
 
-async function topicConfigs(tools: Tools): Promise<string> {
+async function topicConfigs(tools: KafkaCliTools): Promise<string> {
   const of = '--entity-type topics --entity-name orders';
   await tools.ok(
     'configs',
@@ -169,7 +169,7 @@ async function topicConfigs(tools: Tools): Promise<string> {
   return [described, all, wrong, unknown].join('\n');
 }
 
-async function brokerConfigs(tools: Tools): Promise<string> {
+async function brokerConfigs(tools: KafkaCliTools): Promise<string> {
   const of = '--entity-type brokers';
   await tools.ok('configs', `--alter ${of} --entity-default --add-config log.cleaner.threads=2`);
   await tools.ok('configs', `--alter ${of} --entity-name 2 --add-config log.cleaner.threads=3`);
@@ -186,7 +186,7 @@ async function brokerConfigs(tools: Tools): Promise<string> {
   return [everywhere, two, readOnly, await tools.ok('configs', `--describe ${of} --entity-name 2`)].join('\n');
 }
 
-async function groupConfigs(tools: Tools): Promise<string> {
+async function groupConfigs(tools: KafkaCliTools): Promise<string> {
   const group = '--entity-type groups --entity-name a-group';
   await tools.ok(
     'configs',
@@ -207,7 +207,7 @@ async function groupConfigs(tools: Tools): Promise<string> {
   return [described, wrong, all, sortLines(metrics), list].join('\n');
 }
 
-async function quotas(tools: Tools): Promise<string> {
+async function quotas(tools: KafkaCliTools): Promise<string> {
   const alter = (args: string): Promise<string> => tools.ok('configs', `--alter ${args}`);
   await alter(
     '--add-config producer_byte_rate=1048576,consumer_byte_rate=2097152 --entity-type users --entity-name alice',
@@ -235,7 +235,7 @@ async function quotas(tools: Tools): Promise<string> {
   return [...described, wrong, after].join('\n');
 }
 
-async function deleteRecords(tools: Tools): Promise<string> {
+async function deleteRecords(tools: KafkaCliTools): Promise<string> {
   await tools.ok('topics', '--create --topic trimmed --replica-assignment 1:2:3');
   await tools.ok('console-producer', '--topic trimmed', { stdin: words.map((word) => `${word}\n`).join('') });
   const file = join(tools.around.directory, 'delete-records.json');
