@@ -120,7 +120,7 @@ test('does not merge a granted vote with other vote responses', () => {
   expect(groupIntoBursts([testEvent(0, 0, vote(2, true)), testEvent(1, 1, vote(3, false))], all)).toHaveLength(2);
 });
 
-test('narrate describes the latest significant event and its delay after the fault', () => {
+test('describeLatestEvent describes the latest significant event and its delay after the fault', () => {
   const events = [
     testEvent(0, 0, killed),
     testEvent(1, 1_012, elected(0, 1)),
@@ -133,7 +133,7 @@ test('narrate describes the latest significant event and its delay after the fau
   expect(describeLatestEvent([])).toBeNull();
 });
 
-test('narrate describes a fault without mentioning the time since the previous fault', () => {
+test('describeLatestEvent describes a fault without mentioning the time since the previous fault', () => {
   expect(
     describeLatestEvent([testEvent(0, 0, killed), testEvent(1, 2_000, { ...killed, brokerId: 3 })])?.sentence,
   ).toBe('Broker 3 was killed (SIGKILL). The cluster finds out when its session ends.');

@@ -64,7 +64,7 @@ test('treats a partition as leaderless if the leader named in the metadata is of
   expect(isLeaderless(testPartition('orders', 0, { replicas: [dead, ...followers] }))).toBe(true);
 });
 
-test('matrixShape changes with the partition count, but not with partition state', () => {
+test('matrixStructureKey changes with the partition count, but not with partition state', () => {
   const moved = new Map(partitions).set('orders', [
     testPartition('orders', 0, { leader: 2 }),
     testPartition('orders', 1),
@@ -75,7 +75,7 @@ test('matrixShape changes with the partition count, but not with partition state
   );
 });
 
-test('matrixShape changes with the replication factor', () => {
+test('matrixStructureKey changes with the replication factor', () => {
   const grown = topics.map((topic) => ({ ...topic, replicationFactor: 2 }));
   expect(matrixStructureKey(grown, partitions)).not.toBe(matrixStructureKey(topics, partitions));
 });
@@ -86,7 +86,7 @@ test("replicaLag returns a replica's lag in records, or null if its log end offs
   expect(replicaLag(testPartition('orders', 0), { ...replica, logEndOffset: null })).toBeNull();
 });
 
-test('misplacedPartitions finds partitions whose preferred leader is in sync but not leading', () => {
+test('partitionsWithoutPreferredLeader finds partitions whose preferred leader is in sync but not leading', () => {
   const moved = { leader: 2, inSyncReplicas: [2, 1, 3] };
   const some = [
     testPartition('orders', 0),

@@ -5,7 +5,7 @@ const fine = { valid: false, badInput: false, valueMissing: false, rangeOverflow
 const problem = (wrong: Partial<typeof fine>, bounds: { min?: string; max?: string; step?: string } = {}) =>
   numberValidationMessage({ min: '', max: '', step: '', ...bounds, validity: { ...fine, ...wrong } });
 
-test('numberProblem describes the accepted values when the input is invalid', () => {
+test('numberValidationMessage describes the accepted values when the input is invalid', () => {
   expect(problem({ valid: true })).toBeNull();
   expect(problem({ rangeUnderflow: true }, { min: '1', max: '10000' })).toBe('From 1 to 10,000.');
   expect(problem({ rangeUnderflow: true }, { min: '0' })).toBe('At least 0.');

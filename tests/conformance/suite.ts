@@ -1,5 +1,5 @@
-// A conformance suite reads one part of a vector directory and reports each case. `readGzippedJsonLines` parses the JSON lines,
-// keeping integers beyond ±(2^53−1) as bigint.
+// A conformance suite reads one part of a vector directory and reports each case. `readGzippedJsonLines` parses the
+// JSON lines, keeping integers beyond ±(2^53−1) as bigint.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';

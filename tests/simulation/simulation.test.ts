@@ -21,7 +21,7 @@ it(
   seedsTimeoutMs,
 );
 
-it('shrink reduces a failing plan to the faults that cause the failure', async () => {
+it('shrinkFaultPlan reduces a failing plan to the faults that cause the failure', async () => {
   const plan = planFaults(5);
   const fault = { atMs: 1, forMs: 1, kind: 'kill', broker: 1, other: 2, on: null } as const;
   const noisy: FaultPlan = {

@@ -7,7 +7,7 @@ test('escapes control characters, and keeps line feeds, tabs and non-ASCII lette
   );
 });
 
-test('keepTerminalSafe escapes both logged text and errors', () => {
+test('escapeConsoleOutput escapes both logged text and errors', () => {
   const lines: string[] = [];
   const take = (_format: string, text: string) => void lines.push(text);
   const terminal = { log: take, error: take } as Pick<Console, 'log' | 'error'>;

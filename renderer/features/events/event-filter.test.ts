@@ -38,7 +38,7 @@ describe('filterEvents', () => {
   });
 });
 
-it('causesOf follows causes to the first event and stops at a cycle', () => {
+it('causeChain follows causes to the first event and stops at a cycle', () => {
   expect(causeChain(shrunk, [killed, shrunk])).toEqual([shrunk, killed]);
   const circle = { ...killed, cause: shrunk.id };
   expect(causeChain(shrunk, [circle, shrunk])).toEqual([shrunk, circle]);

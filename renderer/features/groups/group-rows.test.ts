@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { timeToDrainText, groupTypeBadge, lagText } from './group-rows.ts';
 
-it('groupKind labels share and connect groups, but not plain consumer groups', () => {
+it('groupTypeBadge labels share and connect groups, but not plain consumer groups', () => {
   expect(groupTypeBadge('consumer')).toBeNull();
   expect(groupTypeBadge('share')).toMatchObject({ word: 'share' });
   expect(groupTypeBadge('connect')?.meaning).toContain('connect');
@@ -16,7 +16,7 @@ it('lagText shows a lower bound when the lag of some partitions is unknown', () 
   expect(lagText({ totalLag: null, partitions: [partition(null)] })).toBe('—');
 });
 
-it('drainText estimates a time only if the group is catching up', () => {
+it('timeToDrainText estimates a time only if the group is catching up', () => {
   const sample = { lag: 900, consumedPerSecond: 200, producedPerSecond: 100, timeToDrainMs: 9_000, partitionLags: {} };
   expect(timeToDrainText(sample, 1)).toBe('≈ 9.0 s');
   expect(timeToDrainText({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('falling further behind');

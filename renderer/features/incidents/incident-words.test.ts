@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatStopwatch, logRepetitionText } from './incident-words.ts';
 
-test('repeatedText indicates whether a repeated log line is still recurring', () => {
+test('logRepetitionText indicates whether a repeated log line is still recurring', () => {
   const mark = {
     atMs: 1000,
     client: 'checkout',

@@ -13,7 +13,7 @@ const setup: KeyLabSetup = {
 };
 const keys = expandKeyStream(setup.stream);
 
-test('loadSentence reports how fast an overloaded consumer falls behind', () => {
+test('describeConsumerLoad reports how fast an overloaded consumer falls behind', () => {
   // 400 records per second at 5 ms each need two seconds of work per second. One consumer handles 200.
   expect(describeConsumerLoad(setup, computeKeyLoad(setup, keys))).toMatch(
     /^worker-\d needs 200 % of its time and falls behind by 200 records per second; all of them together are too slow\.$/,
@@ -50,7 +50,7 @@ test('suggests more consumers instead of split keys if one consumer can handle t
   expect(findRequiredConsumerCount(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
 });
 
-test('runSentence reports whether the lag drained, unless there was hardly any lag', () => {
+test('describeKeyLabRun reports whether the lag drained, unless there was hardly any lag', () => {
   const run: KeyLabRunView = {
     state: 'running',
     topic: 'lab',

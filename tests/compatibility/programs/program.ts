@@ -78,7 +78,7 @@ export function expectEqual(found: string, expected: string, what: string): void
   expectThat(found === expected, `${what}: ${expected}`, found);
 }
 
-/** Runs `action` with a temporary Observer, for example to create topics or read end offsets. */
+/** Runs `action` with a temporary ClusterObserver, for example to create topics or read end offsets. */
 export async function withClusterObserver<T>(
   { cluster }: CaseContext,
   action: (observer: ClusterObserver) => Promise<T>,
