@@ -45,7 +45,9 @@ export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: L
   return brokerId === to && direction !== 'out' && peerIncludes(peer, from);
 }
 
-/** Returns the condition of the traffic from `from` to `to`, or the `faultFreeLink` object itself if no fault applies. */
+/**
+ * Returns the condition of the traffic from `from` to `to`, or the `faultFreeLink` object itself if no fault applies.
+ */
 export function linkCondition(faults: readonly ActiveFault[], from: LinkEnd, to: LinkEnd): LinkCondition {
   return faults.reduce(
     (link, active) =>

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { probeVerdictText } from './probe-words.ts';
 
-test('verdictLine counts only the trials whose request the program actually sent', () => {
+test('probeVerdictText counts only the trials whose request the program actually sent', () => {
   const verdict = (...outcomes: ProbeMomentResult['outcome'][]): string =>
     probeVerdictText({
       moments: outcomes.map((outcome) => ({ outcome })),
