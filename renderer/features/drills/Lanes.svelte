@@ -157,7 +157,7 @@
     fill-opacity: 0.2;
     stroke: var(--text-3);
   }
-  /* Each epoch's number appears in its bar or tooltip, so that color is not the only way to tell epochs apart. */
+  /* Each epoch's number appears in its bar or tooltip, so that epochs do not differ by color alone. */
   rect.term {
     fill: color-mix(in srgb, var(--tone) 16%, var(--surface-1));
     stroke: var(--tone);
