@@ -37,7 +37,9 @@ export class PreferenceStore {
   /** Names changed on this page. A read that was in flight must not undo those changes. */
   readonly #changed = new Set<string>();
   #isConnected = false;
-  /** Nothing is written before a successful read, since a list derived from the defaults would replace the stored one. */
+  /**
+   * Nothing is written before a successful read, since a list derived from the defaults would replace the stored one.
+   */
   #wasRead = false;
   #resolveLoaded = (): void => undefined;
   #timer: ReturnType<typeof setTimeout> | null = null;
