@@ -106,3 +106,31 @@ test('exports a hundred messages of 90 KB without truncation', async ({ cluster,
   await expect(page.getByRole('grid', { name: 'Messages of reports' }).getByRole('row').nth(1)).toBeVisible();
   expect((await exportedHashes(page)).toSorted()).toEqual(messages.map(({ value }) => hashOf(value)).toSorted());
 });
+
+test('the list and an export continue past deleted records and report them', async ({ cluster, page }) => {
+  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const [admin, producer] = [kafka.admin(), kafka.producer()];
+  await Promise.all([admin.connect(), producer.connect()]);
+  await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'trimmed', numPartitions: 1 }] });
+  // One batch per page, so that the first page leaves nothing over.
+  const messages = Array.from({ length: 200 }, () => ({ value: 'x'.repeat(2000) }));
+  for (let batch = 0; batch < 8; batch++) await producer.send({ topic: 'trimmed', messages });
+  await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/trimmed?from=oldest`);
+  const next = page.getByRole('button', { name: 'Next 200' });
+  await expect(next).toBeVisible();
+  // kafkajs deletes records only from a topic whose metadata it has loaded.
+  await admin.fetchTopicOffsets('trimmed');
+  await admin.deleteTopicRecords({ topic: 'trimmed', partitions: [{ partition: 0, offset: '1500' }] });
+  await Promise.all([admin.disconnect(), producer.disconnect()]);
+
+  await page.getByRole('button', { name: 'Export', exact: true }).click();
+  const dialog = page.getByRole('dialog', { name: 'Export messages' });
+  await dialog.getByLabel(/All, from/).check();
+  await downloaded(page, dialog.getByRole('button', { name: 'Save' }));
+  await expect(dialog).toContainText('100 messages of 100 read saved');
+  await expect(dialog).toContainText('Deleted before they could be read: offsets 0 to 1499 of partition 0.');
+  await dialog.getByRole('button', { name: 'Close' }).first().click();
+
+  await next.click();
+  await expect(page.getByText('Deleted before they could be read: offsets 200 to 1499 of partition 0.')).toBeVisible();
+});

@@ -27,6 +27,7 @@ const handlers = {
     atEnd: true,
     problems: [],
     gaps: [],
+    throttledMs: 0,
     undecoded: [],
   }),
   'messages.produce': () => ({ partition: 0, baseOffset: 8, tookMs: 1 }),

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
 import { connectInProcess } from '../in-process.ts';
-import { findRecords } from './find-records.ts';
+import { findRecords, readMessages } from './find-records.ts';
 
 /** A fake topic that scans 1,000 offsets per request, and in which every 2,500th record matches. */
-function topicOf(endOffset: number) {
+function topicOf(endOffset: number, obstacles = {}) {
   const handlers = {
     'messages.positions': () => ({ positions: [{ partition: 0, offset: 0 }], unanswered: [] }),
     'messages.read': ({ positions }: { positions: readonly { offset: number }[] }) => {
@@ -20,7 +20,9 @@ function topicOf(endOffset: number) {
         atEnd: end === endOffset,
         problems: [],
         gaps: [],
+        throttledMs: 0,
         undecoded: [],
+        ...obstacles,
       };
     },
   } as unknown as EndpointHandlers;
@@ -38,6 +40,7 @@ test('keeps searching until it has enough matches or reaches the end of the topi
     scanned: 2000,
     undecoded: [],
     unread: [],
+    throttled: null,
     atEnd: true,
   });
 });
@@ -46,4 +49,12 @@ test('reports that a search which timed out is incomplete', async () => {
   let timeMs = 0;
   const found = await findRecords(topicOf(1e9), { ...search, count: 99 }, 10, () => (timeMs += 5000));
   expect(found.atEnd).toBe(false);
+});
+
+test('reports gaps and throttles', async () => {
+  const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];
+  expect(await readMessages(topicOf(1000, { gaps, throttledMs: 3000 }), search)).toMatchObject({
+    unread: ['Deleted before they could be read: offsets 0 to 449 of partition 0.'],
+    throttled: expect.stringContaining('quota') as string,
+  });
 });

@@ -35,7 +35,7 @@
   import LatestNotice from './browsing/LatestNotice.svelte';
   import QueriesMenu from './browsing/QueriesMenu.svelte';
   import TopicFields from './browsing/TopicFields.svelte';
-  import UndecodedNotice from './UndecodedNotice.svelte';
+  import ReadNotices from './ReadNotices.svelte';
   import { loadFullMessage } from './full-messages.ts';
 
   const { topic }: { topic: string } = $props();
@@ -273,7 +273,7 @@
   {/each}
 </QueryBar>
 {#if begin === 'latest'}<LatestNotice {feed} newer={feed.behind(ends)} />{/if}
-<UndecodedNotice {feed} {searching} onagain={() => (again += 1)} />
+<ReadNotices {feed} {searching} onagain={() => (again += 1)} />
 <SplitPane
   label="Size of the message panel"
   bind:size

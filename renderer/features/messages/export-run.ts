@@ -6,7 +6,9 @@ import {
   wholeRecordBytes,
   type MessageView,
   type Position,
+  type ReadGap,
 } from '../../../main/contract/endpoints/messages.ts';
+import { addObstacles, noObstacles, type ReadObstacles } from '../../../main/contract/read-obstacles.ts';
 import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
 import type { FeedQuery } from './message-feed.svelte.ts';
 import type { ExportEncoder } from './export-messages.ts';
@@ -29,6 +31,7 @@ export type ExportProgress = {
   readonly undecoded: readonly UndecodedCount[];
   /** The number of exported records whose decoded key or value is a guess. */
   readonly guessed: number;
+  readonly obstacles: ReadObstacles;
 };
 export type ExportResult = ExportProgress & { readonly blob: Blob; readonly ended: 'whole' | 'by hand' | 'too large' };
 type ExportOptions = {
@@ -40,6 +43,8 @@ type Portion = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
   readonly undecoded: readonly UndecodedCount[];
+  readonly gaps: readonly ReadGap[];
+  readonly throttledMs: number;
 };
 
 /** The browser holds the file until it is saved, so the export stops at this size and reports that. */
@@ -70,9 +75,17 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
   const pieces: Blob[] = [];
   let parts: (string | Uint8Array<ArrayBuffer>)[] = [form.before];
   let partBytes = 0;
-  let progress: ExportProgress = { messages: 0, scanned: 0, of, bytes: 0, undecoded: [], guessed: 0 };
+  let progress: ExportProgress = {
+    messages: 0,
+    scanned: 0,
+    of,
+    bytes: 0,
+    undecoded: [],
+    guessed: 0,
+    obstacles: noObstacles,
+  };
   let ended: ExportResult['ended'] = 'whole';
-  for await (const { messages, scanned, undecoded } of portions) {
+  for await (const { messages, scanned, undecoded, gaps, throttledMs } of portions) {
     if (messages.length > 0) {
       if (progress.messages > 0 && form.between !== '') parts.push(form.between);
       parts.push(...form.part(messages));
@@ -90,6 +103,7 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
       bytes: progress.bytes + bytes,
       undecoded: addUndecoded(progress.undecoded, undecoded),
       guessed: progress.guessed + messages.filter(exportsGuess).length,
+      obstacles: addObstacles(progress.obstacles, { gaps, throttledMs }),
     };
     told(progress);
     if (signal.aborted) ended = 'by hand';
@@ -108,7 +122,7 @@ async function* portionsOfList(
     const undecoded = portion.flatMap(({ decoded: { failure } }) =>
       failure === null ? [] : [{ reason: failure, count: 1 }],
     );
-    yield { messages: portion, scanned: portion.length, undecoded };
+    yield { messages: portion, scanned: portion.length, undecoded, gaps: [], throttledMs: 0 };
   }
 }
 

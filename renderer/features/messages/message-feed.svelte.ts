@@ -10,6 +10,7 @@ import {
   type Position,
 } from '../../../main/contract/endpoints/messages.ts';
 import { LatestScan } from '../../../main/contract/latest-scan.ts';
+import { addObstacles, noObstacles, type ReadObstacles } from '../../../main/contract/read-obstacles.ts';
 import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import { byTime, newestMessages, type NewestQuery, type NewestState } from './newest-messages.ts';
@@ -61,6 +62,7 @@ export class MessageFeed {
   scanned = $state(0);
   scannedBytes = $state(0);
   failed = $state(0);
+  obstacles = $state.raw<ReadObstacles>(noObstacles);
   undecoded = $state.raw<readonly UndecodedCount[]>([]);
   /** Whether the user cancelled the read. */
   stopped = $state(false);
@@ -115,6 +117,7 @@ export class MessageFeed {
     this.scannedBytes = 0;
     this.failed = 0;
     this.undecoded = [];
+    this.obstacles = noObstacles;
     this.dropped = 0;
     this.older = 0;
     this.latest = noLatestScan;
@@ -216,6 +219,7 @@ export class MessageFeed {
         this.scannedBytes = state.scannedBytes;
         this.failed = state.failed;
         this.undecoded = state.undecoded;
+        this.obstacles = state.obstacles;
         this.atEnd = true;
         if (state.isDone) this.#newestState = state;
       }
@@ -316,6 +320,7 @@ export class MessageFeed {
       this.scanned += answer.scanned;
       this.scannedBytes += answer.scannedBytes;
       this.failed += answer.failed;
+      this.obstacles = addObstacles(this.obstacles, answer);
       if (answer.undecoded.length > 0) this.undecoded = addUndecoded(this.undecoded, answer.undecoded);
       this.atEnd = answer.atEnd;
       this.refusal = null;

@@ -17,7 +17,7 @@ const newest: FeedQuery = {
 };
 
 /** A fake single-partition topic that contains `log`. */
-function topicOf(log: string[]): { bridge: Bridge; refuse: (message: string) => void } {
+function topicOf(log: string[], obstacles = {}): { bridge: Bridge; refuse: (message: string) => void } {
   let refused: string | null = null;
   const bounds = () => [{ partition: 0, logStartOffset: 0, endOffset: log.length }];
   const answers: Record<string, () => unknown> = {
@@ -32,6 +32,9 @@ function topicOf(log: string[]): { bridge: Bridge; refuse: (message: string) => 
       failed: 0,
       undecoded: [],
       atEnd: true,
+      gaps: [],
+      throttledMs: 0,
+      ...obstacles,
     }),
   };
   const request = (endpoint: string): Promise<unknown> =>
@@ -95,6 +98,9 @@ test('a live view adds a partition once its leader responds', async () => {
       scanned: 0,
       scannedBytes: 0,
       failed: 0,
+      undecoded: [],
+      gaps: [],
+      throttledMs: 0,
     });
   };
   const bridge = { request } as unknown as Bridge;
@@ -129,3 +135,14 @@ test('a forward read continues until it includes the selected message', async ()
   await feed.ask({ ...newest, from: { kind: 'oldest' } }, { partition: 0, offset: 400 });
   expect(feed.messages).toHaveLength(600);
 });
+
+test.each<FeedQuery['from']>([newest.from, { kind: 'oldest' }])(
+  'keeps gaps and throttles when reading from $kind',
+  async (from) => {
+    const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];
+    const { bridge } = topicOf(['a'], { gaps, throttledMs: 3000 });
+    const feed = new MessageFeed(bridge, new ResponseCache(bridge));
+    await feed.ask({ ...newest, from });
+    expect(feed.obstacles).toMatchObject({ gaps, throttledMs: 3000 });
+  },
+);

@@ -26,7 +26,7 @@ async function newest(
         .filter((offset) => offset >= from && offset < to)
         .map((offset) => ({ partition: 0, offset, timestamp: offset }) as MessageView);
       const figures = { bounds: [], scanned: messages.length, scannedBytes: 0, failed: 0, undecoded: [], problems: [] };
-      return Promise.resolve({ ...figures, messages, positions: place(to), atEnd: true });
+      return Promise.resolve({ ...figures, messages, positions: place(to), atEnd: true, gaps: [], throttledMs: 0 });
     },
   };
   for await (const state of newestMessages(question, known)) states.push(state);

@@ -8,6 +8,7 @@ import type {
   PartitionBounds,
   Position,
 } from '../../../main/contract/endpoints/messages.ts';
+import { addObstacles, noObstacles, type ReadObstacles } from '../../../main/contract/read-obstacles.ts';
 import { addUndecoded } from '../../../main/contract/undecoded.ts';
 
 type Read = MessageOutputs['messages.read'];
@@ -35,6 +36,7 @@ export type NewestState = {
   readonly scannedBytes: number;
   readonly failed: number;
   readonly undecoded: Read['undecoded'];
+  readonly obstacles: ReadObstacles;
   readonly isDone: boolean;
   /** How many offsets back from the end have been scanned. */
   readonly back: number;
@@ -63,6 +65,7 @@ export async function* newestMessages(
     scannedBytes: 0,
     failed: 0,
     undecoded: [],
+    obstacles: noObstacles,
     isDone: false,
     back: 0,
     bounds,
@@ -87,6 +90,7 @@ export async function* newestMessages(
         scannedBytes: state.scannedBytes + answer.scannedBytes,
         failed: state.failed + answer.failed,
         undecoded: addUndecoded(state.undecoded, answer.undecoded),
+        obstacles: addObstacles(state.obstacles, answer),
       };
       const isStuck = !answer.positions.some((one, index) => one.offset !== positions[index]?.offset);
       positions = answer.positions;

@@ -1,6 +1,9 @@
-<!-- Reports records that could not be decoded, and reloads the list when their schema registry is back. -->
+<!--
+  Reports gaps, throttles and records that could not be decoded. Reloads the list when their schema registry is back.
+-->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+  import { obstacleText } from '../../../main/contract/read-obstacles.ts';
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import type { MessageFeed } from './message-feed.svelte.ts';
@@ -10,6 +13,7 @@
   const { feed, searching, onagain }: Props = $props();
   const { cluster } = getPage();
   const checkIntervalMs = 2000;
+  const obstacles = $derived(obstacleText(feed.obstacles));
 
   const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
   // Reloading a live view would drop its rows.
@@ -34,15 +38,18 @@
   });
 </script>
 
+{#if obstacles !== ''}
+  <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>{obstacles}</p>
+{/if}
 {#if feed.undecoded.length > 0}
-  <p class="undecoded" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>
+  <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>
     <span>{undecodedText(feed.undecoded)}{searching ? ' The search may have missed matches among them.' : ''}</span>
     <Button size="small" onclick={onagain}>Try again</Button>
   </p>
 {/if}
 
 <style>
-  .undecoded {
+  .notice {
     display: flex;
     flex: none;
     align-items: center;

@@ -1,0 +1,64 @@
+// Adds up the gaps and throttles of successive `messages.read` responses, and describes them in the same words for the
+// page, exports and MCP. Pure.
+
+import type { MessageOutputs, ReadGap } from './endpoints/messages.ts';
+
+export type ReadObstacles = {
+  /** The first gaps, kept as examples. */
+  readonly gaps: readonly ReadGap[];
+  /** The number of offsets in all gaps. */
+  readonly offsets: Readonly<Record<ReadGap['cause'], number>>;
+  /** The longest throttle. */
+  readonly throttledMs: number;
+};
+
+export const noObstacles: ReadObstacles = { gaps: [], offsets: { deleted: 0, truncated: 0 }, throttledMs: 0 };
+
+const examplesPerCause = 3;
+
+/** Returns `known` itself if the response adds nothing. */
+export function addObstacles(
+  known: ReadObstacles,
+  response: Pick<MessageOutputs['messages.read'], 'gaps' | 'throttledMs'>,
+): ReadObstacles {
+  if (response.gaps.length === 0 && response.throttledMs <= known.throttledMs) return known;
+  const gaps = [...known.gaps];
+  const offsets = { ...known.offsets };
+  for (const gap of response.gaps) {
+    offsets[gap.cause] += sizeOf(gap);
+    if (gaps.filter(({ cause }) => cause === gap.cause).length < examplesPerCause) gaps.push(gap);
+  }
+  return { gaps, offsets, throttledMs: Math.max(known.throttledMs, response.throttledMs) };
+}
+
+/** Returns one sentence per cause of missing records. */
+export function gapSentences({ gaps, offsets }: ReadObstacles): readonly string[] {
+  const openings = {
+    deleted: 'Deleted before they could be read',
+    truncated: 'Truncated from the log during the read',
+  };
+  return (['deleted', 'truncated'] as const)
+    .filter((cause) => offsets[cause] > 0)
+    .map((cause) => {
+      const examples = gaps.filter((gap) => gap.cause === cause);
+      const ranges = examples.map(
+        ({ partition, fromOffset, toOffset }) => `offsets ${fromOffset} to ${toOffset - 1} of partition ${partition}`,
+      );
+      const others = examples.reduce((left, gap) => left - sizeOf(gap), offsets[cause]);
+      return `${openings[cause]}: ${ranges.join(', ')}${others > 0 ? `, and ${others} more offsets` : ''}.`;
+    });
+}
+
+/** Returns null if no broker throttled the read. */
+export function throttleSentence({ throttledMs }: ReadObstacles): string | null {
+  if (throttledMs === 0) return null;
+  return `A quota slows this read: a broker throttled it for up to ${Math.ceil(throttledMs / 1000)} s at a time.`;
+}
+
+export function obstacleText(obstacles: ReadObstacles): string {
+  return [...gapSentences(obstacles), throttleSentence(obstacles) ?? []].flat().join(' ');
+}
+
+function sizeOf({ fromOffset, toOffset }: ReadGap): number {
+  return toOffset - fromOffset;
+}

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import type { Bridge } from '../../../main/contract/contract.ts';
+import { obstacleText } from '../../../main/contract/read-obstacles.ts';
+import { exportEncoder } from './export-messages.ts';
+import { type ExportRange, exportRange } from './export-run.ts';
+
+test('an export continues past a gap, and reports it together with throttles', async () => {
+  const at = (offset: number) => [{ partition: 0, offset }];
+  const empty = { messages: [], scanned: 0, undecoded: [], problems: [] };
+  const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];
+  const responses = [
+    { ...empty, positions: at(450), atEnd: false, gaps, throttledMs: 0 },
+    { ...empty, positions: at(600), atEnd: true, gaps: [], throttledMs: 2000 },
+  ];
+  const bridge = { request: () => Promise.resolve(responses.shift()) } as unknown as Bridge;
+  const range: ExportRange = {
+    topic: 'orders',
+    isolation: 'read_uncommitted',
+    text: '',
+    expression: '',
+    control: false,
+    decoders: { key: { id: 'auto', schema: null }, value: { id: 'auto', schema: null } },
+    positions: at(0),
+    until: at(600),
+  };
+  const how = { form: exportEncoder('ndjson', false), signal: new AbortController().signal, told: () => undefined };
+  const { ended, obstacles } = await exportRange(bridge, range, how);
+  expect(ended).toBe('whole');
+  expect(obstacleText(obstacles)).toMatch(/offsets 0 to 449 of partition 0.*quota.*2 s/);
+});
