@@ -1,7 +1,7 @@
 // Produces with schemas that have references and with one that cannot be used, and reads formats without a schema.
 
 import { expect, test, type Locator } from '@playwright/test';
-import { schemaFixture } from '../../main/serde/schemas/schema-fixtures.test-data.ts';
+import { schemaFixture } from '../support/schema-fixtures.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { createTopic, kafkaFor } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';

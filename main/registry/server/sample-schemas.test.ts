@@ -5,7 +5,7 @@ import { valueGenerator } from '../../serde/generator/value-generator.ts';
 import { printJson } from '../../serde/json/json-tree.ts';
 import { valueForm } from '../../serde/schemas/forms/value-form.ts';
 import { messageWriter, writeJson, type WritingSchema } from '../../serde/schemas/message-writer.ts';
-import { chainOfTypes, schemaFixture } from '../../serde/schemas/schema-fixtures.test-data.ts';
+import { chainOfTypes, schemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { listSchemaFields } from '../formats/outline.ts';
 import { serveHttp } from './http/http-server.ts';
 import { dispatchRequest, registryRoutes } from './http/routes.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { hexOf } from '../../core/bytes.ts';
 import { messageWriter, writeJson, type WritingSchema } from '../schemas/message-writer.ts';
 import { savedKindOf } from '../schemas/schema-files.ts';
-import { chainOfTypes, schemaFixture } from '../schemas/schema-fixtures.test-data.ts';
+import { chainOfTypes, schemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { checkSchema, decoderNamed, type SavedSchema } from './schema-decoders.ts';
 
 function decoded(kind: SavedSchema['kind'], text: string, hex: string) {

@@ -3,7 +3,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { printJson } from '../json/json-tree.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { messageWriter, type WritingSchema } from '../schemas/message-writer.ts';
-import { chainOfTypes, schemaFixture } from '../schemas/schema-fixtures.test-data.ts';
+import { chainOfTypes, schemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { valueGenerator } from './value-generator.ts';
 
 /** Throws if a value is not valid for the schema. */

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 
 export function schemaFixture(name: string): string {
-  return readFileSync(new URL(`fixtures/${name}`, import.meta.url), 'utf8');
+  return readFileSync(new URL(`../../main/serde/schemas/fixtures/${name}`, import.meta.url), 'utf8');
 }
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index);
