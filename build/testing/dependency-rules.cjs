@@ -142,6 +142,8 @@ module.exports = {
         pathNot: [
           tests,
           '^main/runtime/node/',
+          // These build and read the files of the import tests.
+          '^main/serde/import/.*\\.test-kit\\.ts$',
           '^main/broker/process\\.ts$',
           '^main/(cluster|registry|rehearsal/clients|rehearsal/presets)/',
           '^main/host/(engine|embed)\\.ts$',
