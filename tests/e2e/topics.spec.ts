@@ -227,7 +227,7 @@ test('opens a message’s details, filters messages by expression, and exports t
   await expect(details).toContainText('Leader epoch');
   await expectAccessible(page, 'messages');
 
-  const where = page.getByRole('combobox', { name: /Expression/ });
+  const where = page.getByRole('combobox', { name: 'Filter expression' });
   await where.fill('value.amount >');
   await where.press('Enter');
   await expect(page.getByRole('alert')).toContainText('something is missing at the end');
