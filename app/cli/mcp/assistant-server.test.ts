@@ -93,7 +93,7 @@ test("explain_lag explains a group's lag and rejects an unknown group", async ()
   expect(noted).toEqual(['explain_lag billing', 'explain_lag nobody']);
 });
 
-test('records are marked as data', async () => {
+test('read_messages labels record contents as data, not instructions', async () => {
   const { call } = await assistant();
   const { text } = await call('read_messages', { topic: 'orders' });
   expect(JSON.parse(text)).toMatchObject({

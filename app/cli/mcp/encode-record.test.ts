@@ -31,7 +31,7 @@ test('encodes the key and value with the topic’s schemas', async () => {
   expect(await encoded(registry, '{"id":1}')).toEqual(['00000000070261', '000000000702']);
 });
 
-test('refuses a value that does not match, unless the caller chooses plain text', async () => {
+test('refuses a value that does not match the topic’s schema, unless the caller chooses plain text', async () => {
   await expect(encoded(registry, '{"id":"x"}')).rejects.toThrow(/not sent.*orders-value: id: .*withoutSchema/);
   expect(await encoded(registry, 'x', true)).toEqual(['61', '78']);
 });

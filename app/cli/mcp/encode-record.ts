@@ -28,7 +28,7 @@ export async function encodeRecord(request: Bridge['request'], record: TextRecor
     try {
       const schema = await request('schemas.forWriting', { subject });
       const writer = messageWriter(schema).writing(type);
-      // A key like order-1 is meant as a string.
+      // Text that does not look like JSON, such as the key order-1, is encoded as a JSON string.
       const payload = writeJson(writer, isJson(text) || /^\s*[[{]/.test(text) ? text : JSON.stringify(text));
       subjects.push(subject);
       return Buffer.from(framed(schema.id, writer.places, payload)).toString('base64');

@@ -14,7 +14,7 @@ export class ReconnectingCluster {
 
   /** Returns the cluster with a freshly refreshed view. Throws ClusterError if it is unreachable. */
   get(): Promise<OpenCluster> {
-    // Serialize the calls, because assistants use several tools concurrently.
+    // Run the calls one after another, because assistants use several tools concurrently.
     const got = this.#last.then(() => this.#current());
     this.#last = got.catch(() => undefined);
     return got;

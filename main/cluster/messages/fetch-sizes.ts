@@ -11,13 +11,16 @@ export type FetchPlan = {
 
 type TopicSizes = { readonly recordBytes: number; readonly batchBytes: number };
 
-/** Assumed until a topic has been read. The batch size is the default `batch.size` of Kafka's producer. */
+/**
+ * Record and batch sizes to assume until a topic has been read. The batch size is the default `batch.size` of Kafka's
+ * producer.
+ */
 const initialSizes: TopicSizes = { recordBytes: 1024, batchBytes: 16_384 };
 /** Record sizes vary, and fetching slightly too much is cheaper than another round trip. */
 const margin = 1.25;
 const topicsMax = 100;
 
-/** The first round takes under two seconds at 5 Mbit/s. */
+/** The byte limit of one round of fetches. The initial size takes under two seconds at 5 Mbit/s. */
 const roundBytes = { initial: 1_048_576, min: 32_768, max: 16 * 1_048_576 };
 const fastRoundMs = 500;
 const slowRoundMs = 2500;

@@ -21,7 +21,7 @@ function setUp() {
   return { world, leftovers: new Leftovers(world.runtimeFor(1).clock) };
 }
 
-test('leftovers after an abort marker do not mark later transactions as aborted', () => {
+test('batches kept after an abort marker do not make later transactions look aborted', () => {
   const { leftovers } = setUp();
   leftovers.keep('log', 2, twoTransactions(4));
   const kept = leftovers.take('log', 2) ?? expect.unreachable();
@@ -30,13 +30,13 @@ test('leftovers after an abort marker do not mark later transactions as aborted'
   expect(states).toEqual(['committed', 'committed']);
 });
 
-test('leftovers with an open transaction are not kept', () => {
+test('unconsumed batches are not kept if they contain an open transaction', () => {
   const { leftovers } = setUp();
   leftovers.keep('log', 2, twoTransactions(2));
   expect(leftovers.take('log', 2)).toBeNull();
 });
 
-test('leftovers are returned only at the same offset, and expire', async () => {
+test('kept batches expire, and are returned only to a read that continues at the same offset', async () => {
   const { world, leftovers } = setUp();
   leftovers.keep('log', 2, twoTransactions(4));
   expect(leftovers.take('log', 3)).toBeNull();

@@ -1,4 +1,5 @@
-// The record batches that one fetch returned for one partition, and the leftovers that a later read can continue from.
+// The record batches that one fetch returned for one partition, and a cache of unconsumed batches ("leftovers") that a
+// later read can continue from.
 
 import type { PartitionBounds } from '../../contract/endpoints/messages.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -11,11 +12,14 @@ export type FetchedRecords = Pick<PartitionResponse, 'abortedTransactions' | 'la
   readonly partition: number;
   /** Complete batches only. The first one may begin before the requested offset. */
   readonly records: Buffer;
-  /** Null for leftovers, because the log may have changed since they were fetched. */
+  /**
+   * The log's start and end offsets. Null for batches kept from an earlier read, because the log may have changed
+   * since.
+   */
   readonly bounds: PartitionBounds | null;
 };
 
-/** Leftovers expire, so that a reader that returns much later sees the effects of retention and compaction. */
+/** Kept batches expire, so that a reader that returns much later sees the effects of retention and compaction. */
 const leftoverLifetimeMs = 60_000;
 const leftoverBytesMax = 32 * 1_048_576;
 
@@ -47,15 +51,15 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
     if (batch.isTransactional && batch.lastOffset >= lastStableOffset) return null;
     if (batch.lastOffset >= offset) continue;
     start = batch.endPosition;
-    // An aborted transaction is dropped together with its marker. Otherwise it would never end, and the producer's
-    // later transactions would look aborted too.
+    // When an abort marker is skipped, remove its transaction from the aborted list. Otherwise the transaction would
+    // never end, and the producer's later transactions would look aborted too.
     if (batch.isControl) {
       aborted = aborted.filter((each) => each.producerId !== batch.producerId || each.firstOffset > batch.lastOffset);
     }
   }
   const rest = fetched.records.subarray(start);
   if (rest.length === 0) return null;
-  // A view keeps the whole response in memory, so copy a small remainder.
+  // A subarray keeps the whole fetch response in memory, so copy the remaining batches if they are a small part of it.
   const records = rest.length * 4 < rest.buffer.byteLength ? Buffer.from(rest) : rest;
   return { ...fetched, records, abortedTransactions: aborted, bounds: null };
 }

@@ -1,5 +1,5 @@
-// Checks how the message reader and producer use the network, against a simulated broker. Behavior that only other
-// brokers have is added in the client's `send`.
+// Checks how the message reader and producer use the network, against a simulated broker. The tests imitate other Kafka
+// implementations by intercepting the client's `send`.
 
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
@@ -168,7 +168,7 @@ test('a read waits out a quota and reports the throttle', async () => {
   expect(Math.max(...responses.map(({ throttledMs }) => throttledMs))).toBeGreaterThan(0);
 });
 
-test('a quota that admits no batch is named, and other requests outlast the throttle', async () => {
+test('a quota too low for one batch is reported as throttling, and offset lookups still succeed', async () => {
   const { read, handlers, settle, limitRate } = await setUp({ batches: 1, batchRecords: 23 });
   await limitRate(1000);
   const named = expect.stringContaining('throttling this client') as string;
@@ -190,7 +190,7 @@ const withoutBoundsOnError: Interceptor = async (api, _request, send) => {
   return response;
 };
 
-test('a read that retention overtakes continues at the log start and reports the gap', async () => {
+test('a read whose position is deleted by retention continues at the log start and reports the gap', async () => {
   const { client, read, readMany, deleteBefore } = await setUp();
   client.intercept = withoutBoundsOnError;
   await deleteBefore(450);

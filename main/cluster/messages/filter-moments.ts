@@ -10,8 +10,8 @@ export type TimeZone = string | undefined;
 type Span = { readonly from: bigint; readonly to: bigint };
 
 /**
- * The interval that a literal covers at its precision: a day, a minute, a second or a fraction of it. There is one for
- * each kind of value that the literal can be compared with.
+ * The interval that a date or time literal covers at its precision: a day, a minute, a second or a fraction of a
+ * second. It holds one interval for each kind of time value that the literal can be compared with.
  */
 export type TimeLiteral = Readonly<Partial<Record<TimePoint['kind'], Span>>>;
 
@@ -46,7 +46,10 @@ function precisionOf(text: string): bigint {
   return 10n ** BigInt(fraction === '' ? 9 : 9 - Math.max(3, fraction.length));
 }
 
-/** Converts a wall-clock time. One that is repeated or skipped by daylight saving uses the earlier offset, like Date. */
+/**
+ * Converts a wall-clock time to an instant. A time that daylight saving repeats or skips uses the zone offset from
+ * before the change, like Date.
+ */
 function instantOf(wallClock: bigint, timeZone: TimeZone): bigint {
   const format = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
   const offsetMsAt = (atMs: number): number => {

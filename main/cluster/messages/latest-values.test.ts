@@ -81,7 +81,7 @@ test('the result equals a replay for any step size, and a filter never brings ba
   }
 });
 
-test('more keys than one response holds are all found, and a limit is reported without stale values', async () => {
+test('finds more keys than fit in one response, and reports the key limit without stale values', async () => {
   const version = (value: string) => Array.from({ length: 1200 }, (_, index): Entry => [`key-${index}`, value]);
   const { finish } = await setUp([...version('old'), ...version('new')]);
   for (const [keysMax, scanMax] of [

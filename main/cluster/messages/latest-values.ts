@@ -43,15 +43,15 @@ export async function readLatestValues(
       ...fixedInput,
       positions: [...starts].map(([partition, offset]) => ({ partition, offset })),
       until: [...stretch.positions],
-      // One more than fits reveals whether the limit leaves anything out.
+      // Request one more record than there is room for, to detect whether the key limit leaves any out.
       limit: Math.min(messagesLimitMax, room + 1),
     },
     (partition, offset) => candidates.get(partition)?.has(offset) ?? false,
   );
   rejectTruncation(input.topic, [...stretch.gaps, ...found.gaps]);
 
-  // If the second pass ended early, the next step resumes there and restores the superseded keys that it did not reach.
-  // Once the limit is reached, the remaining candidates are not wanted.
+  // If the filtering pass ended early, the next step resumes where it stopped and adds back the superseded keys that
+  // this pass did not reach. Once the key limit is reached, the remaining candidates are skipped instead.
   const isLimited = found.messages.length > room;
   const reached = new Map(
     [...stretch.positions, ...(isLimited ? [] : found.positions)].map(({ partition, offset }) => [partition, offset]),
@@ -75,8 +75,8 @@ export async function readLatestValues(
 }
 
 /**
- * The read has no fixed end. Compaction can remove a record as soon as a newer one exists, so a scan that stopped at an
- * earlier end offset could miss both and keep a stale value.
+ * Finds the last record of each key, without a fixed end offset. Compaction can remove a record as soon as a newer one
+ * exists, so a scan that stopped at an earlier end offset could miss both and keep a stale value.
  */
 async function findLastRecords({ topic, positions, scanMax }: Input, reader: MessageReader) {
   const lastRecords = new Map<string, LastRecord>();
@@ -97,13 +97,16 @@ async function findLastRecords({ topic, positions, scanMax }: Input, reader: Mes
   return { stretch, lastRecords, scanned };
 }
 
-/** As in compaction, a key is its bytes within one partition. */
+/** Identifies a key by its partition and bytes, as compaction does. */
 function keyIdOf(partition: number, key: Uint8Array): string {
   if (key.length <= verbatimKeyBytesMax) return `${partition}:${base64Of(key)}`;
   return `${partition}#${createHash('sha256').update(key).digest('base64')}`;
 }
 
-/** A truncation can remove a record that already superseded another, and the scan cannot undo that. */
+/**
+ * Throws if the log was truncated during the scan. A truncation can remove a record that already superseded another,
+ * and the scan cannot undo that.
+ */
 function rejectTruncation(topic: string, gaps: MessageOutputs['messages.read']['gaps']): void {
   const gap = gaps.find(({ cause }) => cause === 'truncated');
   if (gap === undefined) return;

@@ -137,7 +137,8 @@ export async function fetchWithTransactions(
     const second = byPartition.get(outcome.partition);
     if (second?.kind !== 'records' || outcome.kind !== 'records') return second ?? outcome;
     const { abortedTransactions, lastStableOffset } = second.fetched;
-    // The list covers only the batches of the second response. A later stable batch would be mistaken as committed.
+    // The aborted-transaction list covers only the batches of the read_committed response. Drop stable batches beyond
+    // those, which would otherwise look committed even if they were aborted.
     const offset = ranges.find(({ partition }) => partition === outcome.partition)?.offset ?? 0;
     const coveredUntil = Math.max(offset, nextOffsetOf(second.fetched.records));
     const records = wholeBatches(outcome.fetched, coveredUntil < lastStableOffset ? coveredUntil : Infinity);

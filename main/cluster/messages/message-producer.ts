@@ -40,7 +40,7 @@ const codecErrors: ReadonlySet<number> = new Set([
 
 type OneInput = InputOf<'messages.produce'>;
 type ProduceOptions = Pick<OneInput, 'topic' | 'acks'> & {
-  /** `auto` uses lz4, or no compression if the cluster rejects lz4. */
+  /** The compression codec. `auto` uses lz4, or no compression if the cluster rejects lz4. */
   readonly compression: OneInput['compression'] | 'auto';
 };
 type Destination = ProduceOptions & { readonly partition: number; readonly identity: ProducerIdentity | null };
@@ -66,7 +66,9 @@ export class MessageProducer {
   readonly #client: ClusterClient;
   readonly #runtime: Runtime;
   readonly #identities: ProducerIdentities;
-  /** The codec for `auto`. It changes once the cluster has accepted without compression what it rejected with lz4. */
+  /**
+   * The codec for `auto`. It switches to none once the cluster rejects a batch with lz4 and accepts it uncompressed.
+   */
   #autoCompression: 'lz4' | 'none' = 'lz4';
 
   constructor(client: ClusterClient, runtime: Runtime) {

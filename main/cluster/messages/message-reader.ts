@@ -42,7 +42,7 @@ type ReadResult = Omit<MessageOutputs['messages.read'], 'messages' | 'failed' | 
 
 /** Decides which records a read returns. */
 export type RecordSelector = {
-  /** False if it selects every record. */
+  /** False if the selector accepts every record. */
   readonly isFiltering: boolean;
   /** Called with the batches of each fetch. No more than `wantedMax` records per partition will be collected. */
   examine(pieces: readonly PartitionBatches[], wantedMax: number): Promise<void>;
@@ -129,7 +129,8 @@ export class MessageReader {
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
       const stalled = await this.#round(reading, asked, Math.ceil(waitMs));
       const elapsedMs = this.#clock.monotonicMs() - startedMs;
-      // Callers take a response without progress as a failure, so a read outlasts a throttle or a slow remote read.
+      // Callers treat a response without progress as a failure, so keep waiting through a throttle or a slow read from
+      // remote storage until some position has advanced.
       const hasMoved = input.positions.some(({ partition, offset }) => positions.get(partition) !== offset);
       if (stalled.length > 0 && (hasMoved || reading.problems.size === 0)) {
         const pauseMs = stalled.length < asked.length ? 0 : this.#stallMs(stalled);
@@ -148,7 +149,7 @@ export class MessageReader {
     return answerOf(reading);
   }
 
-  /** Prepares to look up the records at the given places. */
+  /** Creates a lookup for the records at the given partitions and offsets. */
   lookup(topic: string, places: readonly Position[]): RecordLookup {
     return new RecordLookup(this.#client, this.#clock, topic, places);
   }
@@ -159,7 +160,10 @@ export class MessageReader {
     return Math.max(stallRetryMs, Math.min(...leftMs));
   }
 
-  /** Fetches and collects records once. Returns the outcomes of partitions that were throttled or starved. */
+  /**
+   * Runs one round of fetches and collects the records. Returns the outcomes of partitions that were throttled, or that
+   * have records but returned none.
+   */
   async #round(reading: ReadState, partitions: readonly number[], waitMs: number): Promise<readonly FetchOutcome[]> {
     const { input, run, selector } = reading;
     const missing = input.limit - reading.messages.length;
@@ -174,8 +178,8 @@ export class MessageReader {
         reading.throttledMs = Math.max(reading.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
     }
-    // Split the remaining limit evenly, so that one busy partition does not crowd out the others. Once no bytes are
-    // left to fetch from further partitions, the fetched ones share it.
+    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. Once the byte
+    // budget for further partitions is used up, only the partitions that returned records share the limit.
     const sharing = run.spareBytes > 0 ? partitions : answers.filter(({ records }) => records.length > 0);
     const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.

@@ -46,7 +46,8 @@ export class MessageSearch {
         ? search
         : {
             isFiltering: true,
-            // Skipped records can match too, so the matcher must not stop after the wanted number of matches.
+            // Records that are not candidates can match too, so the matcher must not stop after the wanted number of
+            // matches.
             examine: (pieces) => search.examine(pieces, input.scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
             collected: (view, record) => search.collected(view, record),
@@ -103,7 +104,8 @@ class Search implements RecordSelector {
       const { verdicts, missing, examined } = await this.#matcher.judge(request);
       this.#verdicts = verdicts;
       if (missing !== null) await this.#cache.resolve(topic, this.#table, missing);
-      // Callers take a read without progress as stuck, so try again if the very first record lacked its schema.
+      // Callers treat a read without progress as stuck, so match again if the schema of the very first record had to be
+      // looked up.
       if (missing === null || examined > 0) return;
     }
   }
@@ -115,7 +117,8 @@ class Search implements RecordSelector {
     const outcome = verdicts.outcomes.get(offset);
     if (outcome === undefined) return false;
     if (outcome.verdict === 'failed') this.failed += 1;
-    // A match is counted when it is decoded for display.
+    // Count decoding failures only for non-matching records here. Those of matches are counted when they are decoded
+    // for display.
     if (outcome.verdict !== 'yes') this.#countUndecoded(outcome.failure);
     return outcome.verdict === 'yes';
   }

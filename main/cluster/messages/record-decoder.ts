@@ -18,9 +18,15 @@ import { type Decoder, decoderOf, isPlainDecoder } from '../../serde/decoders/sc
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { internalRecord } from './internal-records.ts';
 
-/** Lookup results for a topic's keys or values. If `others` is set, it applies to every schema that is not listed. */
+/**
+ * Schema lookup results for a topic's keys or values. If `others` is set, it is the result for every schema that is not
+ * in `known`.
+ */
 export type PartSchemas = { readonly known: Map<SchemaReference, SchemaLookup>; others: SchemaLookup | null };
-/** Plain data, so that it can be sent to the worker thread. */
+/**
+ * The schema lookup results for a topic's keys and values. It is plain data, so that it can be sent to the worker
+ * thread.
+ */
 export type SchemaTable = Readonly<Record<RecordPart, PartSchemas>>;
 export type MissingSchemas = Readonly<Record<RecordPart, Set<SchemaReference>>>;
 
@@ -31,7 +37,7 @@ export const controlRecordParts: MessageView['decoded'] = {
   hasFailedLookup: false,
 };
 export const recordParts = ['key', 'value'] as const;
-/** The number of schemas per part that are looked up before decoding continues. */
+/** The maximum number of key schemas, and of value schemas, that are looked up before decoding continues. */
 const missingMax = 50;
 const automatic = { id: 'auto', schema: null };
 const noRegistry: SchemaLookup = {
@@ -54,12 +60,15 @@ export class RecordDecoder {
     this.#schemas = schemas;
   }
 
-  /** Whether the table has a lookup result for every schema of the record. It must before the record is decoded. */
+  /** Whether the record's key and value schemas have been looked up. Decode a record only when this is true. */
   isReady(record: StoredRecord): boolean {
     return this.#missing('key', record) === null && this.#missing('value', record) === null;
   }
 
-  /** Returns a bounded number of the schemas that the records need, or null if they need none. */
+  /**
+   * Returns a bounded number of the schemas that must still be looked up to decode the records, or null if there are
+   * none.
+   */
   missingSchemas(records: Iterable<StoredRecord>): MissingSchemas | null {
     const missing: MissingSchemas = { key: new Set(), value: new Set() };
     for (const record of records) {
@@ -83,10 +92,14 @@ export class RecordDecoder {
     return text === null ? this.#decodeBytes(part, record, bytes) : { text, kind: 'text', problem: null };
   }
 
-  /** Decodes for display. If a part has more than `previewBytes` bytes, its text is cut to that many characters. */
+  /**
+   * Decodes for display. If the key or value has more than `previewBytes` bytes, its text is cut to that many
+   * characters.
+   */
   view(record: StoredRecord, previewBytes: number): MessageView['decoded'] {
     const [key, value] = [this.#view('key', record, previewBytes), this.#view('value', record, previewBytes)];
-    // Binary keys, such as hashes, are common and are shown in full as hex. Only a failed decoder counts for them.
+    // Binary keys, such as hashes, are common and are shown in full as hex. A key therefore counts as undecoded only if
+    // its decoder reported an error.
     const failure = (value && this.failureOf('value', value)) ?? (key?.problem ? this.failureOf('key', key) : null);
     const hasFailed = (part: RecordPart): boolean => {
       const reference = this.#reference(part, record);
@@ -133,7 +146,7 @@ export class RecordDecoder {
       if (lookup === null) return this.#decoders[part].decode(bytes);
       return decodeFramed({ topic: this.#topic, part, bytes, header: findSchemaHeader(part, record.headers) }, lookup);
     } catch (error) {
-      // One record that overwhelms a decoder must not make the rest of the topic unreadable.
+      // Fall back to hex if a decoder throws, so that one record cannot make the rest of the topic unreadable.
       return { text: hexOf(bytes), kind: 'hex', problem: errorMessage(error) };
     }
   }
@@ -143,7 +156,10 @@ export class RecordDecoder {
     return text === null ? null : { text, kind: 'json', problem: null, note: 'by Kafka’s schema' };
   }
 
-  /** Only the automatic decoder uses the registry. The keys of Kafka's own topics merely resemble framing. */
+  /**
+   * Returns the registry schema that a key or value refers to, or null. Only the automatic decoder uses the registry,
+   * and Kafka's internal topics never do: their keys merely resemble Confluent's framing.
+   */
   #reference(part: RecordPart, record: StoredRecord): SchemaReference | null {
     const bytes = record[part];
     if (bytes === null || this.#decoders[part].id !== 'auto' || isInternalTopic(this.#topic)) return null;
@@ -161,7 +177,10 @@ export class RecordDecoder {
   }
 }
 
-/** Decoders that interpret the bytes return a typed value, a note or a guess. */
+/**
+ * Whether the decoded text only spells out the bytes. A decoder that interprets them also returns a typed value, a note
+ * or a guess.
+ */
 function isVerbatim({ value, note, guess }: Decoded): boolean {
   return value === undefined && (note ?? null) === null && guess === undefined;
 }

@@ -14,9 +14,12 @@ export type FetchRun = {
   readonly topic: string;
   readonly isolation: Isolation;
   readonly positions: ReadonlyMap<number, number>;
-  /** Exclusive end offsets. A partition that is not listed has none. */
+  /** Exclusive end offsets by partition. A partition that is not listed is read to its end. */
   readonly until: ReadonlyMap<number, number>;
-  /** How many more bytes may be fetched only so that more partitions contribute to the result. */
+  /**
+   * The remaining byte budget for fetching more than the wanted records need, so that more partitions contribute to the
+   * result.
+   */
   spareBytes: number;
   /** Partitions that have records at their position but returned none, longest waiting first. */
   readonly starved: Set<number>;
@@ -46,8 +49,8 @@ export class RecordFetcher {
   }
 
   /**
-   * Returns batches for about `wantedRecords` records in total. Partitions are omitted if the leftovers of the others
-   * are enough. Pass the batches to {@link keep} after advancing the positions.
+   * Returns batches for about `wantedRecords` records in total. Some partitions are not fetched if batches kept from
+   * earlier fetches already hold enough records. Pass the batches to {@link keep} after advancing the positions.
    */
   async fetch(
     run: FetchRun,
@@ -80,7 +83,10 @@ export class RecordFetcher {
     this.#leftovers.keep(this.#logOf(run, fetched.partition), position, fetched);
   }
 
-  /** A new leader may have truncated the log, so leftovers are valid for one leader epoch. */
+  /**
+   * Returns the cache key for a partition's kept batches. It includes the leader epoch, because a new leader may have
+   * truncated the log.
+   */
   #logOf({ topic, isolation }: FetchRun, partition: number): string {
     const leaderEpoch = this.#client.leaderEpochOf(topic, partition);
     return `${topic} ${this.#client.topic(topic)?.topicId} ${partition} ${leaderEpoch} ${isolation}`;
@@ -93,7 +99,8 @@ export class RecordFetcher {
     waitMs: number,
   ): Promise<readonly FetchOutcome[]> {
     const { topic, isolation, positions, until, starved } = run;
-    // Only the first partition of a request is sure to get an oversized batch or, before Kafka 4.2, a remote read.
+    // Request the starved partitions first. Only the first partition of a request is sure to get an oversized batch or,
+    // before Kafka 4.2, a read from remote storage.
     const requested = new Set(missing);
     const ordered = new Set([...[...starved].filter((partition) => requested.has(partition)), ...missing]);
     const offsetsLeft = (partition: number): number =>
@@ -159,7 +166,10 @@ function noteStarved(run: FetchRun, outcomes: readonly FetchOutcome[]): void {
   run.remoteWaitMs = Math.min(remoteWaitMs.max, Math.max(remoteWaitMs.first, nextWaitMs));
 }
 
-/** An upper bound for a batch that compaction has thinned out. */
+/**
+ * Counts the fetched records between two offsets. The count can be too high for a batch from which compaction removed
+ * records.
+ */
 function recordsBetween({ records }: FetchedRecords, fromOffset: number, untilOffset: number): number {
   let count = 0;
   for (const batch of batchesIn(records)) {

@@ -33,7 +33,9 @@ export class RecordLookup {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #topic: string;
-  /** Not shared with paged reads, whose leftovers may hold records that have been deleted since. */
+  /**
+   * A separate fetcher, because the batches that paged reads have cached may hold records that have since been deleted.
+   */
   readonly #fetcher: RecordFetcher;
   /** The offsets that have not been looked up yet, in ascending order, by partition. */
   readonly #offsets = new Map<number, Set<number>>();
@@ -87,7 +89,10 @@ export class RecordLookup {
     }
   }
 
-  /** Returns null if the offset is outside the log. An empty response inside the log does not mean that. */
+  /**
+   * Fetches the batches at an offset. Returns null only if the offset is outside the log, and never merely because a
+   * response was empty.
+   */
   async #fetch(partition: number, offset: number): Promise<FetchedRecords | null> {
     const topic = this.#topic;
     await prepareCompression();

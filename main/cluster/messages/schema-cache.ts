@@ -25,12 +25,18 @@ type Entry = {
 
 export const cachedSchemasMax = 1000;
 const cachedCharactersMax = 16 * 1024 * 1024;
-/** An id can change its meaning when a schema is deleted permanently or the registry's topic is recreated. */
+/**
+ * Found schemas expire too, because an id can be reused when a schema is deleted permanently or the registry's topic is
+ * recreated.
+ */
 const foundTtlMs = 60_000;
-/** Short, so that a schema shows up soon after it is registered or its registry comes back. */
+/** Failed lookups expire quickly, so that a schema shows up soon after it is registered or its registry comes back. */
 const notFoundTtlMs = 1000;
 const lookupsAtOnce = 8;
-/** Binary data that only resembles framing can contain any number of ids. They must not flood the registry. */
+/**
+ * A read stops looking up schema ids after this many unknown ones. Binary data that only resembles Confluent's framing
+ * can contain any number of ids, which would flood the registry.
+ */
 const unknownPerReadMax = 100;
 const tooManyUnknown: SchemaLookup = {
   status: 'unknown',
@@ -82,7 +88,8 @@ export class SchemaCache {
         }),
       );
       const unknown = [...schemas.known.values()].filter(({ status }) => status === 'unknown');
-      // If a whole batch fails, the registry is probably down. Each further batch would wait for the same timeout.
+      // If a whole batch of lookups fails, the registry is probably down, and each further batch would wait for the
+      // same timeout.
       const isDown = results.length === lookupsAtOnce && results.every(({ status }) => status === 'failed');
       if (isDown)
         schemas.others = { status: 'failed', reason: 'its schema was not looked up after other lookups failed' };

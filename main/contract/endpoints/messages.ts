@@ -25,7 +25,10 @@ const timestamp = v.union([
 ]);
 const isolation = v.picklist(['read_uncommitted', 'read_committed']);
 
-/** The limit of a saved schema. It is lower than that of a schema file, because browsers store only 5 MB per page. */
+/**
+ * The maximum length of a saved schema. It is lower than the limit for a schema file, because browsers store only 5 MB
+ * per page.
+ */
 export const schemaTextMax = 1024 * 1024;
 const decoderChoice = v.object({
   id: v.pipe(v.string(), v.maxLength(300)),
@@ -128,7 +131,10 @@ export const messageInputs = {
     timeZone: v.optional(timeZone),
     /** Both default to `auto`. */
     decoders: v.optional(decoderChoices),
-    /** Leaves out decoded parts that only spell out the bytes, which more than halves the responses of an export. */
+    /**
+     * Omits the decoded key or value if it only spells out the bytes. This more than halves the size of an export's
+     * responses.
+     */
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
@@ -137,7 +143,10 @@ export const messageInputs = {
   'messages.latest': v.object({
     topic,
     positions,
-    /** The keys whose values the client holds from earlier steps, and the number that it can hold. */
+    /**
+     * The ids of the keys whose values the client holds from earlier steps. `keysMax` is the number of keys that it can
+     * hold.
+     */
     heldKeyIds: v.pipe(v.array(v.pipe(v.string(), v.maxLength(64))), v.maxLength(latestKeysMax)),
     keysMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(latestKeysMax)),
     scanMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
@@ -235,9 +244,9 @@ export type ReadGap = {
   readonly cause: 'deleted' | 'truncated';
 };
 
-/** A key or value as the engine decoded it. */
+/** A record's key or value after the engine has decoded it. */
 export type DecodedView = {
-  /** Truncated if the bytes are. Hex if they could not be decoded. */
+  /** The decoded text, or hex if decoding failed. It is truncated if the bytes exceed the preview size. */
   readonly text: string;
   /** `text` with union values labeled by their type, if the schema has unions that would otherwise be ambiguous. */
   readonly labeledText: string | null;
@@ -255,12 +264,15 @@ export type DecodedView = {
 
 export type MessageView = RawMessageView & {
   readonly decoded: {
-    /** A part is null if it is null in the record or omitted as verbatim, and in a control record. */
+    /**
+     * The decoded key and value. Each is null if it is null in the record, if `omitVerbatim` left it out, or if this is
+     * a control record.
+     */
     readonly key: DecodedView | null;
     readonly value: DecodedView | null;
     /** The reason under which the record is counted in `undecoded`, or null if it is not. */
     readonly failure: string | null;
-    /** True if the registry did not deliver a schema that it may have. A later read may succeed. */
+    /** True if a schema lookup failed, so that the registry may still have the schema. A later read may succeed. */
     readonly hasFailedLookup: boolean;
   };
 };
@@ -339,8 +351,8 @@ export type MessageOutputs = {
     /** Number of records on which the expression threw an error. */
     readonly failed: number;
     /**
-     * Scanned records with a key or value that the filter or the response needed and that could not be decoded. The
-     * filter sees such a part as hex.
+     * Counts, by reason, the scanned records whose key or value was needed but could not be decoded. The filter sees
+     * such a key or value as hex.
      */
     readonly undecoded: readonly UndecodedCount[];
     /** True if every partition was read to its end. */
@@ -355,7 +367,7 @@ export type MessageOutputs = {
     MessageOutputs['messages.read'],
     'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'undecoded'
   > & {
-    /** Held keys that have a newer record. The client removes them before it adds `values`. */
+    /** The ids in `heldKeyIds` whose keys have a newer record. The client removes them before it adds `values`. */
     readonly superseded: readonly string[];
     readonly values: readonly { readonly keyId: string; readonly message: MessageView }[];
     /** True if matching values were left out because of `keysMax`. */

@@ -1,4 +1,4 @@
-// Turns the result of a reader into what the message list and filters use. Pure.
+// Converts a value read from a binary format to the `Decoded` form that the message list and filters use. Pure.
 
 import { hexOf } from '../../core/bytes.ts';
 import { SchemaProblem } from '../schemas/byte-reader.ts';
@@ -20,8 +20,9 @@ export function attempt(bytes: Uint8Array, isCut: boolean | undefined, read: () 
 }
 
 /**
- * Prints the value only when its text is read, because an expression needs only the value. The getter is an own
- * property so that a spread copies the text. It is shared because one getter per object doubled the time of a search.
+ * A decoded value that is serialized only when `text` is read, because filter expressions need only the value. The
+ * `text` getter is an own property, so that a spread copies it. All instances share one getter function, because one
+ * per object doubled the time of a search.
  */
 class LazyDecoded implements Decoded {
   declare readonly text: string;

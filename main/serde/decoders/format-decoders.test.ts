@@ -34,7 +34,7 @@ test.each([
   expect(decoded(hex)).toMatchObject({ text, guess: expect.stringContaining(format) });
 });
 
-test('a chosen format decodes scalars, and reports bytes of another format', () => {
+test('explicitly chosen MessagePack and CBOR decoders accept scalars and report invalid bytes', () => {
   expect(decoded('ccc8', 'msgpack').text).toBe('200');
   expect(decoded('18c8', 'cbor').text).toBe('200');
   expect(decoded('82a1', 'msgpack').problem).toContain('not MessagePack');
@@ -47,7 +47,7 @@ test('refuses endless nesting and array lengths that the bytes cannot hold', () 
   expect(decoded(`${'81'.repeat(100_000)}00`, 'cbor').problem).toContain('not CBOR');
 });
 
-test.each([4, 8, 16, 32])('takes hardly any random %i bytes for a structure', (length) => {
+test.each([4, 8, 16, 32])('rarely mistakes %i random bytes for a structured format', (length) => {
   const random = seededRandom('formats', length);
   const guesses = Array.from({ length: 2000 }, () => decoded(hexOf(random.bytes(length))));
   expect(guesses.filter(({ value }) => value !== undefined).length).toBeLessThan(10);

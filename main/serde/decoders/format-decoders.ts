@@ -33,7 +33,10 @@ export const formatDecoders = [
   ...windowKinds.map((kind) => formatDecoder(kind, windowLabels[kind], (bytes) => readWindowedKey(bytes, kind))),
 ];
 
-/** Extends the plain automatic decoder with the formats that can be recognized from whole bytes. */
+/**
+ * Decodes like the basic `auto` decoder, and also detects the binary formats of this module, which need untruncated
+ * bytes.
+ */
 export function decodeAutomatically(bytes: Uint8Array, isCut = false): Decoded {
   const plain = decode(bytes, 'auto', isCut);
   if (isCut || plain.kind === 'text' || plain.kind === 'json') return plain;
@@ -41,7 +44,10 @@ export function decodeAutomatically(bytes: Uint8Array, isCut = false): Decoded {
   return guessStructure(bytes) ?? guessWindowedKey(bytes, plainKey) ?? plain;
 }
 
-/** Only JSON is readable without the schema, which Highwater cannot fetch from Glue. */
+/**
+ * Decodes a payload in AWS Glue's framing. Only JSON payloads are readable, because Highwater cannot fetch schemas from
+ * Glue.
+ */
 export function decodeGlue(bytes: Uint8Array): Decoded {
   try {
     const { payload, note } = parseGlueFraming(bytes);
@@ -55,8 +61,8 @@ export function decodeGlue(bytes: Uint8Array): Decoded {
 }
 
 /**
- * Almost any byte is a valid value in MessagePack and CBOR. So the guess needs a map with readable keys, or a list that
- * is too long to be an integer, and it must account for every byte.
+ * Detects MessagePack or CBOR. Almost any byte is a valid value in both, so the bytes must form exactly one map with
+ * readable keys, or one list that is too long to be an integer.
  */
 function guessStructure(bytes: Uint8Array): Decoded | null {
   const [first = 0] = bytes;
@@ -76,7 +82,10 @@ function guessStructure(bytes: Uint8Array): Decoded | null {
   return null;
 }
 
-/** `decodeKey` returns null if the bytes before the window are not a key. */
+/**
+ * Detects a Kafka Streams windowed key. `decodeKey` decodes the bytes before the window's timestamps, and returns null
+ * if they are not a key.
+ */
 export function guessWindowedKey(bytes: Uint8Array, decodeKey: (key: Uint8Array) => Decoded | null): Decoded | null {
   for (const kind of windowKinds) {
     const split = splitWindowedKey(bytes, kind);

@@ -107,11 +107,11 @@ test.each([
   ['a key with an unknown id', '0000000019046162', { part: 'key' }, '419717474'],
   ['a value in a cluster without a registry', '0000000019046162', { missing: 'no-registry' }, '419717474'],
   ['a value that fits the schema of another topic', '0000000001020261', { topic: 'dlq' }, '{"id":1,"note":"a"}'],
-] as const)('marks 8 bytes as a guess for %s', (_name, hex, options, text) => {
+] as const)('marks the decoding of 8 ambiguous bytes as a guess for %s', (_name, hex, options, text) => {
   expect(read(hex, options)).toMatchObject({ text, problem: null, guess: expect.stringContaining('8 bytes') });
 });
 
-test('8 bytes with a schema of their own topic are no guess, and framed JSON needs no schema', () => {
+test('8 bytes framed with the topic’s own schema are not marked as a guess, and framed JSON needs no schema', () => {
   expect(read('0000000001020261').guess).toBeUndefined();
   expect(read('00000000197b7d')).toMatchObject({ text: '{}', problem: null });
 });

@@ -21,7 +21,7 @@ export type SchemaReference = number | string;
 
 export type SchemaLookup =
   | { readonly status: 'found'; readonly schema: RegisteredSchema & { readonly id: number } }
-  /** `unknown`: the registry has no such schema. `failed`: it may have one, but the lookup did not deliver it. */
+  /** `unknown`: the registry has no such schema. `failed`: the lookup failed, so the schema may still exist. */
   | { readonly status: 'unknown' | 'failed' | 'no-registry'; readonly reason: string };
 
 /** A key or value that refers to a schema. `header` is its schema header, if it has one. */
@@ -51,7 +51,7 @@ export function findSchemaHeader<Value>(
 /** Returns the schema that the header or else the framing refers to, or null if neither does. */
 export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null): SchemaReference | null {
   const named = header && (guidOf(header) ?? schemaIdOf(header));
-  // Registries do not assign id 0, and every long below 2^24 would appear to have it.
+  // Ignore schema id 0. Registries do not assign it, and every 8-byte integer below 2^24 would appear to have it.
   return named ?? (schemaIdOf(bytes) || null);
 }
 
@@ -66,7 +66,7 @@ export function guidOf(header: Uint8Array): string | null {
 export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null): Uint8Array {
   const indexesAt = header && (guidOf(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && framingBytes);
   if (header === null || !indexesAt) return bytes;
-  // The id stays zero, because the schema has already been chosen.
+  // Leave the schema id in the prefix at zero, because the header has already selected the schema.
   const framed = new Uint8Array(framingBytes + header.length - indexesAt + bytes.length);
   framed.set(header.subarray(indexesAt), framingBytes);
   framed.set(bytes, framed.length - bytes.length);
@@ -77,8 +77,9 @@ export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null):
  * Decodes a key or value with the result of looking up its schema. If the schema is unavailable or does not fit, the
  * result is hex with the reason.
  *
- * A long from 2^24 on looks like framing with three bytes of payload. Such bytes are read as a long, marked as a guess,
- * only if they are a key that no key schema accounts for, or if there is no registry to consult.
+ * An 8-byte integer of 2^24 or more can look like Confluent's framing with three bytes of payload. Such bytes are read
+ * as an integer, marked as a guess, only if they are a key that no key schema accounts for, or if there is no registry
+ * to consult.
  */
 export function decodeFramed(framed: FramedPart, lookup: SchemaLookup): Decoded {
   const { part, bytes, header } = framed;
@@ -108,7 +109,8 @@ export function decodeFramed(framed: FramedPart, lookup: SchemaLookup): Decoded 
 /** `bytes` must include the framing. */
 export function decodeWithSchema(schema: RegisteredSchema & { readonly id: number }, bytes: Uint8Array): Decoded {
   const decoded = schema.kind === 'JSON' ? decode(bytes.subarray(framingBytes), 'json') : compile(schema).decode(bytes);
-  // A spread would print the value, which a filter does not need.
+  // Use Object.assign, because a spread would read the lazy `text` and serialize the value, which a filter does not
+  // need.
   return Object.assign(decoded, { note: `${schema.subject} version ${schema.version}, schema id ${schema.id}` });
 }
 

@@ -39,7 +39,7 @@ test('decodes and encodes proto2 extensions', () => {
   expect(decoded('protobuf', nested, '0801aa060161').text).toBe('{"id":1,"[Other.id]":"a"}');
 });
 
-test('does not take the fields of a message without message indexes for indexes', () => {
+test('does not mistake a Protobuf message’s first field for message indexes when the indexes are omitted', () => {
   const hex = '000000001a08011201782204526f6d65';
   expect(decoded('protobuf', schemaFixture('user.proto'), hex).text).toBe('{"id":1,"email":"x","city":"Rome"}');
   expect(decoderNamed('protobuf', []).decode(Buffer.from(hex, 'hex')).text).toBe('{"1":1,"2":"x","4":"Rome"}');
@@ -47,7 +47,7 @@ test('does not take the fields of a message without message indexes for indexes'
   expect(decoded('protobuf', deep, '000000001a08000000000807').text).toBe('{"d":7}');
 });
 
-test('encodes the features of an edition as protoc’s code does', () => {
+test('encodes fields according to a Protobuf edition’s features, as protoc’s generated code does', () => {
   const schema = { kind: 'PROTOBUF', text: schemaFixture('ed.proto') } as const;
   expect(written(schema, '{"part":{"t":"t"}}')).toBe('230a017424');
   expect(written(schema, '{"n":0,"imp":0,"xs":[1,2],"s":"","part":{"t":"t"}}')).toBe('080018011802230a0174242a00');
@@ -63,7 +63,7 @@ test('the Avro schema "bytes" has no length prefix inside Confluent’s framing'
   expect(written({ kind: 'AVRO', text: '"bytes"', id: null }, '"hello"')).toBe('0a68656c6c6f');
 });
 
-test('asks for the branch if a value fits two records of a union', () => {
+test('requires a branch name if a value fits two records of a union', () => {
   const id = { name: 'id', type: 'string' };
   const record = (name: string, ...fields: object[]) => ({ type: 'record', name, namespace: 'shop', fields });
   const events = { kind: 'AVRO', text: JSON.stringify([record('Placed', id), record('Cancelled', id)]) } as const;
@@ -81,11 +81,11 @@ test.each([
   ['json', '{"oneOf":[{"type":"string"}]}'],
   ['json', '{"type":"array","items":{"type":"integer"}}'],
   ['protobuf', schemaFixture('tree.proto')],
-])('recognizes %s by the content of a file (%#)', (kind, text) => {
+])('detects the schema language %s from the content of a file (%#)', (kind, text) => {
   expect(savedKindOf('schema.txt', text)).toBe(kind);
 });
 
-test('names Avro IDL and Avro protocols', () => {
+test('rejects Avro IDL and Avro protocols with an error that names the format', () => {
   expect(checkSchema('avro', schemaFixture('order.avdl')).problem).toContain('this is Avro IDL: convert it to .avsc');
   expect(checkSchema('avro', '{"protocol":"Shop","types":[]}').problem).toContain('this is an Avro protocol');
 });
@@ -97,7 +97,7 @@ test('a pasted JSON Schema can refer to those that follow it, and can be a regis
   expect(() => written({ kind: 'JSON', text: response }, '1')).toThrow('"string" is needed');
 });
 
-test('decodes a long chain of Protobuf types, and names the cause for an Avro chain that is too long', () => {
+test('decodes a long chain of nested Protobuf types, and explains why an overlong Avro chain is rejected', () => {
   expect(decoded('protobuf', chainOfTypes('PROTOBUF', 10_000), '0a00').text).toBe('{"f0":{}}');
   const { text, problem } = decoded('avro', chainOfTypes('AVRO', 10_000), '0000');
   expect(problem ?? text).toMatch(/^\{"f0":null\}$|a chain that is too long/);

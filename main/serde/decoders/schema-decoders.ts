@@ -148,7 +148,8 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
       if (type.kind === 'bytes') return reading(withLength(bytes.subarray(framingBytes)), 0, note);
       return reading(bytes, framingBytes, note);
     } catch (framed) {
-      // A registry schema was chosen by the framing, so those bytes cannot be part of the value.
+      // Do not retry without framing for a registry schema: the framing selected it, so the prefix cannot be part of
+      // the value.
       if (!(framed instanceof SchemaProblem) || isMainFirst === true) throw framed;
       try {
         return reading(bytes, 0, null);
@@ -177,7 +178,8 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     if (hasGlueFraming(bytes)) return readGlue(bytes);
     const { from, places } = parseProtobufFraming(bytes, (indexes) => types.nameAt(indexes));
     const named = places === null ? null : types.nameAt(places);
-    // Only registry schemas must match: a pasted schema may order its messages differently from the writer's.
+    // Unknown message indexes are an error only for a registry schema. A pasted schema may order its messages
+    // differently from the writer's.
     if (places !== null && named === null && schema.isMainFirst === true) {
       throw new SchemaProblem(`${schema.name} has no message at index ${places.join('.')}`);
     }
@@ -189,14 +191,17 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
   };
 }
 
-/** Field 1 has the lowest tag. As a count of message indexes, the same byte means a message nested four deep. */
+/**
+ * The lowest possible field tag, that of field 1. Read as a zigzag count of message indexes, the same byte would mean a
+ * message nested four deep.
+ */
 const lowestTag = 8;
 
 /**
- * Parses the framing, if any. No Protobuf message starts with a zero byte, so that byte identifies the framing.
+ * Parses Confluent's framing, if any. No Protobuf message starts with a zero byte, so that byte identifies the framing.
  *
- * The kafkajs registry client omits the message indexes, and its messages have the first type. Bytes that could be
- * either a field or indexes count as indexes only if `nameAt` finds a message for them.
+ * The kafkajs registry client omits the message indexes and always writes the schema's first message type. Bytes that
+ * could be either a field or indexes count as indexes only if `nameAt` finds a message type for them.
  */
 export function parseProtobufFraming(
   bytes: Uint8Array,

@@ -10,7 +10,7 @@ import { matchesPattern, textMatching } from './pattern-text.ts';
 import type { SizeBudget } from './size-budget.ts';
 
 const nullShare = 0.1;
-/** How often a duplicate item or property name is drawn again. */
+/** The maximum number of retries when a generated item or property name is a duplicate. */
 const redrawsMax = 20;
 const partsMax = 1000;
 
@@ -148,7 +148,8 @@ export class JsonValues {
     const made: Json[] = [];
     for (let redraws = 0; made.length < wanted && redraws < redrawsMax;) {
       const each = first[made.length] ?? (made.length < first.length + contained ? containing : rest);
-      // Some names always give the same value within a message, such as "email". A duplicate is drawn without its name.
+      // Some field names, such as "email", always give the same value within a message. After repeated duplicates,
+      // generate the item under a generic name instead.
       const item = this.#value(each, redraws < 2 ? singular(name) : 'item number', depth + 1);
       redraws = seen !== null && seen.size === seen.add(printJson(item)).size ? redraws + 1 : 0;
       if (redraws === 0) made.push(item);

@@ -79,7 +79,7 @@ test.each([
   expect(generated('JSON', schema)).toHaveLength(20);
 });
 
-test('generates values for a oneOf of 1,000', () => {
+test('generates values for a oneOf with 1,000 alternatives', () => {
   const oneOf = Array.from({ length: 1000 }, (_, kind) => ({
     required: ['kind'],
     properties: { kind: { const: kind } },

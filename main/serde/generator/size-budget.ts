@@ -7,12 +7,15 @@ type Limits = {
   /** Beyond this depth, only what the schema requires is generated. */
   readonly optionalDepth: number;
   readonly valuesMax: number;
-  /** Limits further values for the same part of the schema, so that a wide schema still gets all its fields. */
+  /**
+   * The maximum number of values beyond the first for each schema node. First values do not count, so that a wide
+   * schema still gets all its fields.
+   */
   readonly repeatsMax: number;
 };
 
 const usualDepth = 4;
-/** Deeper values could not be decoded again. */
+/** The nesting limit. The decoders could not read a more deeply nested value. */
 const depthMax = 100;
 const requiredValuesMax = 100_000;
 const bytesMax = 8 * 1024 * 1024;
@@ -43,7 +46,7 @@ export class SizeBudget {
     return this.#limits.optionalDepth < usualDepth && this.isDeep(depth);
   }
 
-  /** Counts one value for a part of the schema. */
+  /** Charges one generated value for the schema node `part` to the budget. Throws OverBudget if a limit is exceeded. */
   spend(part: unknown, depth: number): void {
     const { valuesMax, repeatsMax } = this.#limits;
     if (depth > depthMax) throw new OverBudget(`more than ${depthMax} levels of nesting`);

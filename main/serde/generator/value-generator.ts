@@ -18,7 +18,10 @@ export type GenerateValue = (random: Random) => Json;
 
 /** Candidates for a JSON Schema can violate combinations of keywords, so generation is retried. */
 const attemptsMax = 30;
-/** Some schemas have examples that they do not allow, and some allow only one of their optional properties. */
+/**
+ * The attempts from which generation ignores a schema's examples, and then also omits everything optional. Some schemas
+ * have examples that are invalid, and some allow only one of their optional properties.
+ */
 const [withoutExamplesFrom, minimalFrom] = [20, 25];
 
 /**

@@ -111,7 +111,10 @@ function bytesFieldsOf(type: AvroType): readonly string[] {
   return root.kind === 'record' ? root.fields.filter((field) => isBytes(field.type)).map(({ name }) => name) : [];
 }
 
-/** Writes these fields as exports do, so that a field that is mapped to the key or value keeps its exact bytes. */
+/**
+ * Wraps the given bytes fields in {"base64": …} as exports do, so that a field that is mapped to the key or value keeps
+ * its exact bytes.
+ */
 function withBase64(value: unknown, fields: readonly string[]): unknown {
   for (const name of fields) {
     const members = value as Members;

@@ -88,7 +88,7 @@ test('imports text that begins like a binary format or has a stray control chara
   }
 });
 
-test('limits how far a file, a line and an Avro block expand', async () => {
+test('limits the decompressed size of a file, a line and an Avro block', async () => {
   const members = (count: number): Buffer =>
     Buffer.concat(Array<Buffer>(count).fill(gzipSync(Buffer.alloc(megabyte, 'x'))));
   const { bytes } = await openContents(sourceOf(members(300)).blob);

@@ -333,7 +333,7 @@ test.each([
     '{"key":"a","value":1,"note":1}\n{"value":2,"note":1}\n{"key":"c","value":3,"note":1}',
   ],
   ['the last cell of a table', 'value,note,key\n1,x,a\n2,x\n3,x,c\n'],
-])('a row that lacks %s does not cost the others their keys', async (_, text) => {
+])('a row that lacks %s does not stop the keys of other rows from being imported', async (_, text) => {
   expect((await written(pasted(text))).map(({ key }) => key)).toEqual(['a', null, 'c']);
 });
 
@@ -357,7 +357,7 @@ test('asks whether a first line with years, dates or numbered columns is a heade
   expect(await questionsOf('north,2024,12\nsouth,2025,9\n')).toEqual([]);
 });
 
-test('reads JSON whose first record is invalid as JSON', async () => {
+test('detects a file as JSON even if its first record is invalid', async () => {
   const list = file('nan-list.json');
   for (const source of [list, { ...list, fileName: null }]) {
     expect(await written(source)).toEqual([{ key: '2', value: '{"id": 2, "amount": 2.5}' }]);

@@ -30,7 +30,10 @@ export type ScanCounts = {
   readonly isComplete: boolean;
 };
 
-/** `view` and `shown` keep their identity until their content changes. */
+/**
+ * The results of scanning an import file so far. `view` and `shown` remain the same objects until their content
+ * changes.
+ */
 export type ScanResult = ScanCounts & {
   readonly view: FileView;
   /** The first records, followed by later rows that are invalid. */

@@ -53,8 +53,8 @@ export async function* readRows({ blob }: Source, view: FileView): AsyncGenerato
   const reader = readerOf(view.form, view.layout);
   let unendedCharacters = 0;
   for await (const { text, readBytes, isLast } of decodeFile(blob, view.encoding)) {
-    // Readers buffer an incomplete line, which a small compressed file could make arbitrarily long. Only the reader of
-    // JSON values does not depend on line endings.
+    // Limit the line length: readers buffer an incomplete line, which a small compressed file could make arbitrarily
+    // long. Multi-line JSON is exempt, because its reader does not split by line.
     unendedCharacters = text.includes(view.layout.lineEnd) ? 0 : unendedCharacters + text.length;
     if (unendedCharacters > rowCharactersMax && (view.form.kind !== 'json' || view.form.byLine)) {
       throw new UnreadableFile(

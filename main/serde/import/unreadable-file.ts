@@ -56,7 +56,8 @@ export function startsWith(bytes: Uint8Array, magic: string, at = 0): boolean {
 /** Throws UnreadableFile, with the format's name if it is known, unless `beginning` is the beginning of a text. */
 export function rejectBinary(beginning: Uint8Array): void {
   const controls = beginning.filter((byte) => byte < 0x09 || (byte > 0x0d && byte < 0x1b)).length;
-  // Several magic numbers are ordinary letters, with which a text may begin too.
+  // Check signatures only if there are control characters or the file is a PDF, because several signatures are ordinary
+  // letters with which a text may begin.
   if (controls === 0 && !startsWith(beginning, '%PDF-')) return;
   const text = String.fromCharCode(...beginning);
   const format = binaryFormats.find(

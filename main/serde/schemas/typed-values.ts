@@ -3,7 +3,7 @@
 
 import { decimalText } from './decimals.ts';
 
-/** A scale that comes from the data could otherwise ask for billions of digits. */
+/** The largest scale that is accepted. A scale read from a record could otherwise produce billions of digits. */
 const scaleMax = 20_000;
 
 abstract class TypedText {

@@ -6,7 +6,7 @@ import { integerOfBytes } from '../../schemas/decimals.ts';
 import { DecimalValue, TimeValue } from '../../schemas/typed-values.ts';
 import { fromLibrary } from './library-values.ts';
 
-/** The library refuses a tag that has no function, and any number can be a tag. */
+/** Supplies a decoder for every tag number, because the CBOR library rejects a tag that has none. */
 const tags: NonNullable<DecodeOptions['tags']> = new Proxy(
   {},
   {

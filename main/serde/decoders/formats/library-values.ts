@@ -7,7 +7,10 @@ import { jsonOfValue } from '../../schemas/value-json.ts';
 
 const depthMax = 200;
 
-/** Throws SchemaProblem if `read` fails. `keyOf` returns the name of a member. */
+/**
+ * Calls a library's decoder in `read` and converts its result. `keyOf` converts a map key to a member name. Throws
+ * SchemaProblem if `read` fails.
+ */
 export function fromLibrary(format: string, read: () => unknown, keyOf: (key: unknown) => string = keyText): unknown {
   const convert = (value: unknown, depth: number): unknown => {
     if (depth > depthMax) throw new Error('the value is nested too deeply');
@@ -30,7 +33,7 @@ export function fromLibrary(format: string, read: () => unknown, keyOf: (key: un
   }
 }
 
-/** Both formats allow keys of any type. */
+/** Converts a map key to text. MessagePack and CBOR allow keys of any type. */
 export function keyText(key: unknown): string {
   if (key instanceof Uint8Array) return hexText(key);
   return typeof key === 'string' ? key : jsonOfValue(key);

@@ -31,7 +31,10 @@ function readExtension(data: Uint8Array, type: number): unknown {
   return text === null ? new Map([[`extension ${type}`, data]]) : new TimeValue(text);
 }
 
-/** For each first byte from 0xc0: the size of the length field, and the number of bytes that it does not count. */
+/**
+ * Indexed by a value's first byte minus 0xc0: the size of its length field and, in `fixedBytes`, the number of further
+ * bytes that the length does not include.
+ */
 const lengthBytes = [0, 0, 0, 0, 1, 2, 4, 1, 2, 4, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 4, 2, 4, 2, 4];
 const fixedBytes = [0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8, 2, 3, 5, 9, 17, 0, 0, 0, 0, 0, 0, 0];
 

@@ -45,7 +45,10 @@ const [newName, olderName] = [/^[A-Za-z_][A-Za-z\d_]*$/, /^[\p{L}_][\p{L}\p{Nd}_
 const sizeMax = 2 ** 31 - 1;
 
 export type AvroRules = {
-  /** Whether to apply today's rules. Older schemas may have invalid defaults and namespaces such as com.my-shop. */
+  /**
+   * Whether to apply the strict rules for newly registered schemas. Older schemas may have invalid defaults and
+   * namespaces such as com.my-shop.
+   */
   readonly isNew: boolean;
   /** Accepts any name and duplicate type definitions. Used for decoding messages. */
   readonly isLenient?: boolean;

@@ -183,7 +183,10 @@ function primitiveReader(type: Primitive): Read {
   return (reader) => momentText(BigInt(read(reader) as number | bigint), logical);
 }
 
-/** Falls back to the raw number outside the range of dates, and for a time of day outside one day. */
+/**
+ * Converts the number of a date, time or timestamp logical type to a TimeValue. Returns the raw number if it is outside
+ * the range of dates, or if a time of day is outside one day.
+ */
 export function momentText(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
   const text = isoOfNanoseconds(count * logical.unitNanoseconds, isLocal);

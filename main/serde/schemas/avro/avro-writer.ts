@@ -111,7 +111,8 @@ class AvroWriter {
     for (const [position, index] of fitting.entries()) {
       const problem = this.#place.attempt(() => this.#branch(branches, index, value));
       if (problem instanceof AmbiguousBranch) throw problem;
-      // Only records can be ambiguous, and they come first. A default belongs to the first branch that it matches.
+      // Keep trying branches if the next candidate is a record: only records can be ambiguous, and they are listed
+      // first. A default value always uses the first branch that it matches.
       const hasRival = !this.#isDefault && isRecord(branches[fitting[position + 1] ?? -1]);
       if (problem === null && written.size === 0 && !hasRival) return;
       if (problem === null) written.set(index, this.out.writtenFrom(start));

@@ -15,8 +15,8 @@ export function candidateBranches(branches: readonly AvroType[], value: Json): r
 }
 
 /**
- * Returns the records among `writable` that the value matches equally well, or the one branch to use. A record whose
- * fields are all given is a better match than one that needs defaults.
+ * Returns the best matches for the value among the `writable` union branches. More than one result means that several
+ * records match equally well. A record whose fields are all given is a better match than one that needs defaults.
  */
 export function bestBranches(
   branches: readonly AvroType[],

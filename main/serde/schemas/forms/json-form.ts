@@ -7,10 +7,10 @@ import { mayMatchType, type FormField, type FormType } from './form-type.ts';
 
 /** Bounds the recursion for a schema that references itself directly. */
 const stepsMax = 20;
-/** Bounds nested alternatives, which multiply. A part with more of them is edited as JSON. */
+/** Bounds the number of nested alternatives, which multiply. A subschema with more of them is edited as JSON. */
 const optionsMax = 2000;
 
-/** `steps` counts the enclosing choices, and `options` all alternatives that were built for one part. */
+/** `steps` counts the enclosing choices, and `options` all alternatives that were built for one subschema. */
 type Effort = { readonly steps: number; readonly options: { count: number } };
 
 export function jsonForm(root: Json): FormType {

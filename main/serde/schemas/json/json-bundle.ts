@@ -60,7 +60,8 @@ class Bundler {
     const copy = new Map<string, Json>();
     for (const [keyword, value] of json) {
       if (referenceKeywords.has(keyword) && typeof value === 'string') {
-        // Many schemas give each part an `$id` but still mean the whole file by "#".
+        // Fall back to resolving against `start`, because many schemas give each subschema an `$id` but still mean the
+        // whole file by "#".
         copy.set('$ref', this.#pointer(value, location) ?? this.#pointer(value, start) ?? value);
       } else if (schemaKeywords.has(keyword)) copy.set(keyword, this.#copy(value, location, start));
       else if (mapKeywords.has(keyword) && isObject(value)) copy.set(keyword, copyAll(value));
@@ -85,7 +86,10 @@ class Bundler {
   }
 }
 
-/** The validator would index such an object, like OpenAPI's `components`, as a schema, and fail on the ids in it. */
+/**
+ * Whether a keyword holds a custom object, such as OpenAPI's `components`. The validator would index it as a schema and
+ * fail on the ids in it.
+ */
 function isCustomObject(keyword: string, value: Json): boolean {
   return isObject(value) && !['const', 'default', 'dependentRequired'].includes(keyword);
 }

@@ -84,7 +84,7 @@ const byName: ReadonlyMap<string, ConnectType> = new Map([
   ['google.type.TimeOfDay', time],
 ]);
 
-/** Returns null for other messages, including one that has only the name of these. */
+/** Returns null unless the message has both the name and the fields of a known decimal, date or time type. */
 export function connectTypeOfMessage({ fullName, fields }: MessageType): ConnectType | null {
   const found = byName.get(fullName);
   if (found === undefined) return null;

@@ -220,7 +220,7 @@ export class MessageTypes {
     const isRepeated = map === null && field.label === 'repeated';
     const canBePacked = type.kind === 'enum' || (type.kind === 'scalar' && scalarWireTypes[type.name] !== 2);
     const packed = optionText(options, 'packed');
-    // A descriptor labels every singular field of an edition `optional`, so only proto3 gives the label a meaning.
+    // A descriptor labels every singular field of an edition `optional`, so the label implies presence only in proto3.
     const isOptional = field.label === 'optional' && this.#fileOf.get(scope)?.syntax === 'proto3';
     return {
       name,

@@ -19,8 +19,8 @@ export function fileFeatures({ syntax, options }: ProtoFile): Features {
 }
 
 /**
- * Applies the options of a file or field. They count in any syntax, because a registry that receives a compiled
- * descriptor drops its edition but keeps its features.
+ * Applies the feature options of a file or field to the inherited features. They apply in any syntax, because a
+ * registry that receives a compiled descriptor drops its edition but keeps its features.
  */
 export function withFeatures(inherited: Features, options: readonly ProtoOption[]): Features {
   return {
