@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { ErrorCode } from '../wire/protocol/errors.ts';
-import { refusalOf } from './cluster-error.ts';
+import { clusterErrorFromCode } from './cluster-error.ts';
 
 test('authorization errors carry no retry advice', () => {
-  expect(refusalOf(ErrorCode.GROUP_AUTHORIZATION_FAILED, '', 'try again').advice).toBeNull();
-  expect(refusalOf(ErrorCode.COORDINATOR_NOT_AVAILABLE, '', 'try again').advice).toBe('try again');
+  expect(clusterErrorFromCode(ErrorCode.GROUP_AUTHORIZATION_FAILED, '', 'try again').advice).toBeNull();
+  expect(clusterErrorFromCode(ErrorCode.COORDINATOR_NOT_AVAILABLE, '', 'try again').advice).toBe('try again');
 });
 
 test('Kafka’s request dumps are replaced with a readable message, and other messages are kept', () => {
   const dump =
     'Request Request(processor=3, connectionId=127.0.0.1:1-127.0.0.1:2-3-1, buffer=null, envelope=None) needs DESCRIBE permission.';
   const code = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
-  expect(refusalOf(code, dump).message).toBe('this user lacks the DESCRIBE permission on the cluster');
-  expect(refusalOf(code, 'Cluster authorization failed.').message).toBe('Cluster authorization failed.');
+  expect(clusterErrorFromCode(code, dump).message).toBe('this user lacks the DESCRIBE permission on the cluster');
+  expect(clusterErrorFromCode(code, 'Cluster authorization failed.').message).toBe('Cluster authorization failed.');
   for (const nothing of [null, '']) {
-    expect(refusalOf(code, nothing).message).toBe('this user lacks a permission on the cluster');
-    expect(refusalOf(ErrorCode.NOT_CONTROLLER, nothing).message).toBe('NOT_CONTROLLER');
+    expect(clusterErrorFromCode(code, nothing).message).toBe('this user lacks a permission on the cluster');
+    expect(clusterErrorFromCode(ErrorCode.NOT_CONTROLLER, nothing).message).toBe('NOT_CONTROLLER');
   }
 });

@@ -26,13 +26,17 @@ export function requireOk(
   advice: string | null = null,
 ): void {
   if (errorCode === ErrorCode.NONE) return;
-  throw refusalOf(errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, message, advice);
+  throw clusterErrorFromCode(errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, message, advice);
 }
 
 /**
  * Builds a ClusterError, using the broker's message if it is readable. `advice` is dropped for authorization errors.
  */
-export function refusalOf(errorCode: number, message: string | null, advice: string | null = null): ClusterError {
+export function clusterErrorFromCode(
+  errorCode: number,
+  message: string | null,
+  advice: string | null = null,
+): ClusterError {
   const name = errorName(errorCode);
   const permission = requestDump.exec(message ?? '')?.[1];
   const words = permission === undefined ? message : `this user lacks the ${permission} permission on the cluster`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { base128, readBase128 } from './base-128.ts';
+import { encodeVarint, readBase128 } from './base-128.ts';
 
 test.each([
   [0n, '00'],
@@ -12,7 +12,7 @@ test.each([
   [-1n, 'ffffffffffffffffff01'],
   [-(1n << 63n), '80808080808080808001'],
 ])('round-trips %d', (value, hex) => {
-  const bytes = base128(value);
+  const bytes = encodeVarint(value);
   expect(Buffer.from(bytes).toString('hex')).toBe(hex);
   let at = 0;
   expect(readBase128(() => bytes[at++] ?? 0)).toBe(BigInt.asUintN(64, value));
@@ -25,6 +25,6 @@ test('returns null for a varint longer than ten bytes', () => {
 
 test('encodes many values without crashing V8’s optimizer', () => {
   let sum = 0;
-  for (let count = 0; count < 200_000; count++) sum += base128(BigInt(count) << BigInt(count % 40)).length;
+  for (let count = 0; count < 200_000; count++) sum += encodeVarint(BigInt(count) << BigInt(count % 40)).length;
   expect(sum).toBeGreaterThan(200_000);
 });

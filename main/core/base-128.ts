@@ -5,7 +5,7 @@
 const half = 32n;
 
 /** Encodes a varint. Negative numbers take all ten bytes. */
-export function base128(value: bigint): readonly number[] {
+export function encodeVarint(value: bigint): readonly number[] {
   let low = Number(BigInt.asUintN(32, value));
   let high = Number(BigInt.asUintN(32, value >> half));
   const bytes: number[] = [];

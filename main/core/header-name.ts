@@ -7,7 +7,7 @@ import { bytesOfUtf8, utf8Of } from './bytes.ts';
 const escaped = /[\udc80-\udcff]/gu;
 const characterBytesMax = 4;
 
-export function nameOfBytes(bytes: Uint8Array): string {
+export function decodeHeaderName(bytes: Uint8Array): string {
   const whole = utf8Of(bytes);
   if (whole !== null) return whole;
   let name = '';
@@ -27,7 +27,7 @@ function characterAt(bytes: Uint8Array, at: number): readonly [string, number] {
   return [String.fromCharCode(0xdc00 + (bytes[at] ?? 0)), 1];
 }
 
-export function bytesOfName(name: string): Uint8Array<ArrayBuffer> {
+export function encodeHeaderName(name: string): Uint8Array<ArrayBuffer> {
   if (name.search(escaped) < 0) return bytesOfUtf8(name);
   const parts = Array.from(name, (character) =>
     character.search(escaped) < 0 ? [...bytesOfUtf8(character)] : [character.charCodeAt(0) - 0xdc00],
@@ -36,6 +36,6 @@ export function bytesOfName(name: string): Uint8Array<ArrayBuffer> {
 }
 
 /** Formats a name for display, with invalid bytes as escapes like \xff. */
-export function shownName(name: string): string {
+export function displayHeaderName(name: string): string {
   return name.replace(escaped, (byte) => `\\x${(byte.charCodeAt(0) - 0xdc00).toString(16)}`);
 }

@@ -10,7 +10,7 @@ export function isoTime(wallMs: number): string | null {
  * Parses an ISO 8601 time. Returns null unless the text starts with an ISO date, because Date.parse alone would read
  * "order-5" as a date.
  */
-export function timeOfIso(text: string): number | null {
+export function parseIsoTimeMs(text: string): number | null {
   const wallMs = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
   return Number.isNaN(wallMs) ? null : wallMs;
 }

@@ -16,7 +16,7 @@ import { serveControl } from '../cluster/supervisor/control-server.ts';
 import { ensureScramUsers } from '../cluster/supervisor/scram-users.ts';
 import { prepareCluster, type LaunchOptions } from '../cluster/supervisor/launch.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
-import { schemaHandlersOf } from '../registry/schema-handlers.ts';
+import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
 import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
 import { schemaRegistryOptions } from './schema-registry-options.ts';
@@ -283,7 +283,7 @@ export class Engine implements HostedCluster {
         ...this.#drills.handlers(),
         ...this.#probes.handlers(),
         ...this.#keyLab.handlers(),
-        ...schemaHandlersOf(() => this.#schemaRegistry?.handlers ?? null),
+        ...delegatingSchemaHandlers(() => this.#schemaRegistry?.handlers ?? null),
         'cluster.snapshot': () => this.#shown.snapshot(),
         'broker.start': ({ brokerId }) => done(this.#started(supervisor.start(brokerId))),
         'broker.stop': ({ brokerId }) => done(supervisor.stop(brokerId)),

@@ -25,7 +25,7 @@ import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { ClusterWatch } from '../cluster/external/cluster-watch.ts';
 import { resolveConnectionSettings } from '../cluster/external/connection-settings.ts';
 import { encryptedNetwork } from '../cluster/external/tls-handshake.ts';
-import { schemaHandlersOf } from '../registry/schema-handlers.ts';
+import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaHandlers } from '../registry/schema-handlers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { presetViews } from '../rehearsal/presets/preset-measurements.ts';
@@ -188,7 +188,7 @@ export class ExternalCluster implements HostedCluster {
       ...this.#groups.handlers(),
       ...new TransactionAdmin(client, this.#runtime.clock).handlers(),
       ...new AccessAdmin(client, this.#runtime).handlers(),
-      ...schemaHandlersOf(() => this.#schemas, 'name it in the settings of the connection'),
+      ...delegatingSchemaHandlers(() => this.#schemas, 'name it in the settings of the connection'),
       'cluster.snapshot': () => {
         this.#flushDelta();
         return { number: view.number, view: view.view() };

@@ -7,7 +7,7 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 
 export type SchemaHandlers = Pick<EndpointHandlers, keyof SchemaOutputs>;
 
-export function schemaHandlersOf(
+export function delegatingSchemaHandlers(
   current: () => SchemaHandlers | null,
   advice = 'stop the cluster, switch the schema registry on in its settings, and start it again',
 ): SchemaHandlers {

@@ -4,7 +4,7 @@
 import type { Refusal } from '../../main/contract/contract.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 
-export class Loaded<Value> {
+export class RequestState<Value> {
   value = $state.raw<Value | null>(null);
   refusal = $state.raw<Refusal | null>(null);
   loading = $state(false);

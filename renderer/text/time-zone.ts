@@ -9,7 +9,7 @@ export function setTimeZoneSource(choice: () => TimeZone): void {
   chosen = choice;
 }
 
-export function zoneText(): string {
+export function timeZoneLabel(): string {
   return chosen() === 'utc' ? 'UTC' : 'your time zone';
 }
 

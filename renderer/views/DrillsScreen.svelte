@@ -13,13 +13,13 @@
   import OnCallRun from '../features/drills/OnCallRun.svelte';
   import { getPage } from '../state/context.ts';
   import { isDrillFile } from '../../main/contract/drill-source.ts';
-  import { Loaded } from '../state/loaded.svelte.ts';
+  import { RequestState } from '../state/loaded.svelte.ts';
   import RefusalBox from '../ui/RefusalBox.svelte';
   import Tabs from '../ui/Tabs.svelte';
 
   const { cluster, drills: feed, router } = getPage();
-  const library = new Loaded(cluster.responses.last('drill.list', {}));
-  const runs = new Loaded(cluster.responses.last('drill.runs', {})?.runs);
+  const library = new RequestState(cluster.responses.last('drill.list', {}));
+  const runs = new RequestState(cluster.responses.last('drill.runs', {})?.runs);
 
   const first = $derived(router.route.path[0] ?? '');
   const second = $derived(router.route.path[1] ?? '');

@@ -1,7 +1,7 @@
 <!-- The Messages screen for the topic in the URL, or for the last visited topic if the URL names none. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { BrowserMemory } from '../features/messages/browsing/browser-memory.ts';
+  import { BrowsingPreferences } from '../features/messages/browsing/browser-memory.ts';
   import MessageBrowser from '../features/messages/MessageBrowser.svelte';
   import { topicsByTraffic } from '../features/messages/topics-by-traffic.ts';
   import { getModel, getPage } from '../state/context.ts';
@@ -12,7 +12,7 @@
   import StartWorkload from '../features/workload/StartWorkload.svelte';
 
   const { router, screen, clusterPreferences } = getPage();
-  const memory = new BrowserMemory(clusterPreferences);
+  const memory = new BrowsingPreferences(clusterPreferences);
   const model = getModel();
   const named = $derived(router.route.path[0]);
   const exists = $derived(named !== undefined && model.current.topics.some((one) => one.topic === named));

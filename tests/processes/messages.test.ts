@@ -9,7 +9,7 @@ import { RecordPacker } from '../../main/serde/records/packed-records.ts';
 import { decodeJson, encodeJson, type FileRecord, type MessageRecord } from '../../main/serde/records/record-text.ts';
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { bytesOfPart, draftOf } from '../../renderer/features/messages/record-draft.ts';
+import { bytesOfPart, draftFromRecord } from '../../renderer/features/messages/record-draft.ts';
 import { highwater, TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 import { type MessageHandlers, connectMessageHandlers, readPartition } from '../support/messages.ts';
@@ -84,7 +84,7 @@ test('random records are unchanged by export and import, “Produce again” and
 
   const again = await topicOf('again', 1);
   for (const record of (await read(imported)).slice(0, 60)) {
-    const { key, value, headers } = draftOf(record);
+    const { key, value, headers } = draftFromRecord(record);
     await messages['messages.produce']({
       ...how,
       topic: again,

@@ -13,7 +13,7 @@ import type { Bridge } from '../../main/contract/contract.ts';
 import type { EndpointHandlers } from '../../main/contract/host.ts';
 import { LogBackedRegistry } from '../../main/registry/server/log-backed-registry.ts';
 import { schemaHandlers } from '../../main/registry/server/schema-screens.ts';
-import { framed } from '../../main/serde/schemas/framing.ts';
+import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
 import { messageWriter, writeJson } from '../../main/serde/schemas/message-writer.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
@@ -63,7 +63,8 @@ export async function startReaders() {
     await request('schemas.setLevel', { subject, level: 'NONE' });
     const { id } = await request('schemas.register', { subject, kind, text, references: [] });
     const writer = messageWriter({ kind, text }).writing(null);
-    return (value: unknown): Uint8Array => framed(id, writer.places, writeJson(writer, JSON.stringify(value)));
+    return (value: unknown): Uint8Array =>
+      addConfluentFraming(id, writer.places, writeJson(writer, JSON.stringify(value)));
   }
 
   async function createTopic(topic: string, written: readonly RecordToWrite[], numPartitions = 1): Promise<void> {

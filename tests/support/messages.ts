@@ -5,7 +5,7 @@ import { Messages } from '../../main/cluster/messages/messages.ts';
 import { wholeRecordBytes } from '../../main/contract/endpoints/messages.ts';
 import type { MessageRecord } from '../../main/serde/records/record-text.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { recordOf } from '../../renderer/features/messages/message-parts.ts';
+import { messageToRecord } from '../../renderer/features/messages/message-parts.ts';
 import type { TestCluster } from './cluster.ts';
 
 export type MessageHandlers = ReturnType<Messages['handlers']>;
@@ -34,7 +34,7 @@ export async function readPartition(messages: MessageHandlers, topic: string): P
     const question = { topic, positions, until: [], isolation, text: '', expression: '', control: false };
     const limits = { limit: 1000, scanMax: 20_000, waitMs: 0, previewBytes: wholeRecordBytes };
     const answer = await messages['messages.read']({ ...question, ...limits });
-    found.push(...answer.messages.toSorted((a, b) => a.offset - b.offset).map(recordOf));
+    found.push(...answer.messages.toSorted((a, b) => a.offset - b.offset).map(messageToRecord));
     positions = [...answer.positions];
     ({ atEnd } = answer);
   }

@@ -8,7 +8,7 @@ import { textOfFile } from '../../../main/serde/file-text.ts';
 import { runGeneration } from '../../../main/serde/generator/generation-run.ts';
 import { keySkews } from '../../../main/serde/generator/key-skews.ts';
 import { templateExample } from '../../../main/serde/generator/text-template.ts';
-import { savedKindOf, schemaFileBytesMax, schemaFileLimit } from '../../../main/serde/schemas/schema-files.ts';
+import { detectSchemaLanguage, schemaFileBytesMax, schemaFileLimit } from '../../../main/serde/schemas/schema-files.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { openCluster, type OpenedCluster } from '../open-cluster.ts';
@@ -70,7 +70,7 @@ function filePart(parsed: ParsedArguments): Plan['value'] | null {
   const schema = contentOf(parsed, 'schema');
   if (schema === null) return null;
   const kinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
-  const kind = kinds[savedKindOf(text(parsed, 'schema') ?? '', schema)];
+  const kind = kinds[detectSchemaLanguage(text(parsed, 'schema') ?? '', schema)];
   return {
     kind: 'schema',
     schema: { id: null, kind, text: schema, isMainFirst: false },

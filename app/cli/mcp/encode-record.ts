@@ -3,7 +3,7 @@
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { isJson } from '../../../main/serde/json/exact-json.ts';
-import { framed } from '../../../main/serde/schemas/framing.ts';
+import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
 import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
 
 type TextRecord = {
@@ -31,7 +31,7 @@ export async function encodeRecord(request: Bridge['request'], record: TextRecor
       // Text that does not look like JSON, such as the key order-1, is encoded as a JSON string.
       const payload = writeJson(writer, isJson(text) || /^\s*[[{]/.test(text) ? text : JSON.stringify(text));
       subjects.push(subject);
-      return Buffer.from(framed(schema.id, writer.places, payload)).toString('base64');
+      return Buffer.from(addConfluentFraming(schema.id, writer.places, payload)).toString('base64');
     } catch (error) {
       throw notSent(`it can’t be written with ${subject}`, error);
     }

@@ -10,7 +10,7 @@ import {
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { addObstacles, gapSentences, noObstacles, throttleSentence } from '../../../main/contract/read-obstacles.ts';
 import { addUndecoded, type UndecodedCount, undecodedTotal } from '../../../main/contract/undecoded.ts';
-import { shownName } from '../../../main/core/header-name.ts';
+import { displayHeaderName } from '../../../main/core/header-name.ts';
 import { isoTime } from '../../../main/core/iso-time.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
 
@@ -116,7 +116,7 @@ function recordOf({ partition, offset, timestamp, decoded, headers, isWhole }: M
     ...caveatsOf('key', decoded.key),
     ...caveatsOf('value', decoded.value),
     ...(isWhole ? {} : { truncated: true }),
-    headers: headers.map(({ key, value }) => ({ key: shownName(key), value: value && headerText(value) })),
+    headers: headers.map(({ key, value }) => ({ key: displayHeaderName(key), value: value && headerText(value) })),
   };
 }
 

@@ -18,9 +18,14 @@ import { writeTxnMarkersApi } from '../../wire/protocol/messages/write-txn-marke
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { ClusterError, refusalOf } from '../cluster-error.ts';
+import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
 import { describeProducers } from '../client/open-producers.ts';
-import { sendToLeaders, listLeaderOffsets, withLeader, type TopicPartition } from '../client/partition-leaders.ts';
+import {
+  sendToLeaders,
+  listLeaderOffsets,
+  partitionsWithLeader,
+  type TopicPartition,
+} from '../client/partition-leaders.ts';
 import { findHangingTransactions } from './hanging-transactions.ts';
 import { describeListedTransactions, describeTransactions, listTransactions } from './transaction-coordinators.ts';
 
@@ -112,7 +117,7 @@ export class TransactionAdmin {
       if (errorCode === ErrorCode.NONE) return;
       // The coordinator returns a retriable error until it has written the abort markers.
       if (!isTransient(errorCode) || this.#clock.monotonicMs() > deadlineMs) {
-        throw refusalOf(errorCode, `the producer of ${transactionalId} could not be fenced`);
+        throw clusterErrorFromCode(errorCode, `the producer of ${transactionalId} could not be fenced`);
       }
       await pause(this.#clock, retryMs);
     }
@@ -136,7 +141,7 @@ export class TransactionAdmin {
     });
     const errorCode = answer.markers[0]?.topics[0]?.partitions[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
     if (errorCode !== ErrorCode.NONE)
-      throw refusalOf(errorCode, `the transaction on ${topic}-${partition} could not be aborted`);
+      throw clusterErrorFromCode(errorCode, `the transaction on ${topic}-${partition} could not be aborted`);
   }
 
   async #coordinatorOf(transactionalId: string): Promise<number> {
@@ -148,14 +153,14 @@ export class TransactionAdmin {
     );
     const found = answer.coordinators[0] ?? answer;
     if (found.errorCode !== ErrorCode.NONE) {
-      throw refusalOf(found.errorCode, found.errorMessage || `${transactionalId} has no coordinator now`);
+      throw clusterErrorFromCode(found.errorCode, found.errorMessage || `${transactionalId} has no coordinator now`);
     }
     return found.nodeId;
   }
 
   /** Returns end offsets, omitting partitions whose leader does not report one. */
   async #endsOf(partitions: readonly TopicPartition[], isolationLevel: number): Promise<ReadonlyMap<string, number>> {
-    const led = withLeader(this.#client, partitions);
+    const led = partitionsWithLeader(this.#client, partitions);
     const listed = await sendToLeaders(this.#client, led, (leader, topics) =>
       listLeaderOffsets(this.#client, leader, topics, { timestamp: latest, isolationLevel }).catch(() => []),
     );

@@ -12,8 +12,8 @@ import { isNonIdempotent } from '../../wire/protocol/non-idempotent-apis.ts';
 import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
-import { ClusterError, refusalOf } from '../cluster-error.ts';
-import { WatchedBody } from './watched-body.ts';
+import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
+import { SendTrackingBody } from './watched-body.ts';
 
 export type ClusterClientOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
@@ -223,7 +223,7 @@ export class ClusterClient {
   async #sendOnce<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     await this.refresh([]);
     const alive = this.#preferred ?? -1;
-    const watched = new WatchedBody(body);
+    const watched = new SendTrackingBody(body);
     try {
       return await this.#connections.send(alive, api, watched.write, { timeoutMs });
     } catch (error) {
@@ -288,7 +288,7 @@ export class ClusterClient {
     );
     const found = answer.coordinators[0] ?? answer;
     if (found.errorCode !== ErrorCode.NONE) {
-      throw refusalOf(found.errorCode, found.errorMessage, 'the coordinator may be moving: try again');
+      throw clusterErrorFromCode(found.errorCode, found.errorMessage, 'the coordinator may be moving: try again');
     }
     this.#nodes.set(found.nodeId, { host: found.host, port: found.port });
     if (this.#coordinators.size >= coordinatorsMax) this.#coordinators.clear();

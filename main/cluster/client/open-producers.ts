@@ -10,7 +10,7 @@ import {
   type DescribeProducersResponse,
 } from '../../wire/protocol/messages/describe-producers.ts';
 import type { ClusterClient } from './cluster-client.ts';
-import { sendToLeaders, withLeader, type TopicPartition } from './partition-leaders.ts';
+import { sendToLeaders, partitionsWithLeader, type TopicPartition } from './partition-leaders.ts';
 
 export type ActiveProducer = TopicPartition &
   DescribeProducersResponse['topics'][number]['partitions'][number]['activeProducers'][number];
@@ -29,7 +29,7 @@ export async function describeProducers(
   partitions: readonly TopicPartition[],
 ): Promise<DescribeProducersResult> {
   const problems = new Map<string, string>();
-  const led = withLeader(client, partitions);
+  const led = partitionsWithLeader(client, partitions);
   const hasLeader = new Set(led);
   for (const each of partitions) {
     if (!hasLeader.has(each)) problems.set(partitionName(each.topic, each.partition), 'no leader');

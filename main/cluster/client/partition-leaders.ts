@@ -25,7 +25,7 @@ type OffsetsAt = {
 const timeoutMs = 10_000;
 
 /** Returns the topic's partition numbers. Throws ClusterError if the topic does not exist. */
-export async function partitionsOf(client: ClusterClient, topic: string): Promise<readonly number[]> {
+export async function fetchPartitionNumbers(client: ClusterClient, topic: string): Promise<readonly number[]> {
   await client.refresh([topic]);
   const known = client.topic(topic);
   if (known !== null) return [...known.partitions.keys()];
@@ -33,7 +33,10 @@ export async function partitionsOf(client: ClusterClient, topic: string): Promis
 }
 
 /** Returns the partitions that have a leader in the cached metadata. */
-export function withLeader(client: ClusterClient, partitions: readonly TopicPartition[]): readonly TopicPartition[] {
+export function partitionsWithLeader(
+  client: ClusterClient,
+  partitions: readonly TopicPartition[],
+): readonly TopicPartition[] {
   return partitions.filter(({ topic, partition }) => client.leaderOf(topic, partition) >= 0);
 }
 

@@ -3,7 +3,7 @@
 import type { RequestBody } from '../../wire/net/rpc-client.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 
-export class WatchedBody<Q> {
+export class SendTrackingBody<Q> {
   isSent = false;
   readonly #body: RequestBody<Q>;
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
-import { type FetchedRecords, Leftovers } from './fetched-records.ts';
-import { transactionsIn } from './transactions.ts';
+import { type FetchedRecords, LeftoverBatchCache } from './fetched-records.ts';
+import { trackTransactions } from './transactions.ts';
 
 /** Offsets 0 and 2 are transactions of one producer, and 1 and 3 are their markers. The first one was aborted. */
 function twoTransactions(lastStableOffset: number): FetchedRecords {
@@ -18,14 +18,14 @@ function twoTransactions(lastStableOffset: number): FetchedRecords {
 
 function setUp() {
   const world = new SimulatedWorld({ seed: 1 });
-  return { world, leftovers: new Leftovers(world.runtimeFor(1).clock) };
+  return { world, leftovers: new LeftoverBatchCache(world.runtimeFor(1).clock) };
 }
 
 test('batches kept after an abort marker do not make later transactions look aborted', () => {
   const { leftovers } = setUp();
   leftovers.keep('log', 2, twoTransactions(4));
   const kept = leftovers.take('log', 2) ?? expect.unreachable();
-  const transactions = transactionsIn(kept);
+  const transactions = trackTransactions(kept);
   const states = [...batchesIn(kept.records)].map((batch) => transactions.stateOf(batch, batch.lastOffset));
   expect(states).toEqual(['committed', 'committed']);
 });

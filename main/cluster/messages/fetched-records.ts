@@ -68,7 +68,7 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
  * Fetched batches that a read did not consume. They are returned only to a read that continues at exactly the same
  * offset, so a query that starts again fetches the current log.
  */
-export class Leftovers {
+export class LeftoverBatchCache {
   readonly #clock: Clock;
   /** Oldest first. */
   readonly #kept = new Map<string, { readonly fetched: FetchedRecords; readonly keptAtMs: number }>();

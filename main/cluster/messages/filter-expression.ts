@@ -7,11 +7,11 @@
 // - Paths: value.a.b[0], headers["trace-id"]
 // - Functions: exists(x), length(x), lower(x)
 
-import { numberOf } from '../../serde/json/exact-number.ts';
+import { parseExactNumber } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
 import { parseTimeLiteral, type TimeZone } from './filter-moments.ts';
-import { FilterError, type Token, tokensOf } from './filter-tokens.ts';
+import { FilterError, type Token, tokenizeFilter } from './filter-tokens.ts';
 import {
   arePresent,
   comparisons,
@@ -73,7 +73,7 @@ export function compileValue(text: string): (scope: FilterScope) => unknown {
 
 function parse(text: string, timeZone: TimeZone): Evaluate {
   if (text.length > expressionLengthMax) throw new FilterError(`longer than ${expressionLengthMax} characters`, 0);
-  return new Parser(tokensOf(text), timeZone).whole();
+  return new Parser(tokenizeFilter(text), timeZone).whole();
 }
 
 class Parser {
@@ -259,7 +259,7 @@ class Parser {
     const digits = this.#peek();
     const inner = this.#path();
     if (digits.kind === 'number') {
-      const number = numberOf(`-${digits.text}`);
+      const number = parseExactNumber(`-${digits.text}`);
       return () => number;
     }
     return (scope) => -toNumber(inner(scope));
@@ -286,7 +286,7 @@ class Parser {
     const token = this.#peek();
     this.#next += 1;
     if (token.kind === 'number') {
-      const number = numberOf(token.text);
+      const number = parseExactNumber(token.text);
       return () => number;
     }
     if (token.kind === 'string') return () => token.text;

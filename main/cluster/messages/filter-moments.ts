@@ -1,7 +1,7 @@
 // Dates and times in filter expressions, as in `timestamp >= "2026-01-01"` or `value.at < "2026-01-01T10:00Z"`. Pure,
 // apart from the machine's time zone.
 
-import { dayNanoseconds, parseDateTime, timeOfDay } from '../../serde/schemas/date-times.ts';
+import { dayNanoseconds, parseDateTime, parseTimeOfDay } from '../../serde/schemas/date-times.ts';
 
 /** An IANA time zone name, or undefined for the zone of this machine. */
 export type TimeZone = string | undefined;
@@ -25,7 +25,7 @@ export function parseTimeLiteral(literal: string, timeZone: TimeZone): TimeLiter
   const [, text = '', zone = ''] = /^(.*?)\s?(Z|[+-]\d\d:?\d\d)?$/is.exec(literal.trim()) ?? [];
   const length = precisionOf(text);
   const spanFrom = (from: bigint): Span => ({ from, to: from + length });
-  const ofDay = timeOfDay(literal);
+  const ofDay = parseTimeOfDay(literal);
   if (ofDay !== null) return { timeOfDay: spanFrom(ofDay) };
   const written = parseDateTime(text);
   if (written === null) return null;
@@ -63,10 +63,10 @@ function instantOf(wallClock: bigint, timeZone: TimeZone): bigint {
 }
 
 /** Parses an ISO 8601 date, time of day or both. Returns null for other text. */
-export function timePointOf(text: string): TimePoint | null {
+export function parseTimePoint(text: string): TimePoint | null {
   const moment = parseDateTime(text);
   if (moment !== null) return { kind: moment.zone === null ? 'wallClock' : 'instant', nanoseconds: moment.nanoseconds };
-  const nanoseconds = timeOfDay(text);
+  const nanoseconds = parseTimeOfDay(text);
   return nanoseconds === null ? null : { kind: 'timeOfDay', nanoseconds };
 }
 

@@ -32,7 +32,7 @@ const otherSpellings: Readonly<Record<string, string>> = {
 };
 
 /** Throws FilterError with the position of the first character that cannot be tokenized. */
-export function tokensOf(text: string): readonly Token[] {
+export function tokenizeFilter(text: string): readonly Token[] {
   const tokens: Token[] = [];
   let at = 0;
   while (text.slice(at).trim() !== '') {

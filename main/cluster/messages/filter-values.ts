@@ -4,7 +4,7 @@
 import { compareNumbers } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { DecimalValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
-import { compareWithLiteral, type TimeLiteral, timePointOf, timePointOfMs } from './filter-moments.ts';
+import { compareWithLiteral, type TimeLiteral, parseTimePoint, timePointOfMs } from './filter-moments.ts';
 
 /** A string literal that spells a date or time. It acts as a time when compared with one, and as text otherwise. */
 export class DateLiteral {
@@ -15,7 +15,7 @@ export class DateLiteral {
   constructor(text: string, literal: TimeLiteral) {
     this.text = text;
     this.literal = literal;
-    this.hasZone = timePointOf(text)?.kind === 'instant';
+    this.hasZone = parseTimePoint(text)?.kind === 'instant';
   }
 }
 
@@ -36,15 +36,15 @@ export const comparisons: Readonly<Record<string, (a: unknown, b: unknown) => bo
 };
 
 export const functions: Readonly<Record<string, (value: unknown) => unknown>> = {
-  exists: present,
-  length: (value) => (!present(value) ? null : Array.isArray(value) ? value.length : textOf(value).length),
-  lower: (value) => (present(value) ? textOf(value).toLowerCase() : null),
+  exists: isPresent,
+  length: (value) => (!isPresent(value) ? null : Array.isArray(value) ? value.length : textOf(value).length),
+  lower: (value) => (isPresent(value) ? textOf(value).toLowerCase() : null),
 };
 
 /** A missing value equals only null or another missing value. A number or boolean equals a string that spells it. */
 export function equal(a: unknown, b: unknown): boolean {
   if (typeof a === 'string' && typeof b === 'string') return a === b;
-  if (!present(a) || !present(b)) return !present(a) && !present(b);
+  if (!isPresent(a) || !isPresent(b)) return !isPresent(a) && !isPresent(b);
   const timeSign = timeDifference(a, b);
   if (timeSign !== null) return timeSign === 0;
   if (isNumber(a) || isNumber(b)) return difference(a, b) === 0;
@@ -52,7 +52,7 @@ export function equal(a: unknown, b: unknown): boolean {
 }
 
 function ordered(a: unknown, b: unknown, holds: (sign: number) => boolean): boolean {
-  if (!present(a) || !present(b)) return false;
+  if (!isPresent(a) || !isPresent(b)) return false;
   const sign = timeDifference(a, b) ?? (isText(a) && isText(b) ? compare(textOf(a), textOf(b)) : difference(a, b));
   return sign !== null && holds(sign);
 }
@@ -71,7 +71,7 @@ function difference(a: unknown, b: unknown): number | null {
 function timeDifference(a: unknown, b: unknown): number | null {
   if (b instanceof DateLiteral) {
     // Schemaless JSON has no time type. Its strings count as instants if both sides name their zone.
-    const point = typeof a === 'string' && b.hasZone ? timePointOf(a) : pointOf(a);
+    const point = typeof a === 'string' && b.hasZone ? parseTimePoint(a) : pointOf(a);
     return typeof a === 'string' && point?.kind !== 'instant' ? null : compareWithLiteral(point, b.literal);
   }
   if (a instanceof DateLiteral) {
@@ -83,9 +83,9 @@ function timeDifference(a: unknown, b: unknown): number | null {
   return left !== null && left.kind === right?.kind ? compare(left.nanoseconds, right.nanoseconds) : null;
 }
 
-function pointOf(value: unknown): ReturnType<typeof timePointOf> {
+function pointOf(value: unknown): ReturnType<typeof parseTimePoint> {
   if (value instanceof RecordTime) return timePointOfMs(Number(value.text));
-  return value instanceof TimeValue ? timePointOf(value.text) : null;
+  return value instanceof TimeValue ? parseTimePoint(value.text) : null;
 }
 
 function digitsOf(value: unknown): string {
@@ -105,7 +105,7 @@ function isContainer(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !isNumber(value) && !isText(value);
 }
 
-export function present(value: unknown): boolean {
+export function isPresent(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 
@@ -117,11 +117,11 @@ export function memberOf(value: unknown, name: unknown): unknown {
   return isContainer(value) && Object.hasOwn(value, key) ? (value as Record<string, unknown>)[key] : undefined;
 }
 
-export const arePresent = (a: unknown, b: unknown): boolean => present(a) && present(b);
+export const arePresent = (a: unknown, b: unknown): boolean => isPresent(a) && isPresent(b);
 
 /** Converts a value for arithmetic. A missing value becomes NaN, so ordering comparisons on the result are false. */
 export function toNumber(value: unknown): number {
-  return present(value) ? Number(value instanceof JsonNumber ? value.text : value) : Number.NaN;
+  return isPresent(value) ? Number(value instanceof JsonNumber ? value.text : value) : Number.NaN;
 }
 
 export function textOf(value: unknown): string {

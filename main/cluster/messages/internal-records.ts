@@ -12,7 +12,7 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 type Readable = { readonly key: string | null; readonly value: string | null };
 
 /** Returns null if the topic is not a coordinator topic or no schema matches the record. */
-export function internalRecord(topic: string, record: StoredRecord): Readable | null {
+export function decodeInternalRecord(topic: string, record: StoredRecord): Readable | null {
   const family =
     topic === '__consumer_offsets'
       ? groupCoordinatorRecords

@@ -2,11 +2,11 @@
 
 import { parentPort } from 'node:worker_threads';
 import { errorMessage } from '../../core/error-message.ts';
-import { judge, type MatchResponse, type MatchRequest } from './verdicts.ts';
+import { matchRecords, type MatchResponse, type MatchRequest } from './verdicts.ts';
 
 parentPort?.on('message', (question: MatchRequest) => {
   const answer = (rest: Omit<MatchResponse, 'id'>): void => parentPort?.postMessage({ id: question.id, ...rest });
-  judge(question, () => performance.now()).then(
+  matchRecords(question, () => performance.now()).then(
     (result) => answer({ result, error: null }),
     (error: unknown) => answer({ result: null, error: errorMessage(error) }),
   );

@@ -1,7 +1,7 @@
 // Checks that a search finds any text that the message list displays.
 
 import { expect, test } from 'vitest';
-import { decoderNamed } from '../../serde/decoders/schema-decoders.ts';
+import { findDecoder } from '../../serde/decoders/schema-decoders.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileMatch } from './match.ts';
 import { RecordDecoder } from './record-decoder.ts';
@@ -51,7 +51,7 @@ test('values are decoded with their schema before they are searched', () => {
     key: { id: 'auto', schema: null },
     value: { id: 'schema:city', schema },
   });
-  expect(decoderNamed('schema:city', [schema]).decode(value).text).toBe('{"name":"Bonn","people":300}');
+  expect(findDecoder('schema:city', [schema]).decode(value).text).toBe('{"name":"Bonn","people":300}');
   expect(verdictOf('"people":300', 'value.people > 200', decoders)(record(value))).toBe('yes');
   expect(verdictOf('', 'value.people > 300', decoders)(record(value))).toBe('no');
 });

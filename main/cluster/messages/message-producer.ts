@@ -5,7 +5,7 @@
 // id and sequence number.
 
 import { errorMessage } from '../../core/error-message.ts';
-import { bytesOfName } from '../../core/header-name.ts';
+import { encodeHeaderName } from '../../core/header-name.ts';
 import type { PackedRecord } from '../../serde/records/packed-records.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { type MessageOutputs, type ProducedRecord, perRecordErrorCodes } from '../../contract/endpoints/messages.ts';
@@ -20,7 +20,7 @@ import { prepareCompression } from '../../wire/records/compression/compression.t
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { topicAddress } from '../client/topic-address.ts';
-import { WatchedBody } from '../client/watched-body.ts';
+import { SendTrackingBody } from '../client/watched-body.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { ProducerIdentities, type ProducerIdentity } from './producer-identities.ts';
 
@@ -213,7 +213,7 @@ export class MessageProducer {
 
   async #ask(leader: number, request: Writable<ProduceRequest>, options: SendOptions): Promise<ProduceAttempt> {
     if (leader < 0) return { kind: 'unsent', reason: 'it has no leader' };
-    const body = new WatchedBody<ProduceRequest>(request);
+    const body = new SendTrackingBody<ProduceRequest>(request);
     try {
       if (request.acks !== 0) {
         return { kind: 'answered', answer: await this.#client.send(leader, produceApi, body.write, options) };
@@ -295,7 +295,7 @@ function refused(
 }
 
 function newRecord({ key, value, headers, timestamp }: OutgoingRecord, nowMs: number): NewRecord {
-  const named = headers.map((header) => ({ key: bytesOfName(header.key), value: header.value }));
+  const named = headers.map((header) => ({ key: encodeHeaderName(header.key), value: header.value }));
   return { key, value, headers: named, timestamp: timestamp ?? nowMs };
 }
 

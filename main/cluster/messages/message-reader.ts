@@ -18,10 +18,10 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { FetchedRecords } from './fetched-records.ts';
 import type { FetchOutcome } from './leader-fetch.ts';
-import { messageView, type MessagePlace } from './message-view.ts';
-import { type FetchRun, patienceMs, RecordFetcher, stallReason, startFetchRun } from './record-fetcher.ts';
+import { messageView, type MessageContext } from './message-view.ts';
+import { type FetchRun, stalledReadTimeoutMs, RecordFetcher, stallReason, startFetchRun } from './record-fetcher.ts';
 import { RecordLookup } from './record-lookup.ts';
-import { transactionsIn } from './transactions.ts';
+import { trackTransactions } from './transactions.ts';
 import type { PartitionBatches } from './verdicts.ts';
 
 export type ReadInput = {
@@ -135,7 +135,7 @@ export class MessageReader {
       if (stalled.length > 0 && (hasMoved || reading.problems.size === 0)) {
         const pauseMs = stalled.length < asked.length ? 0 : this.#stallMs(stalled);
         if (hasMoved && elapsedMs + pauseMs > readBudgetMs) break;
-        if (elapsedMs + pauseMs > patienceMs) {
+        if (elapsedMs + pauseMs > stalledReadTimeoutMs) {
           for (const outcome of stalled) reading.problems.set(outcome.partition, stallReason(outcome));
           break;
         }
@@ -206,7 +206,7 @@ export class MessageReader {
 function take(reading: ReadState, answer: FetchedRecords, share: number): void {
   const { input, selector } = reading;
   const { partition } = answer;
-  const transactions = transactionsIn(answer);
+  const transactions = trackTransactions(answer);
   if (answer.bounds !== null) reading.bounds.set(partition, answer.bounds);
   const position = reading.positions.get(partition) ?? 0;
   const until = reading.until.get(partition) ?? Infinity;
@@ -248,7 +248,7 @@ function take(reading: ReadState, answer: FetchedRecords, share: number): void {
   }
 }
 
-function collectRecord(reading: ReadState, place: MessagePlace, batch: RecordBatch, record: StoredRecord): void {
+function collectRecord(reading: ReadState, place: MessageContext, batch: RecordBatch, record: StoredRecord): void {
   const { previewBytes } = reading.input;
   const view = messageView(place, batch, record, previewBytes);
   reading.messages.push(view);

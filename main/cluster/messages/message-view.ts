@@ -4,16 +4,16 @@ import type { RawMessageView } from '../../contract/endpoints/messages.ts';
 import { readControlRecord } from '../../wire/records/control-records.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
-import { internalRecord } from './internal-records.ts';
+import { decodeInternalRecord } from './internal-records.ts';
 
-export type MessagePlace = {
+export type MessageContext = {
   readonly topic: string;
   readonly partition: number;
   readonly transaction: RawMessageView['transaction'];
 };
 
 export function messageView(
-  { topic, partition, transaction }: MessagePlace,
+  { topic, partition, transaction }: MessageContext,
   batch: RecordBatch,
   record: StoredRecord,
   previewBytes: number,
@@ -42,7 +42,7 @@ export function messageView(
     sequence: record.sequence,
     control: batch.isControl ? readControlRecord(record).type : null,
     transaction,
-    internal: batch.isControl ? null : internalRecord(topic, record),
+    internal: batch.isControl ? null : decodeInternalRecord(topic, record),
   };
 }
 

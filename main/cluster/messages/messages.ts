@@ -7,7 +7,12 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock, Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { sendToLeaders, listLeaderOffsets, partitionsOf, withLeader } from '../client/partition-leaders.ts';
+import {
+  sendToLeaders,
+  listLeaderOffsets,
+  fetchPartitionNumbers,
+  partitionsWithLeader,
+} from '../client/partition-leaders.ts';
 import { compileFilter, FilterError } from './filter-expression.ts';
 import type { GeneratedMessages } from './generated-messages.ts';
 import { importRecords } from './import-records.ts';
@@ -45,20 +50,21 @@ export class Messages {
       'messages.latest': (input) => readLatestValues(input, this.#reader, this.#search).catch(refuseFilter),
       'messages.one': (input) => this.#one(input),
       'messages.checkExpression': ({ expression }) => ({ problem: problemOf(expression) }),
-      'messages.produce': async (input) => this.#producer.one(input, await partitionsOf(this.#client, input.topic)),
+      'messages.produce': async (input) =>
+        this.#producer.one(input, await fetchPartitionNumbers(this.#client, input.topic)),
       'messages.produceMany': async (input) => ({
         results: await this.#producer.many(
           input,
           input.records.map(decodeOutgoingRecord),
-          await partitionsOf(this.#client, input.topic),
+          await fetchPartitionNumbers(this.#client, input.topic),
         ),
       }),
       'messages.import': async (input) =>
-        importRecords(input, this.#producer, await partitionsOf(this.#client, input.topic)),
+        importRecords(input, this.#producer, await fetchPartitionNumbers(this.#client, input.topic)),
       'messages.generate': async (input) =>
-        (await this.#generator()).write(input, await partitionsOf(this.#client, input.topic)),
+        (await this.#generator()).write(input, await fetchPartitionNumbers(this.#client, input.topic)),
       'messages.copy': async (input) =>
-        copyMessages(input, this.#reader, this.#producer, await partitionsOf(this.#client, input.target)),
+        copyMessages(input, this.#reader, this.#producer, await fetchPartitionNumbers(this.#client, input.target)),
     };
   }
 
@@ -72,7 +78,7 @@ export class Messages {
 
   async #positions(input: InputOf<'messages.positions'>): Promise<MessageOutputs['messages.positions']> {
     const { topic, from, isolation } = input;
-    const all = await partitionsOf(this.#client, topic);
+    const all = await fetchPartitionNumbers(this.#client, topic);
     const partitions = input.partitions?.filter((partition) => partition < all.length) ?? all;
     const isolationLevel = isolation === 'read_committed' ? 1 : 0;
     const [starts, ends] = await Promise.all([
@@ -144,7 +150,7 @@ export class Messages {
   ): Promise<ReadonlyMap<number, number>> {
     const client = this.#client;
     const asked = partitions.map((partition) => ({ topic, partition }));
-    const answers = await sendToLeaders(client, withLeader(client, asked), (leader, led) =>
+    const answers = await sendToLeaders(client, partitionsWithLeader(client, asked), (leader, led) =>
       listLeaderOffsets(client, leader, led, { timestamp, isolationLevel }).catch(() => []),
     );
     const found = answers.flat().filter(({ errorCode }) => errorCode === ErrorCode.NONE);

@@ -14,20 +14,20 @@ import {
   type SchemaReference,
   schemaReferenceOf,
 } from '../../serde/decoders/registry-decoder.ts';
-import { type Decoder, decoderOf, isPlainDecoder } from '../../serde/decoders/schema-decoders.ts';
+import { type Decoder, resolveDecoderChoice, isPlainDecoder } from '../../serde/decoders/schema-decoders.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
-import { internalRecord } from './internal-records.ts';
+import { decodeInternalRecord } from './internal-records.ts';
 
 /**
  * Schema lookup results for a topic's keys or values. If `others` is set, it is the result for every schema that is not
  * in `known`.
  */
-export type PartSchemas = { readonly known: Map<SchemaReference, SchemaLookup>; others: SchemaLookup | null };
+export type SchemaLookupResults = { readonly known: Map<SchemaReference, SchemaLookup>; others: SchemaLookup | null };
 /**
  * The schema lookup results for a topic's keys and values. It is plain data, so that it can be sent to the worker
  * thread.
  */
-export type SchemaTable = Readonly<Record<RecordPart, PartSchemas>>;
+export type SchemaTable = Readonly<Record<RecordPart, SchemaLookupResults>>;
 export type MissingSchemas = Readonly<Record<RecordPart, Set<SchemaReference>>>;
 
 export const controlRecordParts: MessageView['decoded'] = {
@@ -45,7 +45,7 @@ const noRegistry: SchemaLookup = {
   reason: 'it starts with a schema id, but no schema registry is known for this cluster',
 };
 
-export function withoutRegistry(): SchemaTable {
+export function noRegistrySchemaTable(): SchemaTable {
   return { key: { known: new Map(), others: noRegistry }, value: { known: new Map(), others: noRegistry } };
 }
 
@@ -54,9 +54,12 @@ export class RecordDecoder {
   readonly #decoders: Readonly<Record<RecordPart, Decoder>>;
   readonly #schemas: SchemaTable;
 
-  constructor(topic: string, choices?: DecoderChoices, schemas = withoutRegistry()) {
+  constructor(topic: string, choices?: DecoderChoices, schemas = noRegistrySchemaTable()) {
     this.#topic = topic;
-    this.#decoders = { key: decoderOf(choices?.key ?? automatic), value: decoderOf(choices?.value ?? automatic) };
+    this.#decoders = {
+      key: resolveDecoderChoice(choices?.key ?? automatic),
+      value: resolveDecoderChoice(choices?.value ?? automatic),
+    };
     this.#schemas = schemas;
   }
 
@@ -152,7 +155,7 @@ export class RecordDecoder {
   }
 
   #internal(part: RecordPart, record: StoredRecord): Decoded | null {
-    const text = internalRecord(this.#topic, record)?.[part] ?? null;
+    const text = decodeInternalRecord(this.#topic, record)?.[part] ?? null;
     return text === null ? null : { text, kind: 'json', problem: null, note: 'by Kafka’s schema' };
   }
 

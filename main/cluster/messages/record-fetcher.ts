@@ -6,7 +6,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { FetchSizes } from './fetch-sizes.ts';
-import { type FetchedRecords, Leftovers } from './fetched-records.ts';
+import { type FetchedRecords, LeftoverBatchCache } from './fetched-records.ts';
 import { type FetchOutcome, fetchWithTransactions, type Isolation, unreachableLeader } from './leader-fetch.ts';
 
 /** The state that the rounds of one read share. */
@@ -28,7 +28,7 @@ export type FetchRun = {
 };
 
 /** The time after which a read gives up on a throttled or slow broker. The page waits 30 s for a response. */
-export const patienceMs = 18_000;
+export const stalledReadTimeoutMs = 18_000;
 const spareBytesPerRun = 1_048_576;
 const remoteWaitMs = { first: 1000, max: 8000 };
 
@@ -40,12 +40,12 @@ export class RecordFetcher {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #sizes = new FetchSizes();
-  readonly #leftovers: Leftovers;
+  readonly #leftovers: LeftoverBatchCache;
 
   constructor(client: ClusterClient, clock: Clock) {
     this.#client = client;
     this.#clock = clock;
-    this.#leftovers = new Leftovers(clock);
+    this.#leftovers = new LeftoverBatchCache(clock);
   }
 
   /**

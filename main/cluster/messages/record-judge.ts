@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { judge, type MatchResponse, type MatchRequest, type MatchResult } from './verdicts.ts';
+import { matchRecords, type MatchResponse, type MatchRequest, type MatchResult } from './verdicts.ts';
 
 /** The worker responds after this time with the results it has so far. */
 const workerBudgetMs = 500;
@@ -42,7 +42,7 @@ export class RecordMatcher {
   async judge(question: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<MatchResult> {
     const id = ++this.#asked;
     const nowMs = (): number => this.#clock.monotonicMs();
-    const judgeHere = (): Promise<MatchResult> => judge({ ...question, id, turnMs: mainThreadBudgetMs }, nowMs);
+    const judgeHere = (): Promise<MatchResult> => matchRecords({ ...question, id, turnMs: mainThreadBudgetMs }, nowMs);
     if (this.#script === null) return judgeHere();
     this.#idle?.cancel();
     const thread = (this.#thread ??= this.#start(this.#script));

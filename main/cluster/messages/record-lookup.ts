@@ -9,17 +9,17 @@ import { prepareCompression } from '../../wire/records/compression/compression.t
 import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
 import { recordsOf, type StoredRecord } from '../../wire/records/record.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { ClusterError, refusalOf } from '../cluster-error.ts';
+import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
 import type { FetchedRecords } from './fetched-records.ts';
 import type { FetchOutcome } from './leader-fetch.ts';
-import type { MessagePlace } from './message-view.ts';
-import { patienceMs, RecordFetcher, stallReason, startFetchRun } from './record-fetcher.ts';
-import { transactionsIn } from './transactions.ts';
+import type { MessageContext } from './message-view.ts';
+import { stalledReadTimeoutMs, RecordFetcher, stallReason, startFetchRun } from './record-fetcher.ts';
+import { trackTransactions } from './transactions.ts';
 
 export type FoundRecord = {
   readonly batch: RecordBatch;
   readonly record: StoredRecord;
-  readonly transaction: MessagePlace['transaction'];
+  readonly transaction: MessageContext['transaction'];
 };
 
 /** A failed fetch is repeated once, because the leader may have changed. */
@@ -74,7 +74,7 @@ export class RecordLookup {
     }
     const { partition, records, bounds } = fetched;
     const offsets = this.#offsets.get(partition);
-    const transactions = transactionsIn(fetched);
+    const transactions = trackTransactions(fetched);
     this.#heldBytes += records.length;
     for (const batch of batchesIn(records)) {
       const transaction = transactions.stateOf(batch, batch.lastOffset);
@@ -103,7 +103,7 @@ export class RecordLookup {
     }
     const positions = new Map([[partition, offset]]);
     const run = startFetchRun({ topic, isolation: 'read_uncommitted', positions, until: new Map() });
-    const deadlineMs = this.#clock.monotonicMs() + patienceMs;
+    const deadlineMs = this.#clock.monotonicMs() + stalledReadTimeoutMs;
     for (let failures = 0; ;) {
       const [outcome] = await this.#fetcher.fetch(run, [partition], lastOffset - offset + 1, 0);
       if (outcome === undefined || outcome.kind === 'out-of-range') return null;
@@ -126,7 +126,7 @@ export class RecordLookup {
 function unreadable(topic: string, { partition, errorCode, message }: FetchOutcome & { kind: 'failed' }): ClusterError {
   const where = `${topic}-${partition}`;
   if (errorCode !== ErrorCode.LEADER_NOT_AVAILABLE) {
-    return refusalOf(errorCode, `${where} could not be read: ${message}`, 'try again in a moment');
+    return clusterErrorFromCode(errorCode, `${where} could not be read: ${message}`, 'try again in a moment');
   }
   const advice = 'try again when its leader is available';
   return new ClusterError('LEADER_NOT_AVAILABLE', `the leader of ${where} can’t be reached`, advice);

@@ -7,10 +7,10 @@ import type { RecordPart, SchemaLookup, SchemaReference } from '../../serde/deco
 import { ClusterError } from '../cluster-error.ts';
 import {
   type MissingSchemas,
-  type PartSchemas,
+  type SchemaLookupResults,
   recordParts,
   type SchemaTable,
-  withoutRegistry,
+  noRegistrySchemaTable,
 } from './record-decoder.ts';
 
 /** Returns the cluster's registry, or null while it has none. */
@@ -57,9 +57,9 @@ export class SchemaCache {
 
   /** Returns the cached results for a topic. A read keeps its table, so eviction does not affect a read in progress. */
   tableFor(topic: string): SchemaTable {
-    if (this.#source() === null) return withoutRegistry();
+    if (this.#source() === null) return noRegistrySchemaTable();
     const nowMs = this.#clock.monotonicMs();
-    const schemasOf = (part: RecordPart): PartSchemas => {
+    const schemasOf = (part: RecordPart): SchemaLookupResults => {
       const wanted = `${topic}-${part}`;
       const own = [...this.#entries.values()].filter(
         ({ subject, expiresMs }) => subject === wanted && expiresMs > nowMs,
@@ -76,7 +76,11 @@ export class SchemaCache {
     );
   }
 
-  async #resolvePart(subject: string, schemas: PartSchemas, references: readonly SchemaReference[]): Promise<void> {
+  async #resolvePart(
+    subject: string,
+    schemas: SchemaLookupResults,
+    references: readonly SchemaReference[],
+  ): Promise<void> {
     for (let from = 0; from < references.length && schemas.others === null; from += lookupsAtOnce) {
       const batch = references.slice(from, from + lookupsAtOnce);
       const results = await Promise.all(

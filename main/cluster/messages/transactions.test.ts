@@ -3,8 +3,8 @@ import { groupCoordinatorRecords } from '../../wire/protocol/messages/group-coor
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 import { recordsOf } from '../../wire/records/record.ts';
-import { internalRecord } from './internal-records.ts';
-import { transactionsIn } from './transactions.ts';
+import { decodeInternalRecord } from './internal-records.ts';
+import { trackTransactions } from './transactions.ts';
 
 function batch(baseOffset: number, producerId: number, isControl = false): RecordBatch {
   const facts = {
@@ -22,7 +22,7 @@ function batch(baseOffset: number, producerId: number, isControl = false): Recor
 
 test('batches are aborted from the first offset to the marker, but the producerâ€™s next transaction is not', () => {
   const aborted = [{ producerId: 7, firstOffset: 1 }];
-  const transactions = transactionsIn({ abortedTransactions: aborted, lastStableOffset: 6 });
+  const transactions = trackTransactions({ abortedTransactions: aborted, lastStableOffset: 6 });
   const states = [
     batch(0, 8),
     batch(1, 7),
@@ -36,7 +36,7 @@ test('batches are aborted from the first offset to the marker, but the producerâ
 });
 
 test('without a read_committed response, transactional batches are reported as open', () => {
-  expect(transactionsIn(undefined).stateOf(batch(3, 7), 3)).toBe('open');
+  expect(trackTransactions(undefined).stateOf(batch(3, 7), 3)).toBe('open');
 });
 
 test('an offset commit record is decoded, and unrecognized records are not', () => {
@@ -49,7 +49,7 @@ test('an offset commit record is decoded, and unrecognized records are not', () 
   const read = (recordKey: Buffer, recordValue: Buffer | null, topic = '__consumer_offsets') => {
     const bytes = buildBatch({}, [{ key: recordKey, value: recordValue, timestamp: 1 }]);
     const [record] = recordsOf(new RecordBatch(bytes));
-    return record === undefined ? undefined : internalRecord(topic, record);
+    return record === undefined ? undefined : decodeInternalRecord(topic, record);
   };
   const readable = read(key, value);
   expect(JSON.parse(readable?.key ?? '')).toMatchObject({ type: 'OffsetCommit', group: 'billing', partition: 3 });

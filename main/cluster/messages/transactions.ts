@@ -7,15 +7,15 @@ import type { RecordBatch } from '../../wire/records/record-batch.ts';
 
 type FetchedPartition = FetchResponse['responses'][number]['partitions'][number];
 
-export type Transactions = {
+export type TransactionTracker = {
   /** Must be called for every batch, in offset order. */
   stateOf(batch: RecordBatch, offset: number): MessageView['transaction'];
 };
 
 /** Takes a read_committed fetch response. Without one, all transactional data is reported as open. */
-export function transactionsIn(
+export function trackTransactions(
   answer: Pick<FetchedPartition, 'abortedTransactions' | 'lastStableOffset'> | undefined,
-): Transactions {
+): TransactionTracker {
   const pending = [...(answer?.abortedTransactions ?? [])].sort((a, b) => a.firstOffset - b.firstOffset);
   const lastStableOffset = answer?.lastStableOffset ?? 0;
   const aborting = new Set<number>();

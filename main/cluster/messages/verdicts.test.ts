@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { withoutRegistry } from './record-decoder.ts';
-import { judge, type MatchRequest } from './verdicts.ts';
+import { noRegistrySchemaTable } from './record-decoder.ts';
+import { matchRecords, type MatchRequest } from './verdicts.ts';
 
 const records = Buffer.from(
   buildBatch(
@@ -17,7 +17,7 @@ const question: MatchRequest = {
   text: '',
   expression: 'value == "a"',
   decoders: undefined,
-  schemas: withoutRegistry(),
+  schemas: noRegistrySchemaTable(),
   wantedMax: 100,
   turnMs: 50,
   pieces: [
@@ -26,7 +26,7 @@ const question: MatchRequest = {
   ],
 };
 const shown = async (changes: Partial<MatchRequest>, nowMs: () => number = () => 0) =>
-  Array.from((await judge({ ...question, ...changes }, nowMs)).verdicts.values(), ({ endOffset, outcomes }) => ({
+  Array.from((await matchRecords({ ...question, ...changes }, nowMs)).verdicts.values(), ({ endOffset, outcomes }) => ({
     endOffset,
     matches: [...outcomes.keys()],
   }));

@@ -46,7 +46,7 @@ export type MatchResult = {
 export type MatchResponse = { readonly id: number; readonly result: MatchResult | null; readonly error: string | null };
 
 /** Throws FilterError if the expression is invalid. */
-export async function judge(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
+export async function matchRecords(request: MatchRequest, nowMs: () => number): Promise<MatchResult> {
   const { topic, decoders, schemas, pieces, wantedMax, turnMs } = request;
   await prepareCompression();
   const match = compileMatch(request);

@@ -11,7 +11,7 @@ import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-vot
 import { updateFeaturesApi } from '../../wire/protocol/messages/update-features.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { ClusterError, refusalOf } from '../cluster-error.ts';
+import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
 
 /** Longer than the leader's own timeout for a voter change (controller.quorum.request.timeout.ms). */
 const changeTimeoutMs = 15_000;
@@ -26,7 +26,7 @@ export async function describeQuorum(client: ClusterClient): Promise<QuorumDescr
   const quorum = answer.topics[0]?.partitions[0];
   const errorCode = answer.errorCode === ErrorCode.NONE ? (quorum?.errorCode ?? -1) : answer.errorCode;
   if (errorCode !== ErrorCode.NONE || quorum === undefined) {
-    throw refusalOf(errorCode, answer.errorMessage, 'an election may be under way');
+    throw clusterErrorFromCode(errorCode, answer.errorMessage, 'an election may be under way');
   }
   const endpoints = new Map(
     answer.nodes.map(({ nodeId, listeners }) => [

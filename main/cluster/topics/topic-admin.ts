@@ -16,7 +16,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 import { describeAllConfigsRequest, configView, configResourceType } from '../admin/config-views.ts';
 import { brokerFailureText } from '../client/open-producers.ts';
-import { sendToLeaders, listOffsets, partitionsOf } from '../client/partition-leaders.ts';
+import { sendToLeaders, listOffsets, fetchPartitionNumbers } from '../client/partition-leaders.ts';
 import { estimateUncleanElectionLosses, type LastHighWatermarkLookup } from './election-losses.ts';
 import type { ThrottleStore } from './move-throttle.ts';
 import { ReassignmentHandlers } from './reassignment.ts';
@@ -174,7 +174,7 @@ export class TopicAdmin {
     partitions: number[] | null;
     unclean: boolean;
   }): Promise<TopicOutputs['topic.electLeaders']> {
-    const partitions = input.partitions ?? (await partitionsOf(this.#client, input.topic));
+    const partitions = input.partitions ?? (await fetchPartitionNumbers(this.#client, input.topic));
     const answer = await this.#client.sendToController(
       electLeadersApi,
       {
@@ -196,7 +196,7 @@ export class TopicAdmin {
   }
 
   async #offsetsAt(topic: string, wallMs: number): Promise<TopicOutputs['topic.offsetsAt']> {
-    const partitions = await partitionsOf(this.#client, topic);
+    const partitions = await fetchPartitionNumbers(this.#client, topic);
     const asked = partitions.map((partition) => ({ topic, partition }));
     const listed = await listOffsets(this.#client, asked, { timestamp: wallMs });
     for (const { errorCode } of listed) requireOk(errorCode);
@@ -211,7 +211,7 @@ export class TopicAdmin {
     topic: string,
     before: readonly { partition: number; offset: number }[],
   ): Promise<TopicOutputs['topic.deleteRecords']> {
-    await partitionsOf(this.#client, topic);
+    await fetchPartitionNumbers(this.#client, topic);
     const wanted = new Map(before.map(({ partition, offset }) => [partition, offset]));
     const asked = [...wanted.keys()].map((partition) => ({ topic, partition }));
     const answers = await sendToLeaders(this.#client, asked, (leader, led) => {

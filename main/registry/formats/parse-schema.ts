@@ -1,7 +1,7 @@
 // Parses an Avro, Protobuf or JSON schema. Pure.
 
 import { JsonProblem } from '../../serde/json/json-tree.ts';
-import { withinStack } from '../../serde/schemas/invalid-schema.ts';
+import { rejectOnStackOverflow } from '../../serde/schemas/invalid-schema.ts';
 import { parseAvro } from './avro/avro-schema.ts';
 import { parseJsonSchema } from './json-schema/json-schema.ts';
 import { parseProtobuf } from './protobuf/protobuf-schema.ts';
@@ -10,7 +10,7 @@ import { InvalidSchema, type ParsedSchema, type ParseOptions, type SchemaType } 
 /** Throws InvalidSchema. */
 export function parseSchema(type: SchemaType, text: string, options: ParseOptions): ParsedSchema {
   try {
-    return guarded(withinStack(() => parsers[type](text, options)));
+    return guarded(rejectOnStackOverflow(() => parsers[type](text, options)));
   } catch (error) {
     if (error instanceof JsonProblem)
       throw new InvalidSchema(`it is not valid JSON: ${error.message}`, { cause: error });
@@ -28,13 +28,13 @@ function guarded(schema: ParsedSchema): ParsedSchema {
   const wrapper: ParsedSchema = {
     type: schema.type,
     canonical: schema.canonical,
-    normalized: () => withinStack(() => schema.normalized()),
-    formatted: (format) => withinStack(() => schema.formatted(format)),
-    meaning: () => withinStack(() => schema.meaning()),
-    standalone: () => withinStack(() => schema.standalone()),
-    outline: () => withinStack(() => schema.outline()),
+    normalized: () => rejectOnStackOverflow(() => schema.normalized()),
+    formatted: (format) => rejectOnStackOverflow(() => schema.formatted(format)),
+    meaning: () => rejectOnStackOverflow(() => schema.meaning()),
+    standalone: () => rejectOnStackOverflow(() => schema.standalone()),
+    outline: () => rejectOnStackOverflow(() => schema.outline()),
     incompatibilities: (writer, isLenient) =>
-      withinStack(() => schema.incompatibilities(originals.get(writer) ?? writer, isLenient)),
+      rejectOnStackOverflow(() => schema.incompatibilities(originals.get(writer) ?? writer, isLenient)),
   };
   originals.set(wrapper, schema);
   return wrapper;

@@ -4,7 +4,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { valueGenerator } from '../../serde/generator/value-generator.ts';
 import { printJson } from '../../serde/json/json-tree.ts';
 import { valueForm } from '../../serde/schemas/forms/value-form.ts';
-import { messageWriter, writeJson, type WritingSchema } from '../../serde/schemas/message-writer.ts';
+import { messageWriter, writeJson, type WriterSchema } from '../../serde/schemas/message-writer.ts';
 import { chainOfTypes, schemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { listSchemaFields } from '../formats/outline.ts';
 import { serveHttp } from './http/http-server.ts';
@@ -29,7 +29,7 @@ afterAll(() => server.close());
 /** `references` maps the names in the schema to subjects. */
 async function register(
   subject: string,
-  schemaType: WritingSchema['kind'],
+  schemaType: WriterSchema['kind'],
   schema: string | object,
   references: Readonly<Record<string, string>> = {},
 ): Promise<{ readonly status: number; readonly body: string }> {

@@ -9,7 +9,11 @@ import type { Decoded } from './decoders.ts';
 export type DecodedValue = { readonly value: unknown; readonly note: string | null; readonly typed?: () => unknown };
 
 /** Shows the bytes as hex with the reason if `read` cannot decode them. */
-export function attempt(bytes: Uint8Array, isCut: boolean | undefined, read: () => DecodedValue): Decoded {
+export function decodeOrFallBackToHex(
+  bytes: Uint8Array,
+  isCut: boolean | undefined,
+  read: () => DecodedValue,
+): Decoded {
   try {
     return new LazyDecoded(read());
   } catch (error) {

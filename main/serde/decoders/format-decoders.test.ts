@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { hexOf } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { valueGenerator } from '../generator/value-generator.ts';
-import { messageWriter, writeJson, type WritingSchema } from '../schemas/message-writer.ts';
+import { messageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
 import { DecimalValue, TimeValue } from '../schemas/typed-values.ts';
 import { decodeFramed } from './registry-decoder.ts';
-import { decoderNamed, type SavedSchema } from './schema-decoders.ts';
+import { findDecoder, type SavedSchema } from './schema-decoders.ts';
 
-const decoded = (hex: string, id = 'auto') => decoderNamed(id, []).decode(Buffer.from(hex, 'hex'));
+const decoded = (hex: string, id = 'auto') => findDecoder(id, []).decode(Buffer.from(hex, 'hex'));
 const withSchema = (kind: SavedSchema['kind'], text: string, hex: string) =>
-  decoderNamed('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
+  findDecoder('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
 const hexOfText = (text: string): string => hexOf(Buffer.from(text));
 
 // Python's msgpack and cbor2 wrote these bytes.
@@ -95,7 +95,7 @@ const row = '{"price":"9.50","qty":"12.5","born":"2024-08-13","changed":"2024-08
 const rowTypes = [DecimalValue, DecimalValue, TimeValue, TimeValue].map((type) => expect.any(type));
 const valuesOf = (value: unknown): readonly unknown[] => (value instanceof Map ? [...value.values()] : []);
 
-function expectWritable(schema: WritingSchema, json: string, hex: string): void {
+function expectWritable(schema: WriterSchema, json: string, hex: string): void {
   const writer = messageWriter(schema).writing(null);
   expect(hexOf(writeJson(writer, json))).toBe(hex);
   expect(() => writer.write(valueGenerator(schema, null)(seededRandom('connect')))).not.toThrow();

@@ -3,7 +3,7 @@
 import { hexOf, readableText, utf8Of } from '../../core/bytes.ts';
 import { JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
 import { SchemaProblem } from '../schemas/byte-reader.ts';
-import { attempt } from './decoded-value.ts';
+import { decodeOrFallBackToHex } from './decoded-value.ts';
 import { decode, type Decoded } from './decoders.ts';
 import { readCbor } from './formats/cbor.ts';
 import { readConnectJson, valueOfJson } from './formats/connect-json.ts';
@@ -19,7 +19,7 @@ import {
 
 function formatDecoder(id: string, label: string, read: (bytes: Uint8Array) => unknown) {
   const decodeBytes = (bytes: Uint8Array, isCut?: boolean): Decoded =>
-    attempt(bytes, isCut, () => ({ value: read(bytes), note: null }));
+    decodeOrFallBackToHex(bytes, isCut, () => ({ value: read(bytes), note: null }));
   return { id, label, decode: decodeBytes };
 }
 
@@ -91,7 +91,10 @@ export function guessWindowedKey(bytes: Uint8Array, decodeKey: (key: Uint8Array)
     const split = splitWindowedKey(bytes, kind);
     const key = split?.isPlausible === true ? decodeKey(split.key) : null;
     if (split === null || key === null || key.problem !== null) continue;
-    const decoded = attempt(bytes, false, () => ({ value: windowedValue(split, key), note: key.note ?? null }));
+    const decoded = decodeOrFallBackToHex(bytes, false, () => ({
+      value: windowedValue(split, key),
+      note: key.note ?? null,
+    }));
     return Object.assign(decoded, { guess: 'read as a windowed key of Kafka Streams because it ends with a time' });
   }
   return null;

@@ -4,7 +4,7 @@
 import { hexOf } from '../../core/bytes.ts';
 import { decode, type Decoded, framingBytes, schemaIdOf } from './decoders.ts';
 import { guessWindowedKey } from './format-decoders.ts';
-import { type Decoder, decoderOf } from './schema-decoders.ts';
+import { type Decoder, resolveDecoderChoice } from './schema-decoders.ts';
 
 export type RecordPart = 'key' | 'value';
 
@@ -25,7 +25,7 @@ export type SchemaLookup =
   | { readonly status: 'unknown' | 'failed' | 'no-registry'; readonly reason: string };
 
 /** A key or value that refers to a schema. `header` is its schema header, if it has one. */
-export type FramedPart = {
+export type FramedKeyOrValue = {
   readonly topic: string;
   readonly part: RecordPart;
   readonly bytes: Uint8Array;
@@ -81,7 +81,7 @@ export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null):
  * as an integer, marked as a guess, only if they are a key that no key schema accounts for, or if there is no registry
  * to consult.
  */
-export function decodeFramed(framed: FramedPart, lookup: SchemaLookup): Decoded {
+export function decodeFramed(framed: FramedKeyOrValue, lookup: SchemaLookup): Decoded {
   const { part, bytes, header } = framed;
   const mayBeLong = bytes.length === longBytes && header === null;
   if (lookup.status !== 'found') {
@@ -115,7 +115,7 @@ export function decodeWithSchema(schema: RegisteredSchema & { readonly id: numbe
 }
 
 /** Whether the subject is named after the topic, as TopicNameStrategy and TopicRecordNameStrategy do. */
-function belongsTo({ subject }: RegisteredSchema, { topic, part }: FramedPart): boolean {
+function belongsTo({ subject }: RegisteredSchema, { topic, part }: FramedKeyOrValue): boolean {
   const name = subject.replace(/^:[^:]*:/, '');
   return name === `${topic}-${part}` || (name.startsWith(`${topic}-`) && !/-(?:key|value)$/.test(name));
 }
@@ -139,7 +139,8 @@ function compile(schema: RegisteredSchema): Decoder {
   const kind = schema.kind === 'AVRO' ? 'avro' : 'protobuf';
   const key = `${kind} ${name} ${text}`;
   const decoder =
-    compiledByText.get(key) ?? decoderOf({ id: name, schema: { name, kind, text, message: null, isMainFirst: true } });
+    compiledByText.get(key) ??
+    resolveDecoderChoice({ id: name, schema: { name, kind, text, message: null, isMainFirst: true } });
   if (compiledByText.size >= compiledMax) compiledByText.clear();
   compiledByText.set(key, decoder);
   compiledByObject.set(schema, decoder);

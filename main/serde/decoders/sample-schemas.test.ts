@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { hexOf } from '../../core/bytes.ts';
-import { messageWriter, writeJson, type WritingSchema } from '../schemas/message-writer.ts';
-import { savedKindOf } from '../schemas/schema-files.ts';
+import { messageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
+import { detectSchemaLanguage } from '../schemas/schema-files.ts';
 import { chainOfTypes, schemaFixture } from '../../../tests/support/schema-fixtures.ts';
-import { checkSchema, decoderNamed, type SavedSchema } from './schema-decoders.ts';
+import { checkSchema, findDecoder, type SavedSchema } from './schema-decoders.ts';
 
 function decoded(kind: SavedSchema['kind'], text: string, hex: string) {
-  return decoderNamed('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
+  return findDecoder('schema:s', [{ name: 's', kind, text, message: null }]).decode(Buffer.from(hex, 'hex'));
 }
 
-function written(schema: WritingSchema, json: string): string {
+function written(schema: WriterSchema, json: string): string {
   return hexOf(writeJson(messageWriter(schema).writing(null), json));
 }
 
@@ -42,7 +42,7 @@ test('decodes and encodes proto2 extensions', () => {
 test('does not mistake a Protobuf message’s first field for message indexes when the indexes are omitted', () => {
   const hex = '000000001a08011201782204526f6d65';
   expect(decoded('protobuf', schemaFixture('user.proto'), hex).text).toBe('{"id":1,"email":"x","city":"Rome"}');
-  expect(decoderNamed('protobuf', []).decode(Buffer.from(hex, 'hex')).text).toBe('{"1":1,"2":"x","4":"Rome"}');
+  expect(findDecoder('protobuf', []).decode(Buffer.from(hex, 'hex')).text).toBe('{"1":1,"2":"x","4":"Rome"}');
   const deep = 'message A { message B { message C { message D { optional int32 d = 1; } } } }';
   expect(decoded('protobuf', deep, '000000001a08000000000807').text).toBe('{"d":7}');
 });
@@ -82,7 +82,7 @@ test.each([
   ['json', '{"type":"array","items":{"type":"integer"}}'],
   ['protobuf', schemaFixture('tree.proto')],
 ])('detects the schema language %s from the content of a file (%#)', (kind, text) => {
-  expect(savedKindOf('schema.txt', text)).toBe(kind);
+  expect(detectSchemaLanguage('schema.txt', text)).toBe(kind);
 });
 
 test('rejects Avro IDL and Avro protocols with an error that names the format', () => {

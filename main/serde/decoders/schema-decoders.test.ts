@@ -1,7 +1,7 @@
 // The test bytes were written by avsc 5.7 and protobufjs 7.5.
 
 import { expect, test } from 'vitest';
-import { decoderNamed, checkSchema } from './schema-decoders.ts';
+import { findDecoder, checkSchema } from './schema-decoders.ts';
 
 const order = {
   type: 'record',
@@ -104,7 +104,7 @@ const schemas = [
   { name: 'order', kind: 'avro' as const, text: JSON.stringify(order), message: null },
   { name: 'order-proto', kind: 'protobuf' as const, text: proto, message: null },
 ];
-const read = (id: string, hex: string) => decoderNamed(id, schemas).decode(bytes(hex));
+const read = (id: string, hex: string) => findDecoder(id, schemas).decode(bytes(hex));
 
 test('Avro: decodes all types, including recursive and logical types', () => {
   const decoded = read('schema:order', avroBytes);
@@ -157,7 +157,7 @@ test('Protobuf: reports the location of errors, and decodes by field number with
 });
 
 const textOf = (kind: 'avro' | 'protobuf', text: string, hex: string): string =>
-  decoderNamed('schema:s', [{ name: 's', kind, text, message: null }]).decode(bytes(hex)).text;
+  findDecoder('schema:s', [{ name: 's', kind, text, message: null }]).decode(bytes(hex)).text;
 
 test('Protobuf: message indexes ignore files pasted before or after the main file', () => {
   const dep = 'syntax = "proto3";\npackage dep;\nmessage Dep { string s = 1; int32 x = 2; }\n';
@@ -234,7 +234,7 @@ test('Avro: the display text names the branch of an ambiguous union', () => {
     ],
   });
   const envelope = { name: 'envelope', kind: 'avro' as const, text, message: null };
-  const decoded = decoderNamed('schema:envelope', [envelope]).decode(bytes('020e020261'));
+  const decoded = findDecoder('schema:envelope', [envelope]).decode(bytes('020e020261'));
   expect(decoded.text).toBe('{"event":{"id":7},"note":"a"}');
   expect(decoded.typed?.()).toBe('{"event":{"shop.Cancelled":{"id":7}},"note":"a"}');
   expect(read('schema:order', avroBytes).typed).toBeUndefined();

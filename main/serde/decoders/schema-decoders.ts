@@ -6,14 +6,14 @@ import { hexOf } from '../../core/bytes.ts';
 import { decode, type Decoded, decoderLabels, decoderNames, framingBytes, schemaIdOf } from './decoders.ts';
 import { avroDocument } from '../schemas/avro/avro-document.ts';
 import { avroReader, avroTypedReader } from '../schemas/avro/avro-reader.ts';
-import { withLength } from '../schemas/avro/raw-bytes.ts';
+import { addLengthPrefix } from '../schemas/avro/raw-bytes.ts';
 import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
-import { InvalidSchema, withinStack } from '../schemas/invalid-schema.ts';
+import { InvalidSchema, rejectOnStackOverflow } from '../schemas/invalid-schema.ts';
 import { jsonDocument } from '../schemas/json/json-document.ts';
 import { MessageTypes } from '../schemas/protobuf/message-types.ts';
 import { readWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
 import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
-import { attempt, type DecodedValue } from './decoded-value.ts';
+import { decodeOrFallBackToHex, type DecodedValue } from './decoded-value.ts';
 import { decodeAutomatically, decodeGlue, formatDecoders } from './format-decoders.ts';
 import { glueMessageNames, hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
 
@@ -49,7 +49,10 @@ const builtIn: readonly Decoder[] = [
     id: 'protobuf',
     label: 'Protobuf, no schema',
     decode: (bytes, isCut) =>
-      attempt(bytes, isCut, () => ({ value: readWithoutSchema(bytes, parseProtobufFraming(bytes).from), note: null })),
+      decodeOrFallBackToHex(bytes, isCut, () => ({
+        value: readWithoutSchema(bytes, parseProtobufFraming(bytes).from),
+        note: null,
+      })),
   },
   ...formatDecoders,
 ];
@@ -60,7 +63,7 @@ export function allDecoders(schemas: readonly SavedSchema[]): readonly Decoder[]
 }
 
 /** Falls back to the automatic decoder if the id is unknown. */
-export function decoderNamed(id: string, schemas: readonly SavedSchema[]): Decoder {
+export function findDecoder(id: string, schemas: readonly SavedSchema[]): Decoder {
   return allDecoders(schemas).find((decoder) => decoder.id === id) ?? automatic;
 }
 
@@ -70,8 +73,8 @@ export function decoderNamed(id: string, schemas: readonly SavedSchema[]): Decod
  */
 export type DecoderChoice = { readonly id: string; readonly schema: SavedSchema | null };
 
-export function decoderOf({ id, schema }: DecoderChoice): Decoder {
-  return schema === null ? decoderNamed(id, []) : decoderOfSchema(schema);
+export function resolveDecoderChoice({ id, schema }: DecoderChoice): Decoder {
+  return schema === null ? findDecoder(id, []) : decoderOfSchema(schema);
 }
 
 export function toDecoderChoice(decoder: Decoder, schemas: readonly SavedSchema[]): DecoderChoice {
@@ -119,7 +122,7 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
   }
   try {
     const read = schema.kind === 'avro' ? framedAvroReader(schema) : protobufReader(schema);
-    return (bytes, isCut) => attempt(bytes, isCut, () => read(bytes));
+    return (bytes, isCut) => decodeOrFallBackToHex(bytes, isCut, () => read(bytes));
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
     const problem = `the schema ${schema.name} can’t be used: ${error.message}`;
@@ -129,7 +132,7 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
 
 function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Array) => DecodedValue {
   const type = avroDocument(text);
-  const [read, readTyped] = withinStack(() => [avroReader(type), avroTypedReader(type)] as const);
+  const [read, readTyped] = rejectOnStackOverflow(() => [avroReader(type), avroTypedReader(type)] as const);
   const reading = (bytes: Uint8Array, from: number, note: string | null): DecodedValue => ({
     value: read(bytes, from),
     note,
@@ -145,7 +148,7 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
         return reading(payload, 0, note);
       }
       const note = `schema id ${schemaIdOf(bytes)}`;
-      if (type.kind === 'bytes') return reading(withLength(bytes.subarray(framingBytes)), 0, note);
+      if (type.kind === 'bytes') return reading(addLengthPrefix(bytes.subarray(framingBytes)), 0, note);
       return reading(bytes, framingBytes, note);
     } catch (framed) {
       // Do not retry without framing for a registry schema: the framing selected it, so the prefix cannot be part of

@@ -1,23 +1,30 @@
 // Generates a value for an Avro schema, in the JSON form that the readers produce. Pure.
 
 import { JsonNumber, type Json } from '../json/json-tree.ts';
-import { typeOf, type AvroType } from '../schemas/avro/avro-types.ts';
+import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';
 import { valueOfBranch } from '../schemas/avro/chosen-branch.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
 import { hexText } from '../schemas/byte-reader.ts';
 import { isoOfNanoseconds } from '../schemas/date-times.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
-import type { FieldValues } from './field-values.ts';
+import type { FieldValueGenerator } from './field-values.ts';
 import type { SizeBudget } from './size-budget.ts';
 
 const nullShare = 0.1;
 const integerLimits = { int: 2 ** 31 - 1, long: Number.MAX_SAFE_INTEGER } as const;
 
-export function avroValue(type: AvroType, values: FieldValues, budget: SizeBudget, name = '', depth = 0): Json {
+export function generateAvroValue(
+  type: AvroType,
+  values: FieldValueGenerator,
+  budget: SizeBudget,
+  name = '',
+  depth = 0,
+): Json {
   budget.spend(type, depth);
   const isDeep = budget.isDeep(depth);
-  const own = typeOf(type);
-  const inner = (item: AvroType, itemName: string): Json => avroValue(item, values, budget, itemName, depth + 1);
+  const own = resolveType(type);
+  const inner = (item: AvroType, itemName: string): Json =>
+    generateAvroValue(item, values, budget, itemName, depth + 1);
   const logical: LogicalType | null = isVariableDecimal(own)
     ? { kind: 'decimal', precision: 0, scale: 2 }
     : logicalTypeOf(own);
@@ -33,11 +40,11 @@ export function avroValue(type: AvroType, values: FieldValues, budget: SizeBudge
       return new Map(keys.map((key) => [key, inner(own.items, name)]));
     }
     case 'union': {
-      const filled = own.branches.filter((branch) => typeOf(branch).kind !== 'null');
+      const filled = own.branches.filter((branch) => resolveType(branch).kind !== 'null');
       const hasNull = filled.length < own.branches.length;
       if (hasNull && (filled.length === 0 || isDeep || values.random.next() < nullShare)) return null;
       const branch = values.pick(budget.prefersLeaves(depth) ? shallowest(filled) : filled);
-      const value = avroValue(branch, values, budget, name, depth);
+      const value = generateAvroValue(branch, values, budget, name, depth);
       return filled.length === 1 ? value : valueOfBranch(own.branches, own.branches.indexOf(branch), value);
     }
     case 'enum':
@@ -68,14 +75,14 @@ export function avroValue(type: AvroType, values: FieldValues, budget: SizeBudge
 function shallowest(branches: readonly AvroType[]): readonly AvroType[] {
   const plain = branches.filter((branch) => !needsRecord(branch));
   const flat = branches.filter((branch) => {
-    const own = typeOf(branch);
+    const own = resolveType(branch);
     return own.kind === 'record' && !own.fields.some((field) => needsRecord(field.type));
   });
   return [plain, flat].find((each) => each.length > 0) ?? branches;
 }
 
 function needsRecord(type: AvroType): boolean {
-  const own = typeOf(type);
+  const own = resolveType(type);
   return own.kind === 'record' || (own.kind === 'union' && own.branches.every(needsRecord));
 }
 
@@ -84,7 +91,7 @@ export function singular(name: string): string {
   return name.replace(/ies$/, 'y').replace(/([^s])s$/, '$1');
 }
 
-function logicalValue(logical: LogicalType, values: FieldValues, name: string): Json {
+function logicalValue(logical: LogicalType, values: FieldValueGenerator, name: string): Json {
   if (logical.kind === 'uuid') return values.uuid();
   if (logical.kind === 'decimal') {
     const { precision, scale } = logical;

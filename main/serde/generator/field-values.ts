@@ -29,7 +29,7 @@ const yearStartMs = 1_767_225_600_000;
 const yearMs = 365 * 86_400_000;
 
 /** Generates the field values of one message. All its fields describe the same person and place. */
-export class FieldValues {
+export class FieldValueGenerator {
   readonly random: Random;
   readonly #first: string;
   readonly #last: string;
@@ -120,7 +120,7 @@ export function normalizeFieldName(name: string): string {
 }
 
 type Facts = { readonly words: string; readonly first: string; readonly last: string; readonly place: Place };
-type MakeText = (facts: Facts, values: FieldValues) => string;
+type MakeText = (facts: Facts, values: FieldValueGenerator) => string;
 
 const momentNames =
   /\b(?:at|on|date|timestamp|created|updated)(?: millis| ms| seconds?)?$|^time$|\b(?:event|create|update|start|end|order) time$/;

@@ -5,8 +5,8 @@ import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } 
 import { mergeSchemas, resolveReference } from '../schemas/json/json-parts.ts';
 import { isoOfNanoseconds } from '../schemas/date-times.ts';
 import { singular } from './avro-values.ts';
-import type { FieldValues } from './field-values.ts';
-import { matchesPattern, textMatching } from './pattern-text.ts';
+import type { FieldValueGenerator } from './field-values.ts';
+import { matchesPattern, generateMatchingText } from './pattern-text.ts';
 import type { SizeBudget } from './size-budget.ts';
 
 const nullShare = 0.1;
@@ -15,13 +15,13 @@ const redrawsMax = 20;
 const partsMax = 1000;
 
 /** Generates one value. */
-export class JsonValues {
+export class JsonValueGenerator {
   readonly #root: Json;
-  readonly #values: FieldValues;
+  readonly #values: FieldValueGenerator;
   readonly #budget: SizeBudget;
   readonly #usesExamples: boolean;
 
-  constructor(root: Json, values: FieldValues, budget: SizeBudget, usesExamples: boolean) {
+  constructor(root: Json, values: FieldValueGenerator, budget: SizeBudget, usesExamples: boolean) {
     this.#root = root;
     this.#values = values;
     this.#budget = budget;
@@ -130,7 +130,8 @@ export class JsonValues {
     const [names, patterns] = [schema.get('propertyNames'), entriesOf(schema, 'patternProperties')];
     const name = isObject(names) ? this.#value(new Map([...names, ['type', 'string']]), 'word', depth) : null;
     if (typeof name === 'string') return name;
-    const matching = patterns.length > 0 ? textMatching(this.#values.pick(patterns)[0], this.#values.random) : null;
+    const matching =
+      patterns.length > 0 ? generateMatchingText(this.#values.pick(patterns)[0], this.#values.random) : null;
     return matching ?? `${this.#values.text('word')}${suffix}`;
   }
 
@@ -174,7 +175,7 @@ function undeclaredSchema(schema: JsonObject, name: string): Json {
   return matching?.[1] ?? schema.get('additionalProperties') ?? true;
 }
 
-function typeFor(schema: JsonObject, values: FieldValues): string {
+function typeFor(schema: JsonObject, values: FieldValueGenerator): string {
   const type = schema.get('type');
   if (typeof type === 'string') return type;
   if (isArray(type)) {
@@ -194,7 +195,7 @@ function limitOf(schema: JsonObject, keyword: string): number | null {
   return value instanceof JsonNumber ? Number(value.text) : null;
 }
 
-function numberFor(schema: JsonObject, values: FieldValues, name: string, isWhole: boolean): Json {
+function numberFor(schema: JsonObject, values: FieldValueGenerator, name: string, isWhole: boolean): Json {
   const step = limitOf(schema, 'multipleOf');
   const edge = isWhole ? 1 : 0.01;
   // Draft 4 uses a boolean `exclusiveMinimum` together with `minimum`.
@@ -209,9 +210,9 @@ function numberFor(schema: JsonObject, values: FieldValues, name: string, isWhol
   return new JsonNumber((Math.ceil(Math.max(Number(number), min) / step) * step).toFixed(digits));
 }
 
-function textFor(schema: JsonObject, values: FieldValues, name: string): string {
+function textFor(schema: JsonObject, values: FieldValueGenerator, name: string): string {
   const pattern = schema.get('pattern');
-  const matching = typeof pattern === 'string' ? textMatching(pattern, values.random) : null;
+  const matching = typeof pattern === 'string' ? generateMatchingText(pattern, values.random) : null;
   if (matching !== null) return matching;
   const text = formatted(String(schema.get('format')), values, name) ?? values.text(name);
   const min = limitOf(schema, 'minLength') ?? 0;
@@ -219,7 +220,7 @@ function textFor(schema: JsonObject, values: FieldValues, name: string): string 
   return text.padEnd(min, ' and so on').slice(0, max);
 }
 
-function formatted(format: string, values: FieldValues, name: string): string | null {
+function formatted(format: string, values: FieldValueGenerator, name: string): string | null {
   const moment = (): string => isoOfNanoseconds(BigInt(values.moment(name)) * 1_000_000n) ?? '';
   switch (format) {
     case 'date-time':

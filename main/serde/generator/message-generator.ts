@@ -3,28 +3,29 @@
 
 import { bytesOfUtf8 } from '../../core/bytes.ts';
 import { isObject, JsonProblem, parseJson, printJson, type Json } from '../json/json-tree.ts';
-import { framed } from '../schemas/framing.ts';
+import { addConfluentFraming } from '../schemas/framing.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
-import { messageWriter, type WritingSchema } from '../schemas/message-writer.ts';
+import { messageWriter, type WriterSchema } from '../schemas/message-writer.ts';
 import type { Random } from './field-values.ts';
 import { hotKeys, hotShare, type KeySkew } from './key-skews.ts';
 import { filledTemplate } from './text-template.ts';
 import { valueGenerator } from './value-generator.ts';
 
 /** How to generate a key or value: from a schema, or from a template with placeholders. */
-export type PartPlan =
+export type KeyOrValuePlan =
   | {
       readonly kind: 'schema';
       /** If the schema has no id, messages are written without framing. */
-      readonly schema: WritingSchema & { readonly id: number | null };
+      readonly schema: WriterSchema & { readonly id: number | null };
       readonly message: string | null;
     }
   | { readonly kind: 'template'; readonly template: string };
 
 export type MessagePlan = {
-  readonly value: PartPlan;
+  readonly value: KeyOrValuePlan;
   /** `field` copies the key from that field of the value. `number` generates key-1, key-2 and so on. */
-  readonly key: PartPlan | { readonly kind: 'field'; readonly field: string } | { readonly kind: 'number' | 'none' };
+  readonly key:
+    KeyOrValuePlan | { readonly kind: 'field'; readonly field: string } | { readonly kind: 'number' | 'none' };
   readonly keyCount: number;
   readonly skew: KeySkew;
   readonly seed: string;
@@ -94,7 +95,7 @@ function requireField(field: string, values: readonly Json[]): void {
   throw new InvalidSchema(`the values have no field "${field}" for the key; ${there}`);
 }
 
-function partMaker(plan: PartPlan, name = ''): MakePart {
+function partMaker(plan: KeyOrValuePlan, name = ''): MakePart {
   if (plan.kind === 'template') {
     return (random, key) => ({
       value: filledTemplate(plan.template, random, key),
@@ -104,7 +105,8 @@ function partMaker(plan: PartPlan, name = ''): MakePart {
   const generate = valueGenerator(plan.schema, plan.message, name);
   const { write, places } = messageWriter(plan.schema).writing(plan.message);
   const { id } = plan.schema;
-  const bytes = (value: Json): Uint8Array => (id === null ? write(value) : framed(id, places, write(value)));
+  const bytes = (value: Json): Uint8Array =>
+    id === null ? write(value) : addConfluentFraming(id, places, write(value));
   return (random) => ({ value: generate(random), bytes });
 }
 

@@ -9,7 +9,7 @@ const repeatsMax = 5;
 const totalRepeatsMax = 100_000;
 
 /** Returns null if the pattern uses unsupported syntax, such as a lookahead, or the result does not match. */
-export function textMatching(pattern: string, random: Random): string | null {
+export function generateMatchingText(pattern: string, random: Random): string | null {
   try {
     const text = new PatternReader(pattern, random).text();
     return matchesPattern(pattern, text) ? text : null;

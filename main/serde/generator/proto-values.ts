@@ -7,10 +7,16 @@ import { connectTypeOfMessage, type ConnectType } from '../schemas/protobuf/conn
 import type { MessageField, MessageType, ScalarName, ValueType } from '../schemas/protobuf/message-types.ts';
 import { wrappedScalar } from '../schemas/protobuf/proto-reader.ts';
 import { singular } from './avro-values.ts';
-import type { FieldValues } from './field-values.ts';
+import type { FieldValueGenerator } from './field-values.ts';
 import type { SizeBudget } from './size-budget.ts';
 
-export function protoValue(type: MessageType, values: FieldValues, budget: SizeBudget, name = '', depth = 0): Json {
+export function generateProtoValue(
+  type: MessageType,
+  values: FieldValueGenerator,
+  budget: SizeBudget,
+  name = '',
+  depth = 0,
+): Json {
   const connect = depth === 0 ? null : connectTypeOfMessage(type);
   if (connect !== null) return connectValue(connect, values, name);
   const plain = wellKnownValue(type.fullName, values, name);
@@ -29,12 +35,12 @@ export function protoValue(type: MessageType, values: FieldValues, budget: SizeB
   return new Map(fields.filter(isThere).map((field) => [field.name, fieldValue(field, values, budget, depth + 1)]));
 }
 
-function fieldValue(field: MessageField, values: FieldValues, budget: SizeBudget, depth: number): Json {
+function fieldValue(field: MessageField, values: FieldValueGenerator, budget: SizeBudget, depth: number): Json {
   const { name, type, mapKey, isRepeated } = field;
   const one = (itemName: string): Json => {
     budget.spend(field, depth);
     return type.kind === 'message'
-      ? protoValue(type, values, budget, itemName, depth)
+      ? generateProtoValue(type, values, budget, itemName, depth)
       : plainValue(type, values, itemName);
   };
   if (mapKey !== null) {
@@ -47,14 +53,14 @@ function fieldValue(field: MessageField, values: FieldValues, budget: SizeBudget
   return Array.from({ length: 1 + values.random.below(3) }, () => one(singular(name)));
 }
 
-function plainValue(type: Exclude<ValueType, MessageType>, values: FieldValues, name: string): Json {
+function plainValue(type: Exclude<ValueType, MessageType>, values: FieldValueGenerator, name: string): Json {
   if (type.kind === 'scalar') return scalarValue(type.name, values, name);
   // Skip enum value 0, which by convention means "unspecified".
   const names = [...type.names].filter(([number]) => number !== 0).map(([, each]) => each);
   return names.length === 0 ? (type.names.get(0) ?? new JsonNumber('0')) : values.pick(names);
 }
 
-function scalarValue(type: ScalarName, values: FieldValues, name: string): Json {
+function scalarValue(type: ScalarName, values: FieldValueGenerator, name: string): Json {
   switch (type) {
     case 'string':
       return values.text(name);
@@ -73,14 +79,14 @@ function scalarValue(type: ScalarName, values: FieldValues, name: string): Json 
   }
 }
 
-function connectValue({ kind }: ConnectType, values: FieldValues, name: string): Json {
+function connectValue({ kind }: ConnectType, values: FieldValueGenerator, name: string): Json {
   if (kind === 'decimal') return values.number(name, { isWhole: false, min: 0, max: Infinity });
   const [date = '', time = ''] = isoOfNanoseconds(BigInt(values.moment(name)) * 1_000_000n, true)?.split('T') ?? [];
   return kind === 'date' ? date : time;
 }
 
 /** Returns undefined if the type has no special JSON form and must be generated field by field. */
-function wellKnownValue(fullName: string, values: FieldValues, name: string): Json | undefined {
+function wellKnownValue(fullName: string, values: FieldValueGenerator, name: string): Json | undefined {
   const wrapped = wrappedScalar(fullName);
   if (wrapped !== null) return scalarValue(wrapped, values, name);
   switch (fullName) {

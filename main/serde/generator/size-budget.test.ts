@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { printJson } from '../json/json-tree.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
-import { messageWriter, type WritingSchema } from '../schemas/message-writer.ts';
+import { messageWriter, type WriterSchema } from '../schemas/message-writer.ts';
 import { chainOfTypes, schemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { valueGenerator } from './value-generator.ts';
 
 /** Throws if a value is not valid for the schema. */
-function generated(kind: WritingSchema['kind'], schema: string | object, count = 20): readonly string[] {
+function generated(kind: WriterSchema['kind'], schema: string | object, count = 20): readonly string[] {
   const text = typeof schema === 'string' ? schema : JSON.stringify(schema);
   const [generate, { write }] = [valueGenerator({ kind, text }, null), messageWriter({ kind, text }).writing(null)];
   return Array.from({ length: count }, (_, seed) => {

@@ -64,7 +64,7 @@ export class SizeBudget {
 }
 
 /** `isMinimal` leaves out everything optional. Throws InvalidSchema if even the required parts are too large. */
-export function withinBudget<Value>(make: (budget: SizeBudget) => Value, isMinimal = false): Value {
+export function generateWithinBudget<Value>(make: (budget: SizeBudget) => Value, isMinimal = false): Value {
   let excess = '';
   for (const limits of isMinimal ? attempts.slice(-1) : attempts) {
     try {

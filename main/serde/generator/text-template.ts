@@ -2,7 +2,7 @@
 // that name. In addition, {{1..100}} is a number in that range, {{a|b|c}} is one of the choices, and {{key}} is the
 // message key. Pure.
 
-import { FieldValues, type Random } from './field-values.ts';
+import { FieldValueGenerator, type Random } from './field-values.ts';
 
 export const templateExample = `{
   "id": "{{uuid}}",
@@ -18,7 +18,7 @@ const placePattern = /\{\{\s*(.*?)\s*\}\}/g;
 
 /** `key` is null for a message without a key. */
 export function filledTemplate(template: string, random: Random, key: string | null): string {
-  const values = new FieldValues(random);
+  const values = new FieldValueGenerator(random);
   return template.replace(placePattern, (_place, inside: string) => {
     if (inside === 'key') return key ?? '';
     const [, from, to] = /^(-?\d+)\.\.(-?\d+)$/.exec(inside) ?? [];

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { printJson } from '../json/json-tree.ts';
 import { randomAvro } from '../schemas/avro/avro.test-data.ts';
-import { messageWriter, type WritingSchema } from '../schemas/message-writer.ts';
+import { messageWriter, type WriterSchema } from '../schemas/message-writer.ts';
 import { randomProto } from '../schemas/protobuf/proto.test-data.ts';
 import { filledTemplate, templateExample } from './text-template.ts';
-import { textMatching } from './pattern-text.ts';
+import { generateMatchingText } from './pattern-text.ts';
 import { valueGenerator } from './value-generator.ts';
 
 /** Generates a value and throws if it is not valid for the schema. */
-function generated(schema: WritingSchema, seed: number): string {
+function generated(schema: WriterSchema, seed: number): string {
   const value = valueGenerator(schema, null)(seededRandom('values', seed));
   messageWriter(schema).writing(null).write(value);
   return printJson(value);
@@ -25,7 +25,7 @@ test('generates valid values for random Avro and Protobuf schemas', () => {
 });
 
 const fields = (...names: string[]) => names.map((name) => ({ name, type: 'string' }));
-const customer: WritingSchema = {
+const customer: WriterSchema = {
   kind: 'AVRO',
   text: JSON.stringify({
     type: 'record',
@@ -101,7 +101,7 @@ test.each(['^[a-f0-9]{8}$', 'ab?c+(de|f[^x])*', '\\w+@\\w+\\.(com|org)', '^(?:\\
   'generates a string that matches /%s/',
   (pattern) => {
     for (let seed = 1; seed <= 20; seed++) {
-      expect(textMatching(pattern, seededRandom('pattern', seed))).toMatch(new RegExp(pattern, 'u'));
+      expect(generateMatchingText(pattern, seededRandom('pattern', seed))).toMatch(new RegExp(pattern, 'u'));
     }
   },
 );

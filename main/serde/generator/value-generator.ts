@@ -3,16 +3,16 @@
 
 import type { Json } from '../json/json-tree.ts';
 import { avroDocument } from '../schemas/avro/avro-document.ts';
-import { InvalidSchema, withinStack } from '../schemas/invalid-schema.ts';
+import { InvalidSchema, rejectOnStackOverflow } from '../schemas/invalid-schema.ts';
 import { jsonChecker } from '../schemas/json/json-checker.ts';
 import { jsonDocument } from '../schemas/json/json-document.ts';
-import { protoTypes, type WritingSchema } from '../schemas/message-writer.ts';
+import { protoTypes, type WriterSchema } from '../schemas/message-writer.ts';
 import { ValueProblem } from '../schemas/value-problem.ts';
-import { avroValue } from './avro-values.ts';
-import { FieldValues, type Random } from './field-values.ts';
-import { JsonValues } from './json-values.ts';
-import { protoValue } from './proto-values.ts';
-import { withinBudget } from './size-budget.ts';
+import { generateAvroValue } from './avro-values.ts';
+import { FieldValueGenerator, type Random } from './field-values.ts';
+import { JsonValueGenerator } from './json-values.ts';
+import { generateProtoValue } from './proto-values.ts';
+import { generateWithinBudget } from './size-budget.ts';
 
 export type GenerateValue = (random: Random) => Json;
 
@@ -28,26 +28,31 @@ const [withoutExamplesFrom, minimalFrom] = [20, 25];
  * `message` is the Protobuf message type, or null for the first one. `name` serves as the field name of a top-level
  * primitive. Throws InvalidSchema, as does the returned function if it finds no valid value.
  */
-export function valueGenerator(schema: WritingSchema, message: string | null, name = ''): GenerateValue {
+export function valueGenerator(schema: WriterSchema, message: string | null, name = ''): GenerateValue {
   const { kind, text } = schema;
   switch (kind) {
     case 'AVRO': {
       const type = avroDocument(text);
-      return (random) => withinBudget((budget) => avroValue(type, new FieldValues(random), budget, name));
+      return (random) =>
+        generateWithinBudget((budget) => generateAvroValue(type, new FieldValueGenerator(random), budget, name));
     }
     case 'PROTOBUF': {
       const type = protoTypes(schema).find(message);
-      return (random) => withinBudget((budget) => protoValue(type, new FieldValues(random), budget));
+      return (random) =>
+        generateWithinBudget((budget) => generateProtoValue(type, new FieldValueGenerator(random), budget));
     }
     case 'JSON': {
       const root = jsonDocument(text);
       const check = jsonChecker(text);
       const candidate = (random: Random, attempt: number): Json =>
-        withinBudget(
-          (budget) => new JsonValues(root, new FieldValues(random), budget, attempt < withoutExamplesFrom).value(name),
+        generateWithinBudget(
+          (budget) =>
+            new JsonValueGenerator(root, new FieldValueGenerator(random), budget, attempt < withoutExamplesFrom).value(
+              name,
+            ),
           attempt >= minimalFrom,
         );
-      return (random) => withinStack(() => checked((attempt) => candidate(random, attempt), check));
+      return (random) => rejectOnStackOverflow(() => checked((attempt) => candidate(random, attempt), check));
     }
   }
 }

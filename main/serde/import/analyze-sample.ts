@@ -1,25 +1,38 @@
 // Infers a file's format, its columns and the questions for the user from its beginning. The user's choices override
 // the guesses. Pure.
 
-import { formatOfKind, detectFormat, layoutOf, readerOf, type FormatKind, type ImportFormat } from './import-format.ts';
-import { columnsOf, guessDateOrder, guessMapping, type Mapping, type RecordPlan } from './import-records.ts';
+import {
+  formatOfKind,
+  detectFormat,
+  detectLayout,
+  createRowReader,
+  type FormatKind,
+  type ImportFormat,
+} from './import-format.ts';
+import {
+  mappableColumns,
+  guessDateOrder,
+  guessMapping,
+  type ColumnMapping,
+  type RecordPlan,
+} from './import-records.ts';
 import { parseImportTime, type DateOrder } from './import-times.ts';
 import type { Row } from './rows.ts';
 
-export type Choices = {
+export type ImportChoices = {
   readonly kind?: FormatKind;
   readonly head?: boolean;
   readonly dateOrder?: DateOrder;
-  readonly mapping?: Partial<Mapping>;
+  readonly mapping?: Partial<ColumnMapping>;
 };
 
 /** `head` asks whether the first line is a header. `dates` asks whether the day or the month comes first. */
-export type Question = 'head' | 'dates';
+export type ImportQuestion = 'head' | 'dates';
 
 export type FileAnalysis = RecordPlan & {
   readonly columns: readonly string[];
   /** Questions that the user must answer before the import starts. */
-  readonly questions: readonly Question[];
+  readonly questions: readonly ImportQuestion[];
   /** The first line, shown when asking whether it is a header. */
   readonly firstLine: string;
   /** An example of a date whose day and month are ambiguous. */
@@ -35,7 +48,7 @@ export function analyzeSample(
   beginning: string,
   isWhole: boolean,
   fileName: string | null,
-  choices: Choices = {},
+  choices: ImportChoices = {},
   known: ImportFormat | null = null,
 ): FileAnalysis {
   // Drop the last line, which may be truncated, unless it makes up most of the sample.
@@ -48,7 +61,7 @@ export function analyzeSample(
       : formatOfKind(choices.kind, sample, isWhole));
   const form: ImportFormat =
     guessed.kind === 'table' && choices.head !== undefined ? { ...guessed, head: choices.head } : guessed;
-  const layout = layoutOf(form, sample);
+  const layout = detectLayout(form, sample);
   const rows = sampleRows(form, layout, sample, isWhole);
   const mapping = { ...guessMapping(rows, form, layout), ...choices.mapping };
   const dateOrder = choices.dateOrder ?? guessDateOrder(rows, mapping.timestamp);
@@ -58,7 +71,7 @@ export function analyzeSample(
   const unclearDate = dateOrder === null ? unclearDateOf(rows, plan) : null;
   return {
     ...plan,
-    columns: [...new Set([...columnsOf(rows, form, layout), ...chosen])],
+    columns: [...new Set([...mappableColumns(rows, form, layout), ...chosen])],
     questions: [...(asksHead ? (['head'] as const) : []), ...(unclearDate === null ? [] : (['dates'] as const))],
     unclearDate,
     hasRows: rows.length > 0,
@@ -72,7 +85,7 @@ function sampleRows(
   sample: string,
   isWhole: boolean,
 ): readonly Row[] {
-  const rows = readerOf(form, layout).take(sample, isWhole);
+  const rows = createRowReader(form, layout).take(sample, isWhole);
   return rows.slice(0, sampleRowsMax);
 }
 

@@ -5,7 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { decodeSnappyBlock, snappyBlockHeader } from '../../core/snappy-block.ts';
 import { avroDocument } from '../schemas/avro/avro-document.ts';
 import { avroSequenceReader } from '../schemas/avro/avro-reader.ts';
-import { type AvroType, typeOf } from '../schemas/avro/avro-types.ts';
+import { type AvroType, resolveType } from '../schemas/avro/avro-types.ts';
 import { logicalTypeOf } from '../schemas/avro/logical-types.ts';
 import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
 import { bytesOfHexText } from '../schemas/byte-text.ts';
@@ -107,7 +107,7 @@ function bytesFieldsOf(type: AvroType): readonly string[] {
     each.kind === 'union'
       ? each.branches.every((branch) => branch.kind === 'null' || isBytes(branch))
       : each.kind === 'bytes' && logicalTypeOf(each) === null;
-  const root = typeOf(type);
+  const root = resolveType(type);
   return root.kind === 'record' ? root.fields.filter((field) => isBytes(field.type)).map(({ name }) => name) : [];
 }
 

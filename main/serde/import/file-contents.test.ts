@@ -5,10 +5,10 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { avroFile, avroValues } from './avro-container.test-kit.ts';
 import { openContents } from './file-contents.ts';
-import { file, found, sent, written } from './import.test-kit.ts';
-import type { Source } from './read-file.ts';
+import { fixtureSource, scanToEnd, importedRecords, importedTextRecords } from './import.test-kit.ts';
+import type { ImportSource } from './read-file.ts';
 
-const sourceOf = (bytes: Uint8Array | string, fileName = 'data'): Source => ({
+const sourceOf = (bytes: Uint8Array | string, fileName = 'data'): ImportSource => ({
   fileName,
   blob: new Blob([typeof bytes === 'string' ? Buffer.from(bytes, 'latin1') : new Uint8Array(bytes)]),
 });
@@ -30,34 +30,34 @@ const orders = [
 const megabyte = 1_048_576;
 
 test('imports an Avro container file that another library wrote', async () => {
-  const records = await written(file('orders.avro'));
+  const records = await importedTextRecords(fixtureSource('orders.avro'));
   expect(records).toHaveLength(300);
   expect(records[299]).toEqual({ key: '299', value: '{"id":299,"name":"customer 299","amount":373.75}' });
 });
 
 test.each(['null', 'deflate', 'snappy'])('imports Avro blocks with the codec %s, also inside gzip', async (codec) => {
   const bytes = avroFile(order, codec, blocks);
-  expect(await written(sourceOf(bytes))).toEqual(orders);
-  expect(await written(sourceOf(gzipSync(bytes)))).toEqual(orders);
+  expect(await importedTextRecords(sourceOf(bytes))).toEqual(orders);
+  expect(await importedTextRecords(sourceOf(gzipSync(bytes)))).toEqual(orders);
 });
 
 test('keeps the exact bytes of Avro fields that are mapped to the key and value', async () => {
   const bytes = avroValues(0, Uint8Array.of(0, 255));
   const backup = avroFile(recordOf({ key: ['null', 'bytes'], value: 'bytes' }), 'null', [{ count: 1, bytes }]);
-  const [record] = await sent(sourceOf(backup));
+  const [record] = await importedRecords(sourceOf(backup));
   expect([record?.key, [...(record?.value ?? [])]]).toEqual([null, [0, 255]]);
 });
 
 test('an Avro file of arrays has one record per array', async () => {
   const arrays = avroFile({ type: 'array', items: 'int' }, 'null', [{ count: 1, bytes: avroValues(2, 7, 8, 0) }]);
-  expect(await written(sourceOf(arrays))).toEqual([{ key: null, value: '[7,8]' }]);
+  expect(await importedTextRecords(sourceOf(arrays))).toEqual([{ key: null, value: '[7,8]' }]);
 });
 
 test('imports gzip files of several chunks, and uses the inner file name', async () => {
   const lines = Array.from({ length: 3000 }, (_, id) => JSON.stringify({ id, note: 'é'.repeat(400) }));
-  const records = await written(sourceOf(gzipSync(lines.join('\n')), 'orders.jsonl.gz'));
+  const records = await importedTextRecords(sourceOf(gzipSync(lines.join('\n')), 'orders.jsonl.gz'));
   expect(records.map(({ value }) => value)).toEqual(lines);
-  const table = await found(sourceOf(gzipSync('name\nAnn\nBob\n'), 'names.csv.gz'));
+  const table = await scanToEnd(sourceOf(gzipSync('name\nAnn\nBob\n'), 'names.csv.gz'));
   expect(table).toMatchObject({ isComplete: true, view: { questions: ['head'], packaging: { isGzip: true } } });
 });
 
@@ -79,12 +79,12 @@ test.each<[string, Uint8Array | string]>([
   ['checksum of a block is wrong', snappy.with(-17, (snappy.at(-17) ?? 0) ^ 1)],
   ['schema of this Avro file cannot be used', avroFile('unknown', 'null', [])],
 ])('rejects a file with the reason "%s"', async (reason, bytes) => {
-  await expect(found(sourceOf(bytes))).rejects.toThrow(reason);
+  await expect(scanToEnd(sourceOf(bytes))).rejects.toThrow(reason);
 });
 
 test('imports text that begins like a binary format or has a stray control character', async () => {
   for (const text of ['ORCHARD one\nORCHARD two', 'PAR1 is a format', 'a line with one zero \0 byte in it']) {
-    expect((await written(sourceOf(text))).map(({ value }) => value)).toEqual(text.split('\n'));
+    expect((await importedTextRecords(sourceOf(text))).map(({ value }) => value)).toEqual(text.split('\n'));
   }
 });
 
@@ -97,7 +97,7 @@ test('limits the decompressed size of a file, a line and an Avro block', async (
   };
   await expect(drain()).rejects.toThrow('more than 200 times its size');
   const line = Buffer.concat([gzipSync('a\n'), members(67)]);
-  await expect(found(sourceOf(line))).rejects.toThrow('a line of more than 64 MB');
+  await expect(scanToEnd(sourceOf(line))).rejects.toThrow('a line of more than 64 MB');
   const block = avroFile('bytes', 'deflate', [{ count: 1, bytes: Buffer.alloc(65 * megabyte) }]);
-  await expect(found(sourceOf(block))).rejects.toThrow('a block of more than 64 MB');
+  await expect(scanToEnd(sourceOf(block))).rejects.toThrow('a block of more than 64 MB');
 });

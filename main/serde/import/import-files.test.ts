@@ -3,11 +3,19 @@
 import { expect, test } from 'vitest';
 import { unpackRecords } from '../records/packed-records.ts';
 import { readBatches } from './import-job.ts';
-import { file, found, pasted, problemsOf, sent, written, type Written } from './import.test-kit.ts';
+import {
+  fixtureSource,
+  scanToEnd,
+  pastedSource,
+  invalidRowMessages,
+  importedRecords,
+  importedTextRecords,
+  type ImportedTextRecord,
+} from './import.test-kit.ts';
 import { TableReader } from './table-rows.ts';
 
 const at = '2026-01-01T00:00:00.000Z';
-const exported: Written[] = [
+const exported: ImportedTextRecord[] = [
   { key: 'a', value: 'plain', at },
   { key: null, value: 'no key', at },
   { key: 'b', value: null, at },
@@ -19,7 +27,7 @@ const exported: Written[] = [
   { key: 'h', value: '', at },
 ];
 
-test.each<[string, Written[]]>([
+test.each<[string, ImportedTextRecord[]]>([
   ['big-number.jsonl', [{ key: 'a', value: '{"id":1234567890123456789,"price":1.10}' }]],
   [
     'compact-list.json',
@@ -132,35 +140,43 @@ test.each<[string, Written[]]>([
   ],
   ['times.csv', [{ key: null, value: 'v', at }]],
 ])('imports %s', async (name, records) => {
-  expect(await written(file(name))).toEqual(records);
+  expect(await importedTextRecords(fixtureSource(name))).toEqual(records);
 });
 
 test('an unclosed quote invalidates only its own line, which is reported', async () => {
-  expect(await problemsOf(file('open-quote.csv'))).toEqual([
+  expect(await invalidRowMessages(fixtureSource('open-quote.csv'))).toEqual([
     expect.stringMatching(/^2: a quote that opens on this line/),
   ]);
 });
 
 test('asks whether the first line of a single column is a header, and loses no line', async () => {
-  const source = file('one-column.csv');
-  expect((await found(source)).view).toMatchObject({ questions: ['head'], firstLine: 'value' });
-  expect((await written(source, { head: true })).map(({ value }) => value)).toEqual(['hello', 'world']);
-  expect((await written(source, { head: false })).map(({ value }) => value)).toEqual(['value', 'hello', 'world']);
+  const source = fixtureSource('one-column.csv');
+  expect((await scanToEnd(source)).view).toMatchObject({ questions: ['head'], firstLine: 'value' });
+  expect((await importedTextRecords(source, { head: true })).map(({ value }) => value)).toEqual(['hello', 'world']);
+  expect((await importedTextRecords(source, { head: false })).map(({ value }) => value)).toEqual([
+    'value',
+    'hello',
+    'world',
+  ]);
 });
 
 test('asks about ambiguous dates and reports invalid times', async () => {
-  const source = file('times.csv');
-  expect((await found(source)).view).toMatchObject({ questions: ['dates'], unclearDate: '02.01.2026' });
+  const source = fixtureSource('times.csv');
+  expect((await scanToEnd(source)).view).toMatchObject({ questions: ['dates'], unclearDate: '02.01.2026' });
   const second = new Date(2026, 0, 2).toISOString();
-  expect((await written(source, { dateOrder: 'day-first' })).map(({ at: when }) => when)).toEqual([at, second]);
-  expect(await problemsOf(source, { dateOrder: 'day-first' })).toEqual(['4: "order-5" is not a time']);
+  expect((await importedTextRecords(source, { dateOrder: 'day-first' })).map(({ at: when }) => when)).toEqual([
+    at,
+    second,
+  ]);
+  expect(await invalidRowMessages(source, { dateOrder: 'day-first' })).toEqual(['4: "order-5" is not a time']);
   // One unambiguous date determines the order for the whole column.
-  const known = pasted('value,time\nv,02.01.2026\nv,13.01.2026\n');
-  expect((await found(known)).view).toMatchObject({ questions: [], dateOrder: 'day-first' });
+  const known = pastedSource('value,time\nv,02.01.2026\nv,13.01.2026\n');
+  expect((await scanToEnd(known)).view).toMatchObject({ questions: [], dateOrder: 'day-first' });
 });
 
 test('keeps Kafka timestamps unchanged, even if they are not plausible dates', async () => {
-  const timestampsOf = async (text: string) => (await sent(pasted(text))).map(({ timestamp }) => timestamp);
+  const timestampsOf = async (text: string) =>
+    (await importedRecords(pastedSource(text))).map(({ timestamp }) => timestamp);
   const odd = [-1, 5, '1767225600123456789', null];
   const exports = ['-1', '5', '1767225600123456789', 'null'].map(
     (moment, offset) => `{"partition":0,"offset":${offset},"timestamp":${moment},"key":null,"value":1,"headers":{}}\n`,
@@ -172,18 +188,18 @@ test('keeps Kafka timestamps unchanged, even if they are not plausible dates', a
 });
 
 test('reports an invalid JSON line and imports the others', async () => {
-  const source = pasted('{"key":"a","value":{"n":1}}\n\n{"key":\n{"key":"b","value":null}\n');
-  expect(await problemsOf(source)).toEqual([expect.stringMatching(/^3: not valid JSON/)]);
-  expect(await written(source)).toEqual([
+  const source = pastedSource('{"key":"a","value":{"n":1}}\n\n{"key":\n{"key":"b","value":null}\n');
+  expect(await invalidRowMessages(source)).toEqual([expect.stringMatching(/^3: not valid JSON/)]);
+  expect(await importedTextRecords(source)).toEqual([
     { key: 'a', value: '{"n":1}' },
     { key: 'b', value: null },
   ]);
 });
 
 test('reports and skips a comment above JSON lines', async () => {
-  const source = pasted('// exported today\n{"key":"a","value":1}\n{"key":"b","value":2}\n');
-  expect((await written(source)).map(({ key }) => key)).toEqual(['a', 'b']);
-  expect(await problemsOf(source)).toEqual([expect.stringMatching(/^1: not valid JSON/)]);
+  const source = pastedSource('// exported today\n{"key":"a","value":1}\n{"key":"b","value":2}\n');
+  expect((await importedTextRecords(source)).map(({ key }) => key)).toEqual(['a', 'b']);
+  expect(await invalidRowMessages(source)).toEqual([expect.stringMatching(/^1: not valid JSON/)]);
 });
 
 test('reports an invalid record in indented JSON and reads the following ones', async () => {
@@ -196,20 +212,20 @@ test('reports an invalid record in indented JSON and reads the following ones', 
     null,
     2,
   );
-  const source = pasted(list.replace(/2\n\s*\]/, '2'));
-  expect(await problemsOf(source)).toEqual(['6: a bracket or a quote that opens here never closes']);
-  expect((await written(source)).map(({ key }) => key)).toEqual(['a', 'd']);
-  expect((await written(pasted(list)))[1]).toEqual({ key: 'b', value: '{"c":[2]}' });
+  const source = pastedSource(list.replace(/2\n\s*\]/, '2'));
+  expect(await invalidRowMessages(source)).toEqual(['6: a bracket or a quote that opens here never closes']);
+  expect((await importedTextRecords(source)).map(({ key }) => key)).toEqual(['a', 'd']);
+  expect((await importedTextRecords(pastedSource(list)))[1]).toEqual({ key: 'b', value: '{"c":[2]}' });
 });
 
 test('quoted cells can contain separators, quotes and newlines, and "" is an empty string', async () => {
-  const source = pasted('key;value\r\n1;"two\nlines; ""quoted"""\r\n2;""\r\n3;\r\n4;a;b\r\n');
-  expect(await written(source)).toEqual([
+  const source = pastedSource('key;value\r\n1;"two\nlines; ""quoted"""\r\n2;""\r\n3;\r\n4;a;b\r\n');
+  expect(await importedTextRecords(source)).toEqual([
     { key: '1', value: 'two\nlines; "quoted"' },
     { key: '2', value: '' },
     { key: '3', value: null },
   ]);
-  expect(await problemsOf(source)).toEqual(['6: it has 3 cells where there are 2 columns']);
+  expect(await invalidRowMessages(source)).toEqual(['6: it has 3 cells where there are 2 columns']);
 });
 
 test.each([
@@ -223,26 +239,26 @@ test.each([
   ],
   ['line ends of old Macs, and others in quotes', 'key,value,note\ra,1,"x\ny"\rb,2,\r', []],
 ])('imports a table with %s', async (_, text, problems) => {
-  expect(await written(pasted(text))).toEqual([
+  expect(await importedTextRecords(pastedSource(text))).toEqual([
     { key: 'a', value: '1' },
     { key: 'b', value: '2' },
   ]);
-  expect(await problemsOf(pasted(text))).toEqual(problems);
+  expect(await invalidRowMessages(pastedSource(text))).toEqual(problems);
 });
 
 test('finds no records in a table that has only a header', async () => {
-  expect(await found(pasted('key,value\n'))).toMatchObject({ records: 0, leftOut: 0 });
-  expect((await found({ ...pasted('name,city\n'), fileName: 'a.csv' })).view.questions).toEqual(['head']);
+  expect(await scanToEnd(pastedSource('key,value\n'))).toMatchObject({ records: 0, leftOut: 0 });
+  expect((await scanToEnd({ ...pastedSource('name,city\n'), fileName: 'a.csv' })).view.questions).toEqual(['head']);
 });
 
 test('imports the output of kcat -J and of a console consumer that prints all fields', async () => {
   const kcat =
     '{"topic":"t","partition":0,"offset":5,"tstype":"create","ts":1767225600000,"broker":1,"headers":["h","1","h","2"],"key":"a","payload":"{\\"x\\":1.0}"}\n';
-  expect(await written(pasted(kcat + kcat))).toEqual(
+  expect(await importedTextRecords(pastedSource(kcat + kcat))).toEqual(
     Array(2).fill({ key: 'a', value: '{"x":1.0}', headers: { h: '2' }, at }),
   );
   const console = 'CreateTime:1767225600000\tPartition:0\tOffset:3\tNO_HEADERS\tnull\thello\tworld\n';
-  expect(await written(pasted(console))).toEqual([{ key: null, value: 'hello\tworld', at }]);
+  expect(await importedTextRecords(pastedSource(console))).toEqual([{ key: null, value: 'hello\tworld', at }]);
 });
 
 test('imports rpk fields that are absent from the first records', async () => {
@@ -250,7 +266,7 @@ test('imports rpk fields that are absent from the first records', async () => {
     `${JSON.stringify({ topic: 't', ...parts, timestamp: 1767225600000, partition: 0, offset })}\n`;
   const plain = Array.from({ length: 2000 }, (_, offset) => line({ value: 'v' }, offset)).join('');
   const rest = [{ key: 'a', value: '1', headers: [{ key: 'h', value: 'x' }] }, { key: 'a' }, { key: '', value: '' }];
-  const records = await written(pasted(plain + rest.map(line).join('')));
+  const records = await importedTextRecords(pastedSource(plain + rest.map(line).join('')));
   expect(records.slice(1999)).toEqual([
     { key: null, value: 'v', at },
     { key: 'a', value: '1', headers: { h: 'x' }, at },
@@ -266,35 +282,37 @@ test('parses a single-column table with embedded quotes in linear time', () => {
 
 test('uses the whole object as the value when it has non-record fields', async () => {
   const reading = '{"sensor":7,"value":3,"unit":"C"}';
-  expect(await written(pasted(`${reading}\n${reading}\n`))).toEqual(Array(2).fill({ key: null, value: reading }));
+  expect(await importedTextRecords(pastedSource(`${reading}\n${reading}\n`))).toEqual(
+    Array(2).fill({ key: null, value: reading }),
+  );
   const position = '{"topic":"t","partition":3,"offset":7}';
-  expect(await written(pasted(`${position}\n`))).toEqual([{ key: null, value: position }]);
+  expect(await importedTextRecords(pastedSource(`${position}\n`))).toEqual([{ key: null, value: position }]);
 });
 
 test('detects the encoding from a character late in the file, but tolerates a few corrupted bytes', async () => {
   const lines = Buffer.from('key,value\n' + `a,${'plain '.repeat(20)}\n`.repeat(10_000));
   const ansi = { fileName: 'a.csv', blob: new Blob([lines, Buffer.from('b,Z\u00fcrich\n', 'latin1')]) };
-  const { view, records } = await found(ansi);
+  const { view, records } = await scanToEnd(ansi);
   expect([view.encoding, records]).toEqual(['windows-1252', 10_001]);
   const damaged = [Buffer.from('key,value\na,Zürich\nb,'), Buffer.from([0xff]), Buffer.from('\nc,北京\n')];
   const source = { fileName: 'a.csv', blob: new Blob(damaged) };
-  expect((await written(source)).map(({ value }) => value)).toEqual(['Zürich', '北京']);
-  expect(await problemsOf(source)).toEqual(['3: it holds bytes that are not UTF-8 text']);
+  expect((await importedTextRecords(source)).map(({ value }) => value)).toEqual(['Zürich', '北京']);
+  expect(await invalidRowMessages(source)).toEqual(['3: it holds bytes that are not UTF-8 text']);
 });
 
 test('imports a first record of several megabytes', async () => {
   const value = `{"text":"${'x'.repeat(3_000_000)}"}`;
   for (const text of [`{"key":"a","value":${value}}\n{"key":"b","value":1}\n`, `[\n{"key":"a","value":${value}}]`]) {
-    expect((await written(pasted(text)))[0]).toEqual({ key: 'a', value });
+    expect((await importedTextRecords(pastedSource(text)))[0]).toEqual({ key: 'a', value });
   }
 });
 
 test('assigns keyless records round-robin across batches, and resumes from a given index', async () => {
   const text = 'a\n\nb\nc\nd\ne\n';
-  const { view } = await found(pasted(text), { kind: 'lines' });
+  const { view } = await scanToEnd(pastedSource(text), { kind: 'lines' });
   const portions: unknown[] = [];
   const limits = { records: 2, bytes: 1000 };
-  for await (const { records, indexes, lines } of readBatches(pasted(text), view, {
+  for await (const { records, indexes, lines } of readBatches(pastedSource(text), view, {
     begin: 1,
     limits,
     partitionCount: 3,
@@ -317,13 +335,13 @@ test('assigns keyless records round-robin across batches, and resumes from a giv
 });
 
 test('keeps keys and headers that only some records have', async () => {
-  expect(await written(file('one-without-key.jsonl'))).toEqual([
+  expect(await importedTextRecords(fixtureSource('one-without-key.jsonl'))).toEqual([
     { key: 'a', value: '{"n":1}' },
     { key: null, value: '{"n":2}' },
     { key: 'c', value: '{"n":3}', headers: { source: 'web' } },
   ]);
   const late = `${'{"value":1}\n'.repeat(8000)}{"key":"z","value":2,"headers":{"h":"x"}}\n`;
-  expect((await written(pasted(late))).at(-1)).toEqual({ key: 'z', value: '2', headers: { h: 'x' } });
+  expect((await importedTextRecords(pastedSource(late))).at(-1)).toEqual({ key: 'z', value: '2', headers: { h: 'x' } });
 });
 
 test.each([
@@ -334,23 +352,24 @@ test.each([
   ],
   ['the last cell of a table', 'value,note,key\n1,x,a\n2,x\n3,x,c\n'],
 ])('a row that lacks %s does not stop the keys of other rows from being imported', async (_, text) => {
-  expect((await written(pasted(text))).map(({ key }) => key)).toEqual(['a', null, 'c']);
+  expect((await importedTextRecords(pastedSource(text))).map(({ key }) => key)).toEqual(['a', null, 'c']);
 });
 
 test('reports a record without a value instead of changing how the others are read', async () => {
-  const source = pasted('{"key":"a","value":1}\n{"key":"b"}\n');
-  expect(await written(source)).toEqual([{ key: 'a', value: '1' }]);
-  expect(await problemsOf(source)).toEqual(['2: it has no "value"']);
+  const source = pastedSource('{"key":"a","value":1}\n{"key":"b"}\n');
+  expect(await importedTextRecords(source)).toEqual([{ key: 'a', value: '1' }]);
+  expect(await invalidRowMessages(source)).toEqual(['2: it has no "value"']);
 });
 
 test('asks whether a first line with years, dates or numbered columns is a header', async () => {
-  const years = file('year-in-head.csv');
-  expect((await found(years)).view.questions).toEqual(['head']);
-  expect((await written(years, { head: true })).map(({ value }) => value)).toEqual([
+  const years = fixtureSource('year-in-head.csv');
+  expect((await scanToEnd(years)).view.questions).toEqual(['head']);
+  expect((await importedTextRecords(years, { head: true })).map(({ value }) => value)).toEqual([
     '{"region":"north","2024":10,"2025":12}',
     '{"region":"south","2024":7,"2025":9}',
   ]);
-  const questionsOf = async (text: string) => (await found({ ...pasted(text), fileName: 'a.csv' })).view.questions;
+  const questionsOf = async (text: string) =>
+    (await scanToEnd({ ...pastedSource(text), fileName: 'a.csv' })).view.questions;
   for (const head of ['region,2024-01,2024-02', '0,1,2', 'region,total,50%', 'region,31.01.2024,29.02.2024']) {
     expect(await questionsOf(`${head}\nnorth,10,12\nsouth,7,9\n`), head).toEqual(['head']);
   }
@@ -358,21 +377,23 @@ test('asks whether a first line with years, dates or numbered columns is a heade
 });
 
 test('detects a file as JSON even if its first record is invalid', async () => {
-  const list = file('nan-list.json');
+  const list = fixtureSource('nan-list.json');
   for (const source of [list, { ...list, fileName: null }]) {
-    expect(await written(source)).toEqual([{ key: '2', value: '{"id": 2, "amount": 2.5}' }]);
-    expect(await problemsOf(source)).toEqual([expect.stringMatching(/^2: not valid JSON/)]);
+    expect(await importedTextRecords(source)).toEqual([{ key: '2', value: '{"id": 2, "amount": 2.5}' }]);
+    expect(await invalidRowMessages(source)).toEqual([expect.stringMatching(/^2: not valid JSON/)]);
   }
-  const python = { ...pasted("{'id': 1, 'n': 2}\n{'id': 2, 'n': 3}\n"), fileName: 'a.jsonl' };
-  expect(await found(python)).toMatchObject({ records: 0, leftOut: 2 });
+  const python = { ...pastedSource("{'id': 1, 'n': 2}\n{'id': 2, 'n': 3}\n"), fileName: 'a.jsonl' };
+  expect(await scanToEnd(python)).toMatchObject({ records: 0, leftOut: 2 });
 });
 
 test('reads a JSON key, a tab and a JSON value as one record', async () => {
-  expect(await written(pasted('{"id":1}\t{"n":2}\n'))).toEqual([{ key: '{"id":1}', value: '{"n":2}' }]);
+  expect(await importedTextRecords(pastedSource('{"id":1}\t{"n":2}\n'))).toEqual([
+    { key: '{"id":1}', value: '{"n":2}' },
+  ]);
 });
 
 test('reports comments and Markdown fences around a JSON list, and imports the list', async () => {
-  const source = pasted('```json\n// exported in 2026\n[\n  {"id": 1},\n  {"id": 2}\n]\n```');
-  expect((await written(source)).map(({ key }) => key)).toEqual(['1', '2']);
-  expect((await problemsOf(source)).map((problem) => problem.split(':')[0])).toEqual(['1', '2', '7']);
+  const source = pastedSource('```json\n// exported in 2026\n[\n  {"id": 1},\n  {"id": 2}\n]\n```');
+  expect((await importedTextRecords(source)).map(({ key }) => key)).toEqual(['1', '2']);
+  expect((await invalidRowMessages(source)).map((problem) => problem.split(':')[0])).toEqual(['1', '2', '7']);
 });

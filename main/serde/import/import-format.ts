@@ -16,7 +16,7 @@ export type ImportFormat =
   | { readonly kind: 'lines' };
 export type FormatKind = ImportFormat['kind'];
 
-export type Layout = {
+export type FileLayout = {
   readonly lineEnd: LineEnd;
   readonly table: TableShape;
   /** Whether the table is Highwater's own export, whose cells use its escape markers. */
@@ -24,9 +24,9 @@ export type Layout = {
 };
 
 /** Pseudo-column that holds the unmodified line. */
-export const wholeLine = '(whole line)';
+export const wholeLineColumn = '(whole line)';
 /** Pseudo-column that holds a table row as a JSON object. */
-export const wholeRow = '(row as JSON)';
+export const wholeRowColumn = '(row as JSON)';
 
 const separators = ['\t', ',', ';', '|'] as const;
 const separatorLine = /^"?sep=(.)"?\r?(?:\n|\r|$)/i;
@@ -95,7 +95,7 @@ export function formatOfKind(kind: FormatKind, beginning: string, isWhole: boole
   }
 }
 
-export function layoutOf(form: ImportFormat, beginning: string): Layout {
+export function detectLayout(form: ImportFormat, beginning: string): FileLayout {
   const lineEnd = lineEndOf(beginning);
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };
@@ -112,7 +112,7 @@ export function layoutOf(form: ImportFormat, beginning: string): Layout {
   return { lineEnd, table, isExport: isExportHeader(columns) };
 }
 
-export function readerOf(form: ImportFormat, layout: Layout): RowReader {
+export function createRowReader(form: ImportFormat, layout: FileLayout): RowReader {
   switch (form.kind) {
     case 'json':
       return form.byLine ? new LineReader(layout.lineEnd, jsonRow) : new JsonReader();

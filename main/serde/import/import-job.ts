@@ -6,7 +6,7 @@ import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import { EncodingError } from './decode-file.ts';
 import { toRecord, type ImportRecord } from './import-records.ts';
-import { inspectFile, readRows, type FileChoices, type FileView, type Source } from './read-file.ts';
+import { inspectFile, readRows, type FileChoices, type InspectedFile, type ImportSource } from './read-file.ts';
 
 /** A record in the import dialog's preview table. */
 export type PreviewRecord = {
@@ -35,7 +35,7 @@ export type ScanCounts = {
  * changes.
  */
 export type ScanResult = ScanCounts & {
-  readonly view: FileView;
+  readonly view: InspectedFile;
   /** The first records, followed by later rows that are invalid. */
   readonly shown: readonly PreviewRecord[];
 };
@@ -45,7 +45,7 @@ const shownProblems = 500;
 const shownCharacters = 300;
 
 /** Scans the file and yields the results so far after each chunk. The last result is complete. */
-export async function* scanFile(source: Source, choices: FileChoices): AsyncGenerator<ScanResult> {
+export async function* scanFile(source: ImportSource, choices: FileChoices): AsyncGenerator<ScanResult> {
   let view = await inspectFile(source, choices);
   for (;;) {
     try {
@@ -59,7 +59,7 @@ export async function* scanFile(source: Source, choices: FileChoices): AsyncGene
   }
 }
 
-async function* count(source: Source, view: FileView): AsyncGenerator<ScanResult> {
+async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator<ScanResult> {
   let shown: readonly PreviewRecord[] = [];
   let [records, leftOut, tombstones] = [0, 0, 0];
   let oldestTimestamp: number | null = null;
@@ -121,8 +121,8 @@ export type BatchPlan = {
 
 /** Yields the valid records in file order. */
 export async function* readBatches(
-  source: Source,
-  view: FileView,
+  source: ImportSource,
+  view: InspectedFile,
   { begin, limits, partitionCount }: BatchPlan,
 ): AsyncGenerator<ImportBatch> {
   const packer = new RecordPacker();

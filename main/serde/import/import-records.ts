@@ -12,12 +12,18 @@ import {
   type RecordHeader,
 } from '../records/record-text.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
-import { isRecordFieldName, wholeLine, wholeRow, type ImportFormat, type Layout } from './import-format.ts';
+import {
+  isRecordFieldName,
+  wholeLineColumn,
+  wholeRowColumn,
+  type ImportFormat,
+  type FileLayout,
+} from './import-format.ts';
 import { parseImportTime, impliedDateOrder, type DateOrder } from './import-times.ts';
 import type { Row } from './rows.ts';
 
 /** The source column for each part of a record, or null for none. */
-export type Mapping = {
+export type ColumnMapping = {
   readonly key: string | null;
   readonly value: string | null;
   readonly headers: string | null;
@@ -41,10 +47,10 @@ export type ImportRecord = {
 const columnsMax = 200;
 
 /** Lists the columns that the user can map. */
-export function columnsOf(rows: readonly Row[], form: ImportFormat, layout: Layout): readonly string[] {
+export function mappableColumns(rows: readonly Row[], form: ImportFormat, layout: FileLayout): readonly string[] {
   const named = new Set(layout.table.columns);
   for (const { cells } of rows) for (const name of cells.keys()) if (named.size < columnsMax) named.add(name);
-  return [...named, ...(form.kind === 'table' && form.head === true ? [wholeRow] : []), wholeLine];
+  return [...named, ...(form.kind === 'table' && form.head === true ? [wholeRowColumn] : []), wholeLineColumn];
 }
 
 /**
@@ -52,7 +58,7 @@ export function columnsOf(rows: readonly Row[], form: ImportFormat, layout: Layo
  * `value` column counts only in a file of Kafka records. Next to unrelated fields, as in a sensor reading, the whole row
  * is the value.
  */
-export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: Layout): Mapping {
+export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: FileLayout): ColumnMapping {
   const good = rows.filter(({ problem }) => problem === null);
   const counts = new Map<string, number>();
   for (const { cells } of good) for (const name of cells.keys()) counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -78,7 +84,7 @@ export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: L
   }
   return {
     key: isKeyUsual ? key : (named(usual, 'id') ?? key),
-    value: form.kind === 'table' && form.head === true ? wholeRow : wholeLine,
+    value: form.kind === 'table' && form.head === true ? wholeRowColumn : wholeLineColumn,
     ...none,
   };
 }
@@ -93,8 +99,8 @@ function isPlacedRecord({ cells }: Row): boolean {
 
 export type RecordPlan = {
   readonly form: ImportFormat;
-  readonly layout: Layout;
-  readonly mapping: Mapping;
+  readonly layout: FileLayout;
+  readonly mapping: ColumnMapping;
   readonly dateOrder: DateOrder | null;
 };
 
@@ -109,9 +115,9 @@ export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordP
   const isJsonText = form.kind === 'json';
   const bytes = (column: string | null): Uint8Array | null => {
     if (column === null) return null;
-    if (isCounted && (column === wholeLine || column === wholeRow)) return something;
-    if (column === wholeLine) return bytesOfUtf8(isJsonText ? onOneLine(row.text) : row.text);
-    if (column === wholeRow) return bytesOfUtf8(rowAsJson(row));
+    if (isCounted && (column === wholeLineColumn || column === wholeRowColumn)) return something;
+    if (column === wholeLineColumn) return bytesOfUtf8(isJsonText ? onOneLine(row.text) : row.text);
+    if (column === wholeRowColumn) return bytesOfUtf8(rowAsJson(row));
     const cell = row.cells.get(column);
     if (cell === undefined) {
       if (isJsonText && isRecordFieldName(column) && isPlacedRecord(row)) return null;

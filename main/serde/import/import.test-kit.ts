@@ -5,16 +5,16 @@ import { expect } from 'vitest';
 import { isoTime } from '../../core/iso-time.ts';
 import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
 import { scanFile, readBatches, type ScanResult } from './import-job.ts';
-import type { FileChoices, Source } from './read-file.ts';
+import type { FileChoices, ImportSource } from './read-file.ts';
 
-export type Written = {
+export type ImportedTextRecord = {
   key: string | null;
   value: string | null;
   headers?: Record<string, string>;
   at?: string;
 };
 
-export async function found(source: Source, choices: FileChoices = {}): Promise<ScanResult> {
+export async function scanToEnd(source: ImportSource, choices: FileChoices = {}): Promise<ScanResult> {
   let last: ScanResult | null = null;
   for await (const each of scanFile(source, choices)) last = each;
   if (last === null) throw new Error('nothing was found');
@@ -22,8 +22,8 @@ export async function found(source: Source, choices: FileChoices = {}): Promise<
 }
 
 /** Returns all records that would be sent, using small batches. */
-export async function sent(source: Source, choices: FileChoices = {}): Promise<PackedRecord[]> {
-  const { view } = await found(source, choices);
+export async function importedRecords(source: ImportSource, choices: FileChoices = {}): Promise<PackedRecord[]> {
+  const { view } = await scanToEnd(source, choices);
   const plan = { begin: 0, limits: { records: 2, bytes: 1000 }, partitionCount: 3 };
   const records: PackedRecord[] = [];
   for await (const portion of readBatches(source, view, plan)) {
@@ -34,9 +34,12 @@ export async function sent(source: Source, choices: FileChoices = {}): Promise<P
   return records;
 }
 
-export async function written(source: Source, choices: FileChoices = {}): Promise<Written[]> {
+export async function importedTextRecords(
+  source: ImportSource,
+  choices: FileChoices = {},
+): Promise<ImportedTextRecord[]> {
   const text = (bytes: Uint8Array | null): string | null => (bytes === null ? null : Buffer.from(bytes).toString());
-  return (await sent(source, choices)).map(({ key, value, headers, timestamp }) => ({
+  return (await importedRecords(source, choices)).map(({ key, value, headers, timestamp }) => ({
     key: text(key),
     value: text(value),
     ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers.map((h) => [h.key, text(h.value) ?? ''])) }),
@@ -44,12 +47,12 @@ export async function written(source: Source, choices: FileChoices = {}): Promis
   }));
 }
 
-export const file = (fileName: string): Source => ({
+export const fixtureSource = (fileName: string): ImportSource => ({
   fileName,
   blob: new Blob([readFileSync(new URL(`fixtures/${fileName}`, import.meta.url))]),
 });
-export const pasted = (text: string): Source => ({ fileName: null, blob: new Blob([text]) });
-export const problemsOf = async (source: Source, choices: FileChoices = {}): Promise<string[]> =>
-  (await found(source, choices)).shown.flatMap(({ line, problem }) =>
+export const pastedSource = (text: string): ImportSource => ({ fileName: null, blob: new Blob([text]) });
+export const invalidRowMessages = async (source: ImportSource, choices: FileChoices = {}): Promise<string[]> =>
+  (await scanToEnd(source, choices)).shown.flatMap(({ line, problem }) =>
     problem === null ? [] : [`${line}: ${problem}`],
   );

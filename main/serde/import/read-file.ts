@@ -3,28 +3,28 @@
 
 import { decodeFile, EncodingError, sniffFile, type FileEncoding, type TextChunk } from './decode-file.ts';
 import type { Packaging } from './file-contents.ts';
-import { readerOf } from './import-format.ts';
+import { createRowReader } from './import-format.ts';
 import { rowCharactersMax, type Row } from './rows.ts';
-import { analyzeSample, type Choices, type FileAnalysis } from './analyze-sample.ts';
+import { analyzeSample, type ImportChoices, type FileAnalysis } from './analyze-sample.ts';
 import { UnreadableFile } from './unreadable-file.ts';
 
-export type FileChoices = Choices & { readonly encoding?: FileEncoding };
+export type FileChoices = ImportChoices & { readonly encoding?: FileEncoding };
 
-export type Source = { readonly blob: Blob; readonly fileName: string | null };
+export type ImportSource = { readonly blob: Blob; readonly fileName: string | null };
 
-export type FileView = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: Packaging };
+export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: Packaging };
 
 /** Sample sizes to try in order. The first is nearly always enough, but the first record may be longer. */
 const beginningsBytes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;
 
 /** Throws UnreadableFile. */
-export async function inspectFile({ blob, fileName }: Source, choices: FileChoices): Promise<FileView> {
+export async function inspectFile({ blob, fileName }: ImportSource, choices: FileChoices): Promise<InspectedFile> {
   const sniffed = await sniffFile(blob);
   const { packaging } = sniffed;
   let encoding = choices.encoding ?? sniffed.encoding;
   const innerName = fileName?.replace(/\.gz(?:ip)?$/i, '') ?? null;
   const known = packaging.isAvro ? ({ kind: 'json', byLine: true } as const) : null;
-  let view: FileView | null = null;
+  let view: InspectedFile | null = null;
   for (const bytes of beginningsBytes) {
     let piece: TextChunk;
     try {
@@ -49,8 +49,8 @@ async function firstPiece(blob: Blob, encoding: FileEncoding, bytes: number): Pr
 export type RowsRead = { readonly rows: readonly Row[]; readonly readBytes: number; readonly isLast: boolean };
 
 /** Throws EncodingError if a file assumed to be UTF-8 is not, and UnreadableFile if it is damaged. */
-export async function* readRows({ blob }: Source, view: FileView): AsyncGenerator<RowsRead> {
-  const reader = readerOf(view.form, view.layout);
+export async function* readRows({ blob }: ImportSource, view: InspectedFile): AsyncGenerator<RowsRead> {
+  const reader = createRowReader(view.form, view.layout);
   let unendedCharacters = 0;
   for await (const { text, readBytes, isLast } of decodeFile(blob, view.encoding)) {
     // Limit the line length: readers buffer an incomplete line, which a small compressed file could make arbitrarily

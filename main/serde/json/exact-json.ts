@@ -1,7 +1,7 @@
 // Slices and indents JSON text without reserializing it, which would round long numbers, shorten 1.10 and reorder
 // numeric keys. Pure.
 
-import { numberOf } from './exact-number.ts';
+import { parseExactNumber } from './exact-number.ts';
 import { jsonExtent } from './json-extent.ts';
 import { isArray, isObject, JsonNumber, parseJson, type Json } from './json-tree.ts';
 
@@ -103,7 +103,7 @@ export function parseExact(text: string): unknown {
 }
 
 function plainValue(value: Json): unknown {
-  if (value instanceof JsonNumber) return numberOf(value.text);
+  if (value instanceof JsonNumber) return parseExactNumber(value.text);
   if (isArray(value)) return value.map(plainValue);
   return isObject(value) ? Object.fromEntries(Array.from(value, ([name, each]) => [name, plainValue(each)])) : value;
 }

@@ -4,7 +4,7 @@
 import { JsonNumber } from './json-tree.ts';
 
 /** Returns a plain number if it prints as the same text, and a JsonNumber otherwise. */
-export function numberOf(text: string): number | JsonNumber {
+export function parseExactNumber(text: string): number | JsonNumber {
   const number = Number(text);
   return String(number) === text ? number : new JsonNumber(text);
 }

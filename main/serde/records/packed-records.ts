@@ -2,7 +2,7 @@
 // consists of its partition, a timestamp flag, the timestamp, the key, the value, the header count and the headers.
 // Numbers are big-endian, and a length of −1 means null. Pure.
 
-import { bytesOfName, nameOfBytes } from '../../core/header-name.ts';
+import { encodeHeaderName, decodeHeaderName } from '../../core/header-name.ts';
 import type { RecordHeader } from './record-text.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 
@@ -44,7 +44,7 @@ export class RecordPacker {
     this.#reserve(4);
     this.#int(headers.length);
     for (const header of headers) {
-      this.#run(bytesOfName(header.key));
+      this.#run(encodeHeaderName(header.key));
       this.#run(header.value);
     }
     this.#count += 1;
@@ -104,7 +104,7 @@ export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
   const header = (): RecordHeader => {
     const name = run();
     if (name === null) throw new RangeError('a header has no name');
-    return { key: nameOfBytes(name), value: run() };
+    return { key: decodeHeaderName(name), value: run() };
   };
   const records: PackedRecord[] = [];
   while (at < bytes.length) {

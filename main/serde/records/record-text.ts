@@ -22,7 +22,7 @@
 // cell is read as null although it may have been an empty string.
 
 import { base64Of, bytesOfBase64, bytesOfUtf8, readableText } from '../../core/bytes.ts';
-import { isoTime, timeOfIso } from '../../core/iso-time.ts';
+import { isoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 import { isJson, jsonItems, jsonMembers } from '../json/exact-json.ts';
 
@@ -41,7 +41,7 @@ export type MessageRecord = {
   readonly timestampType: string;
 };
 
-export type PlacedRecord = MessageRecord & { readonly partition: number; readonly offset: number };
+export type RecordWithPosition = MessageRecord & { readonly partition: number; readonly offset: number };
 
 /** A record read from a file. Partition, offset and timestamp are null if the file omits them. */
 export type FileRecord = Omit<MessageRecord, 'timestamp'> & {
@@ -61,7 +61,7 @@ export class RecordTextError extends Error {
 const createTime = 'CreateTime';
 
 /** Returns one line without a line ending. */
-export function encodeJson(record: PlacedRecord, decoded: DecodedParts = {}): string {
+export function encodeJson(record: RecordWithPosition, decoded: DecodedParts = {}): string {
   const { partition, offset, timestamp, timestampType, headers } = record;
   const moment = momentText(timestamp);
   const parts = [
@@ -106,7 +106,7 @@ export function csvHeader(withDecoded = false): string {
 }
 
 /** Returns one line, including its line ending. `decoded` adds two columns. */
-export function encodeCsv(record: PlacedRecord, decoded?: DecodedParts): string {
+export function encodeCsv(record: RecordWithPosition, decoded?: DecodedParts): string {
   return csvLine([
     String(record.partition),
     String(record.offset),
@@ -247,7 +247,7 @@ function momentText(timestamp: Timestamp): string {
 
 function momentOf(text: string | null): Timestamp | null {
   if (text === null) return null;
-  const moment = /^-?\d+$/.test(text) ? timestampOf(text) : timeOfIso(text);
+  const moment = /^-?\d+$/.test(text) ? timestampOf(text) : parseIsoTimeMs(text);
   if (moment === null) throw new RecordTextError(`"${text}" is not a time`);
   return moment;
 }

@@ -1,7 +1,7 @@
 // Random records, both realistic and extreme, for round-trip tests.
 
 import { bytesOfUtf8 } from '../../core/bytes.ts';
-import type { PlacedRecord } from './record-text.ts';
+import type { RecordWithPosition } from './record-text.ts';
 
 type Random = { below(limit: number): number };
 
@@ -57,7 +57,7 @@ function randomBytes(random: Random): Uint8Array | null {
 }
 
 /** Deterministic for a given seed. */
-export function randomRecord(random: Random): PlacedRecord {
+export function randomRecord(random: Random): RecordWithPosition {
   const names = ['h', 'h', 'trace-id', '2', '1', '__proto__', 'key', '', 'Z\udcfcrich'];
   const timestamps = [
     0,

@@ -1,6 +1,6 @@
 // A growable byte buffer for the Avro and Protobuf writers, and the counterpart of byte-reader.ts. Pure.
 
-import { base128 } from '../../core/base-128.ts';
+import { encodeVarint } from '../../core/base-128.ts';
 
 const firstBytes = 256;
 
@@ -61,7 +61,7 @@ export class ByteWriter {
   /** Writes a base-128 varint, least significant group first. Negative values use 64-bit two's complement. */
   varint(value: bigint | number): void {
     if (typeof value === 'number' && value >= 0 && value < 0x80) return this.byte(value);
-    for (const byte of base128(BigInt(value))) this.byte(byte);
+    for (const byte of encodeVarint(BigInt(value))) this.byte(byte);
   }
 
   zigzag(value: bigint | number): void {

@@ -1,6 +1,6 @@
 // Converts between date and time strings and nanosecond counts. Pure.
 
-import { isoTime, timeOfIso } from '../../core/iso-time.ts';
+import { isoTime, parseIsoTimeMs } from '../../core/iso-time.ts';
 
 const perSecond = 1_000_000_000n;
 export const dayNanoseconds = 86_400n * perSecond;
@@ -30,10 +30,10 @@ export type ParsedDateTime = { readonly nanoseconds: bigint; readonly hasTime: b
 /** Parses a date with an optional time. Returns null if the text is invalid. */
 export function parseDateTime(text: string): ParsedDateTime | null {
   const [, date = '', time, zone = null] = datePattern.exec(text.trim()) ?? [];
-  const dayMs = timeOfIso(`${date}T00:00:00.000Z`);
+  const dayMs = parseIsoTimeMs(`${date}T00:00:00.000Z`);
   // Reject dates like February 30, which the parser rolls over into March.
   if (dayMs === null || isoTime(dayMs)?.startsWith(date) !== true) return null;
-  const ofDay = time === undefined ? 0n : timeOfDay(time);
+  const ofDay = time === undefined ? 0n : parseTimeOfDay(time);
   if (ofDay === null) return null;
   const [, sign, hours, minutes] = /^([+-])(\d\d):?(\d\d)$/.exec(zone ?? '') ?? [];
   const offset = BigInt(Number(hours ?? 0) * 3600 + Number(minutes ?? 0) * 60) * (sign === '-' ? -1n : 1n);
@@ -42,7 +42,7 @@ export function parseDateTime(text: string): ParsedDateTime | null {
 }
 
 /** Returns nanoseconds since midnight, or null if the text is not a time of day. */
-export function timeOfDay(text: string): bigint | null {
+export function parseTimeOfDay(text: string): bigint | null {
   const match = timePattern.exec(text.trim());
   if (match === null) return null;
   const [hours, minutes, seconds] = [match[1], match[2], match[3] ?? '0'].map(Number);
@@ -58,7 +58,7 @@ export function durationText(nanoseconds: bigint): string {
   return `${nanoseconds < 0n ? '-' : ''}${size / perSecond}${fraction === '' ? '' : `.${fraction}`}s`;
 }
 
-export function durationOf(text: string): bigint | null {
+export function parseDuration(text: string): bigint | null {
   const match = /^(-?)(\d{1,12})(?:\.(\d{1,9}))?s$/.exec(text.trim());
   if (match === null) return null;
   const size = BigInt(match[2] ?? 0) * perSecond + BigInt((match[3] ?? '').padEnd(9, '0'));

@@ -7,7 +7,7 @@ export type Decimal = { readonly unscaled: bigint; readonly scale: number };
 const exponentMax = 1000;
 
 /** Returns null if the text is not a number or its exponent exceeds ±1000. */
-export function decimalOf(text: string): Decimal | null {
+export function parseDecimal(text: string): Decimal | null {
   const parts = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d{1,9}))?$/.exec(text.trim());
   if (parts === null) return null;
   const [, sign = '', whole = '', fraction = '', exponentText = '0'] = parts;
@@ -19,7 +19,7 @@ export function decimalOf(text: string): Decimal | null {
 }
 
 /** Returns the unscaled value at the wanted scale, or null if digits would be lost. */
-export function withScale({ unscaled, scale }: Decimal, wanted: number): bigint | null {
+export function rescaleDecimal({ unscaled, scale }: Decimal, wanted: number): bigint | null {
   if (scale <= wanted) return unscaled * 10n ** BigInt(wanted - scale);
   const part = 10n ** BigInt(scale - wanted);
   return unscaled % part === 0n ? unscaled / part : null;
@@ -27,8 +27,8 @@ export function withScale({ unscaled, scale }: Decimal, wanted: number): bigint 
 
 /** Parses an integer. Accepts 5, 5.0 and 5e3, and returns null for 5.5. */
 export function parseInteger(text: string): bigint | null {
-  const decimal = decimalOf(text);
-  return decimal && withScale(decimal, 0);
+  const decimal = parseDecimal(text);
+  return decimal && rescaleDecimal(decimal, 0);
 }
 
 export function decimalText({ unscaled, scale }: Decimal): string {
@@ -45,7 +45,7 @@ export function bytesOfInteger(value: bigint): Uint8Array<ArrayBuffer> {
 }
 
 /** Returns null if the value does not fit in `length` bytes. */
-export function bytesOfLength(value: bigint, length: number): Uint8Array<ArrayBuffer> | null {
+export function fixedLengthIntegerBytes(value: bigint, length: number): Uint8Array<ArrayBuffer> | null {
   return BigInt.asIntN(length * 8, value) === value ? signExtended(value, length) : null;
 }
 

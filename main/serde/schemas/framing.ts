@@ -4,7 +4,11 @@ import { bytesOfHexText } from './byte-text.ts';
 import { ByteWriter } from './byte-writer.ts';
 
 /** `places` holds the Protobuf message indexes, outermost first, and is null for other formats. */
-export function framed(id: number, places: readonly number[] | null, payload: Uint8Array): Uint8Array<ArrayBuffer> {
+export function addConfluentFraming(
+  id: number,
+  places: readonly number[] | null,
+  payload: Uint8Array,
+): Uint8Array<ArrayBuffer> {
   const out = new ByteWriter();
   out.byte(0);
   for (const shift of [24, 16, 8, 0]) out.byte((id >>> shift) & 0xff);
@@ -13,7 +17,7 @@ export function framed(id: number, places: readonly number[] | null, payload: Ui
   return out.written();
 }
 
-export type HeaderName = '__key_schema_id' | '__value_schema_id';
+export type SchemaHeaderName = '__key_schema_id' | '__value_schema_id';
 
 /** Builds the value of a schema header, for clients that write the payload without framing. */
 export function schemaHeader(guid: string, places: readonly number[] | null): Uint8Array<ArrayBuffer> {

@@ -7,7 +7,7 @@ export class InvalidSchema extends Error {
  * Runs code that follows a schema's types recursively, and refuses a schema that exhausts the stack. A fixed depth
  * limit would have to be low enough for every such function on every runtime, and would refuse schemas that work.
  */
-export function withinStack<Result>(follow: () => Result): Result {
+export function rejectOnStackOverflow<Result>(follow: () => Result): Result {
   try {
     return follow();
   } catch (error) {

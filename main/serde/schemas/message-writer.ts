@@ -5,13 +5,13 @@ import { parseJson, printJson, type Json } from '../json/json-tree.ts';
 import { avroDocument } from './avro/avro-document.ts';
 import { avroToEditableJson } from './avro/avro-editing.ts';
 import { avroWriter } from './avro/avro-writer.ts';
-import { withoutLength } from './avro/raw-bytes.ts';
-import { withinStack } from './invalid-schema.ts';
+import { stripLengthPrefix } from './avro/raw-bytes.ts';
+import { rejectOnStackOverflow } from './invalid-schema.ts';
 import { jsonChecker } from './json/json-checker.ts';
 import { MessageTypes } from './protobuf/message-types.ts';
 import { protoWriter } from './protobuf/proto-writer.ts';
 
-export type WritingSchema = {
+export type WriterSchema = {
   readonly kind: 'AVRO' | 'PROTOBUF' | 'JSON';
   /** The schema text, including all referenced schemas. */
   readonly text: string;
@@ -25,7 +25,7 @@ export type WritingSchema = {
 };
 
 /** Throws InvalidSchema. */
-export function protoTypes({ text, isMainFirst = true }: WritingSchema): MessageTypes {
+export function protoTypes({ text, isMainFirst = true }: WriterSchema): MessageTypes {
   return new MessageTypes(text, { isMainFirst });
 }
 
@@ -53,16 +53,19 @@ export type ValueWriter = {
 };
 
 /** Throws InvalidSchema. */
-export function messageWriter(schema: WritingSchema): MessageWriter {
+export function messageWriter(schema: WriterSchema): MessageWriter {
   const { kind, text } = schema;
   switch (kind) {
     case 'AVRO': {
       const type = avroDocument(text);
       const write = avroWriter(type);
       if (type.kind === 'bytes' && typeof schema.id === 'number') {
-        return { ...withoutMessages, writing: () => ({ write: (value) => withoutLength(write(value)), places: null }) };
+        return {
+          ...withoutMessages,
+          writing: () => ({ write: (value) => stripLengthPrefix(write(value)), places: null }),
+        };
       }
-      const toEdit = withinStack(() => avroToEditableJson(type));
+      const toEdit = rejectOnStackOverflow(() => avroToEditableJson(type));
       return { ...withoutMessages, writing: () => ({ write, places: null }), toEdit };
     }
     case 'PROTOBUF': {

@@ -10,7 +10,7 @@ export const schemaFileLimit = `a schema or template can have at most ${schemaFi
 type Language = 'avro' | 'protobuf' | 'json';
 
 /** Infers the language from a file's name and content, including the `schemaType` of a registry response. */
-export function savedKindOf(fileName: string, text: string): Language {
+export function detectSchemaLanguage(fileName: string, text: string): Language {
   if (/\.proto$/i.test(fileName)) return 'protobuf';
   if (/\.(?:avsc|avdl|avpr)$/i.test(fileName)) return 'avro';
   const first = firstDocument(text);

@@ -2,7 +2,7 @@
 // fields, such as records, are appended by reference and must not change until they have been sent.
 
 import { putInt16, putInt32, putInt64 } from '../../core/big-endian.ts';
-import { base128 } from '../../core/base-128.ts';
+import { encodeVarint } from '../../core/base-128.ts';
 import { ProtocolError } from './protocol-error.ts';
 import { stringBytesMax } from './wire-reader.ts';
 
@@ -143,7 +143,7 @@ export class WireWriter {
   }
 
   unsignedVarlong(value: bigint): void {
-    for (const byte of base128(value)) {
+    for (const byte of encodeVarint(value)) {
       const at = this.#reserve(1);
       this.#block[at] = byte;
     }

@@ -1,6 +1,6 @@
 // Reads the records of a batch. RecordCursor iterates without per-record allocation, and recordsOf yields objects.
 
-import { nameOfBytes } from '../../core/header-name.ts';
+import { decodeHeaderName } from '../../core/header-name.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 import { decompress, type DecompressOptions } from './compression/compression.ts';
 import { corruptRecord, invalidRecord, type RecordsError } from './errors.ts';
@@ -177,7 +177,7 @@ export class RecordCursor {
       const keyLength = this.readVarint();
       const text = this.bytes.toString('utf8', this.at, this.at + keyLength);
       // The replacement character indicates that the key may not be valid UTF-8.
-      const key = text.includes('\ufffd') ? nameOfBytes(this.bytes.subarray(this.at, this.at + keyLength)) : text;
+      const key = text.includes('\ufffd') ? decodeHeaderName(this.bytes.subarray(this.at, this.at + keyLength)) : text;
       this.at += keyLength;
       const valueLength = this.readVarint();
       const value = valueLength < 0 ? null : this.bytes.subarray(this.at, this.at + valueLength);

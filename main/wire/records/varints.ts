@@ -1,6 +1,6 @@
 // Sizes and encodes the signed (zigzag) varints and varlongs used in records.
 
-import { base128, readBase128 } from '../../core/base-128.ts';
+import { encodeVarint, readBase128 } from '../../core/base-128.ts';
 
 export function sizeOfVarint(value: number): number {
   return sizeOfUnsignedVarint(((value << 1) ^ (value >> 31)) >>> 0);
@@ -65,5 +65,5 @@ export function writeVarlong(buffer: Uint8Array, position: number, value: number
 
 /** Encodes a bigint. This slow path is only needed for values beyond the safe integers. */
 function varlongOf(value: bigint): readonly number[] {
-  return base128((value << 1n) ^ (value >> 63n));
+  return encodeVarint((value << 1n) ^ (value >> 63n));
 }

@@ -4,7 +4,7 @@
   import type { AclView } from '../../../main/contract/endpoints/access.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -23,7 +23,7 @@
   const external = $derived((cluster.model?.facts.external ?? null) !== null);
   const turnOn =
     'highwater up --sasl --user alice:secret --config authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
-  const list = new Loaded(cluster.responses.last('access.acls', {}));
+  const list = new RequestState(cluster.responses.last('access.acls', {}));
   const ask = (): Promise<void> => list.load(cluster.responses.request('access.acls', {}));
   $effect(() => void ask());
   const text = $derived(router.query('q').toLowerCase());

@@ -3,7 +3,7 @@
   import Pencil from '@lucide/svelte/icons/pencil';
   import { quotaKeys, type QuotaView } from '../../../main/contract/endpoints/access.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -14,7 +14,7 @@
   import { quotaEntityText, quotaText, quotaLabels } from './quota-text.ts';
 
   const { cluster } = getPage();
-  const quotas = new Loaded(cluster.responses.last('access.quotas', {}));
+  const quotas = new RequestState(cluster.responses.last('access.quotas', {}));
   const ask = (): Promise<void> => quotas.load(cluster.responses.request('access.quotas', {}));
   $effect(() => void ask());
   let sort = $state<Sort | null>({ column: 'who', descending: false });

@@ -4,7 +4,7 @@
   import Trash from '@lucide/svelte/icons/trash';
   import type { ScramUserView } from '../../../main/contract/endpoints/access.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
@@ -20,7 +20,7 @@
   const model = getModel();
   const secured = $derived(model.current.facts.secured);
   const canLogIn = $derived(secured?.protocol.startsWith('SASL') === true);
-  const users = new Loaded(cluster.responses.last('access.users', {}));
+  const users = new RequestState(cluster.responses.last('access.users', {}));
   const ask = (): Promise<void> => users.load(cluster.responses.request('access.users', {}));
   $effect(() => void ask());
   let sort = $state<Sort | null>({ column: 'user', descending: false });

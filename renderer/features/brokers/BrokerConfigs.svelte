@@ -7,7 +7,7 @@
   import type { ConfigSource, ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { configSourceLabels } from '../../text/config-source.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -26,7 +26,7 @@
 
   const { brokerId }: { brokerId: number } = $props();
   const { cluster, router, notices } = getPage();
-  const loaded = new Loaded(untrack(() => cluster.responses.last('broker.configs', { brokerId })));
+  const loaded = new RequestState(untrack(() => cluster.responses.last('broker.configs', { brokerId })));
   const reload = (): Promise<void> => loaded.load(cluster.responses.request('broker.configs', { brokerId }));
   $effect(() => {
     void reload();

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { LogDirView } from '../../../main/contract/endpoints/brokers.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes, formatCount, formatPercent, plural } from '../../text/format.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
@@ -12,7 +12,7 @@
   const { brokerId }: { brokerId: number } = $props();
   const { cluster } = getPage();
   const refreshMs = 5000;
-  const loaded = new Loaded<readonly LogDirView[]>();
+  const loaded = new RequestState<readonly LogDirView[]>();
   $effect(() => {
     const ask = (): void => void loaded.load(cluster.bridge.request('broker.logDirs', { brokerId }));
     ask();

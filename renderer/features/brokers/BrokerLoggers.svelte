@@ -5,7 +5,7 @@
   import { type LogLevel, logLevels } from '../../../main/core/loggers.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -15,7 +15,7 @@
 
   const { brokerId }: { brokerId: number } = $props();
   const { cluster, router, notices } = getPage();
-  const loaded = new Loaded(untrack(() => cluster.responses.last('broker.loggers', { brokerId })));
+  const loaded = new RequestState(untrack(() => cluster.responses.last('broker.loggers', { brokerId })));
   const reload = (): Promise<void> => loaded.load(cluster.responses.request('broker.loggers', { brokerId }));
   $effect(() => void reload());
   const text = $derived(router.query('q').toLowerCase());

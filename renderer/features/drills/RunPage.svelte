@@ -10,7 +10,7 @@
   import { untrack } from 'svelte';
   import { type DrillRunRecord, type DrillRunSummary, isWaitStep } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { laneInputFromRun, buildRunLanes } from '../../../main/rehearsal/timeline/run-lanes.ts';
   import { RunReplay, narrateRun } from './run-timeline.ts';
   import { outageAt, reconstructOutages } from '../../../main/rehearsal/timeline/waterfall.ts';
@@ -47,8 +47,8 @@
       : { label: 'Your program', href: router.href('drills', ['probe', probeId]) },
   );
 
-  const loaded = new Loaded<DrillRunRecord>();
-  const beside = new Loaded<DrillRunRecord>();
+  const loaded = new RequestState<DrillRunRecord>();
+  const beside = new RequestState<DrillRunRecord>();
   const otherId = $derived(router.query('beside'));
   $effect(() => {
     const id = runId;

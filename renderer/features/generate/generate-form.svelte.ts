@@ -3,11 +3,11 @@
 import type { Bridge, Refusal } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { jsonMembers } from '../../../main/serde/json/exact-json.ts';
-import type { MessagePlan, PartPlan } from '../../../main/serde/generator/message-generator.ts';
+import type { MessagePlan, KeyOrValuePlan } from '../../../main/serde/generator/message-generator.ts';
 import { filledTemplate, templateExample } from '../../../main/serde/generator/text-template.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import { unseededRandom, SchemaWriter } from '../messages/produce/schema-writer.ts';
-import { subjectsFor } from '../messages/produce/subjects-for.ts';
+import { candidateSubjects } from '../messages/produce/subjects-for.ts';
 
 export class GenerateForm {
   subjects = $state.raw<readonly string[]>([]);
@@ -56,7 +56,7 @@ export class GenerateForm {
 
   /** How keys and values will be generated, or null while a required schema is not loaded. */
   readonly plan = $derived.by((): Pick<MessagePlan, 'key' | 'value'> | null => {
-    const value: PartPlan | null =
+    const value: KeyOrValuePlan | null =
       this.subject === null ? { kind: 'template', template: this.template } : schemaPlan(this.#value, this.message);
     const key = this.#keyPlan();
     return this.#isLoading || value === null || key === null ? null : { value, key };
@@ -67,9 +67,9 @@ export class GenerateForm {
     [this.problem, this.#isLoading, this.#failed] = [null, true, { key: false, value: true }];
     try {
       const { subjects } = await this.#bridge.request('schemas.list', {});
-      const values = subjectsFor(topic, 'value', subjects);
+      const values = candidateSubjects(topic, 'value', subjects);
       this.subjects = [values.usual, ...values.others].flatMap((each) => each?.subject ?? []);
-      const keys = subjectsFor(topic, 'key', subjects).usual;
+      const keys = candidateSubjects(topic, 'key', subjects).usual;
       this.#failed = { key: keys !== null, value: false };
       if (values.usual !== null) await this.chooseSubject(values.usual.subject);
       if (keys !== null) {
@@ -120,7 +120,7 @@ export class GenerateForm {
   }
 }
 
-function schemaPlan(writer: SchemaWriter | null, message: string | null): PartPlan | null {
+function schemaPlan(writer: SchemaWriter | null, message: string | null): KeyOrValuePlan | null {
   if (writer === null) return null;
   const { id, kind, text } = writer.schema;
   return { kind: 'schema', schema: { id, kind, text }, message };

@@ -3,7 +3,7 @@
   import type { GroupSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView, JournalEvent } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { mergeOlderEvents } from '../../state/older-events.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -41,7 +41,7 @@
       ? `${group.members.length} members`
       : group.partitions.map(({ committedOffset }) => committedOffset).join(),
   );
-  const older = new Loaded<readonly JournalEvent[]>();
+  const older = new RequestState<readonly JournalEvent[]>();
   $effect(() => void older.load(cluster.bridge.request('groups.events', { groupId })));
   let seen: readonly JournalEvent[] = [];
   /**

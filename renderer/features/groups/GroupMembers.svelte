@@ -3,7 +3,7 @@
   import type { GroupMemberDetail } from '../../../main/contract/group-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, unknown } from '../../text/format.ts';
   import { partitionRanges } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -13,7 +13,7 @@
 
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
-  const detail = new Loaded<GroupDetail>();
+  const detail = new RequestState<GroupDetail>();
   /**
    * A string that changes with the group's membership or state, but not with its offsets. The members are reloaded when
    * it changes.

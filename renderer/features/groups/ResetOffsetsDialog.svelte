@@ -4,9 +4,9 @@
   import type { OffsetResetPlan, OffsetResetRow } from '../../../main/contract/group-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeInput } from '../../text/date-time.ts';
-  import { parseDateTimeInput, zoneText } from '../../text/time-zone.ts';
+  import { parseDateTimeInput, timeZoneLabel } from '../../text/time-zone.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import { compareNames } from '../../text/name-order.ts';
   import Button from '../../ui/Button.svelte';
@@ -42,7 +42,7 @@
   let minutes = $state(10);
   let topic = $state('');
   let partitions = $state('');
-  const plan = new Loaded<OffsetResetPlan & { readonly question: Input }>();
+  const plan = new RequestState<OffsetResetPlan & { readonly question: Input }>();
 
   // `group` is replaced on every delta. Derive these values, so that the preview only reloads when they change.
   const groupId = $derived(group.groupId);
@@ -145,7 +145,7 @@
     {:else if to === 'offset'}
       <NumberField label="Offset" min={0} required bind:value={offset} />
     {:else if to === 'timestamp'}
-      <Field label="Time" hint="in {zoneText()}" error={at === '' ? 'Choose a time.' : null}>
+      <Field label="Time" hint="in {timeZoneLabel()}" error={at === '' ? 'Choose a time.' : null}>
         {#snippet control(props)}<input {...props} type="datetime-local" step="1" required bind:value={at} />{/snippet}
       </Field>
     {:else if to === 'duration'}

@@ -3,7 +3,7 @@
   import { tick } from 'svelte';
   import type { OffsetChangeView } from '../../../main/contract/group-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatTime } from '../../text/date-time.ts';
   import { plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -16,7 +16,7 @@
   };
   const { groupId, version = '', size = 'normal' }: Props = $props();
   const { actions, cluster } = getPage();
-  const last = new Loaded<OffsetChangeView | null>();
+  const last = new RequestState<OffsetChangeView | null>();
   const ask = (): Promise<void> => last.load(cluster.bridge.request('groups.lastOffsetChange', { groupId }));
   $effect(() => {
     void version;

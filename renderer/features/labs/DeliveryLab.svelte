@@ -18,7 +18,7 @@
   import type { DrillRunSummary, LedgerCounts } from '../../../main/contract/drill-views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { runStateLabels } from '../drills/drill-words.ts';
   import { deliveryOutcomeEquation, deliveryOutcomeSummary } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
@@ -29,7 +29,7 @@
   import LedgerView from './LedgerView.svelte';
 
   const { cluster, drills: feed, router } = getPage();
-  const runs = new Loaded<readonly DrillRunSummary[]>();
+  const runs = new RequestState<readonly DrillRunSummary[]>();
 
   const running = $derived(feed.isRunning ? feed.run : null);
   let waiting = $state.raw<readonly DeliveryFault[]>([]);

@@ -6,7 +6,7 @@
   import { untrack } from 'svelte';
   import type { DrillRunRecord, LedgerBucket, LedgerRecord } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatList, unknown } from '../../text/format.ts';
   import { deliveryOutcomeLabels, deliveryOutcomeEquation } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
@@ -18,7 +18,7 @@
 
   const { runId, client, title }: { runId: string; client: string; title: string } = $props();
   const { cluster, router } = getPage();
-  const run = new Loaded<DrillRunRecord>();
+  const run = new RequestState<DrillRunRecord>();
   $effect(() => {
     const id = runId;
     untrack(() => void run.load(cluster.bridge.request('drill.get', { runId: id })));

@@ -17,7 +17,7 @@
   import { rebalancesOfRun } from '../../../main/rehearsal/timeline/rebalance-comparison.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { runStateLabels } from '../drills/drill-words.ts';
   import { formatDuration, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -30,7 +30,7 @@
   import LabFrame from './LabFrame.svelte';
 
   const { cluster, drills: feed, router } = getPage();
-  const last = new Loaded<DrillRunRecord | null>();
+  const last = new RequestState<DrillRunRecord | null>();
   let refusal = $state.raw<Refusal | null>(null);
 
   const event = $derived(rebalanceEvents.find(({ name }) => name === router.query('event')) ?? rebalanceEvents[0]);

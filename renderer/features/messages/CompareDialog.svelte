@@ -3,10 +3,10 @@
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
-  import { shownName } from '../../../main/core/header-name.ts';
+  import { displayHeaderName } from '../../../main/core/header-name.ts';
   import { pretty } from '../../../main/serde/decoders/decoders.ts';
   import { type Part, readHeader, shownText, timestampText } from './message-parts.ts';
-  import { diffLines, linesMax } from './line-diff.ts';
+  import { diffLines, comparedLinesMax } from './line-diff.ts';
 
   type Props = {
     open: boolean;
@@ -25,8 +25,9 @@
     ['Key', textOf(message, 'key')],
     [
       'Headers',
-      message.headers.map((header) => `${shownName(header.key)}=${readHeader(header.value) ?? 'null'}`).join(', ') ||
-        'none',
+      message.headers
+        .map((header) => `${displayHeaderName(header.key)}=${readHeader(header.value) ?? 'null'}`)
+        .join(', ') || 'none',
     ],
     ['Value', formatBytes(message.valueBytes)],
     ['Compression', message.batch.compression],
@@ -73,7 +74,7 @@
       {#each lines as line, index (index)}<div class="line {line.side}">{signs[line.side]} {line.text}</div>{/each}
       {#if diff.after > 0}<p class="caption">{plural(diff.after, 'equal line')} after</p>{/if}
       {#if !diff.isWhole}<p class="caption">
-          After {formatCount(linesMax)} lines that differ the rest is not compared.
+          After {formatCount(comparedLinesMax)} lines that differ the rest is not compared.
         </p>{/if}
     </div>
   </div>

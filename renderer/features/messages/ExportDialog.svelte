@@ -11,7 +11,7 @@
   import NumberField from '../../ui/NumberField.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { saveBlob } from '../../ui/save-file.ts';
-  import { expectsDecoded, exportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
+  import { needsDecodedColumns, exportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
   import { exportBytesMax, exportList, type ExportProgress, type ExportRange, exportRange } from './export-run.ts';
   import { undecodedText } from './undecoded-text.ts';
 
@@ -68,7 +68,7 @@
     said = null;
     const controller = new AbortController();
     running = controller;
-    const form = exportEncoder(format, expectsDecoded(question, Boolean(model.current.facts.schemaRegistryUrl)));
+    const form = exportEncoder(format, needsDecodedColumns(question, Boolean(model.current.facts.schemaRegistryUrl)));
     const how = { form, signal: controller.signal, told: (now: ExportProgress) => (progress = now) };
     try {
       const isList = what === 'chosen' || what === 'shown';

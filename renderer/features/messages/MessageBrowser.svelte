@@ -21,14 +21,14 @@
   import ImportDialog from './ImportDialog.svelte';
   import MessageDetails from './MessageDetails.svelte';
   import MessageFoot from './MessageFoot.svelte';
-  import { type Part, recordOf } from './message-parts.ts';
+  import { type Part, messageToRecord } from './message-parts.ts';
   import MessageTable, { keyOf } from './MessageTable.svelte';
   import NoMessages from './NoMessages.svelte';
   import ProduceDialog from './ProduceDialog.svelte';
   import QueryBar, { type Begin } from './QueryBar.svelte';
-  import { draftOf, emptyDraft, type RecordDraft } from './record-draft.ts';
-  import { readBySchemas } from './produce/read-by-schemas.ts';
-  import { allDecoders, toDecoderChoice, decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
+  import { draftFromRecord, emptyDraft, type RecordDraft } from './record-draft.ts';
+  import { decodeRecordToDraft } from './produce/read-by-schemas.ts';
+  import { allDecoders, toDecoderChoice, findDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
   import SchemasDialog from './SchemasDialog.svelte';
   import SendToDialog from './SendToDialog.svelte';
   import ColumnsButton from './browsing/ColumnsButton.svelte';
@@ -66,8 +66,8 @@
   const committed = $derived(begin === 'latest' || router.query('isolation') === 'committed');
   const control = $derived(begin !== 'latest' && router.query('control') === 'shown');
   const choices = $derived(allDecoders(schemas.list));
-  const keyDecoder = $derived(decoderNamed(router.query('key'), schemas.list));
-  const valueDecoder = $derived(decoderNamed(router.query('value'), schemas.list));
+  const keyDecoder = $derived(findDecoder(router.query('key'), schemas.list));
+  const valueDecoder = $derived(findDecoder(router.query('value'), schemas.list));
   const decoders = $derived({
     key: toDecoderChoice(keyDecoder, schemas.list),
     value: toDecoderChoice(valueDecoder, schemas.list),
@@ -200,7 +200,7 @@
     // Without its schema, a part is shown and sent again as its original bytes.
     const find = (part: Part, reference: number | string) =>
       cluster.bridge.request('schemas.resolve', { subject: `${topic}-${part}`, reference }).catch(() => null);
-    draft = await readBySchemas(draftOf(recordOf(read)), find, {
+    draft = await decodeRecordToDraft(draftFromRecord(messageToRecord(read)), find, {
       key: decoders.key.schema,
       value: decoders.value.schema,
     });

@@ -3,14 +3,14 @@
   import { untrack } from 'svelte';
   import type { DecoderChoices, MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
-  import { zoneText } from '../../text/time-zone.ts';
+  import { timeZoneLabel } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
   import ColoredText from '../../ui/ColoredText.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
   import { bytesOfBase64, hexOf } from '../../../main/core/bytes.ts';
-  import { shownName } from '../../../main/core/header-name.ts';
+  import { displayHeaderName } from '../../../main/core/header-name.ts';
   import HexView from '../../ui/HexView.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import KeyValueList, { type KeyValue } from '../../ui/KeyValueList.svelte';
@@ -40,7 +40,7 @@
   const coloredTokensMax = 2_000;
   /** Larger messages are loaded only on request. */
   const loadedAtOnceMax = 1024 * 1024;
-  const full = new Loaded<MessageView>();
+  const full = new RequestState<MessageView>();
   const shown = $derived(full.value ?? message);
   const load = (): Promise<void> => full.load(loadFullMessage(cluster.bridge, { topic, decoders }, message));
   untrack(() => {
@@ -79,7 +79,7 @@
     { key: 'Topic', value: topic, mono: true },
     { key: 'Partition', value: `${message.partition}` },
     { key: 'Offset', value: formatCount(message.offset) },
-    { key: 'Timestamp', value: timestampText(message.timestamp), tip: `In ${zoneText()}` },
+    { key: 'Timestamp', value: timestampText(message.timestamp), tip: `In ${timeZoneLabel()}` },
     {
       key: 'In UTC',
       value: utcText(message.timestamp) ?? (message.timestamp === -1 ? 'no timestamp' : 'not a date'),
@@ -156,7 +156,7 @@
         {#if message.headers.length === 0}<p class="none">This message has no headers.</p>{/if}
         <KeyValueList
           entries={shown.headers.map((header, index) => ({
-            key: `${index + 1}. ${shownName(header.key)}`,
+            key: `${index + 1}. ${displayHeaderName(header.key)}`,
             value: readHeader(header.value) ?? 'null',
             mono: true,
           }))}

@@ -11,7 +11,7 @@
   import { isToday } from '../../text/date-time.ts';
   import { formatClock, formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
-  import { BrowserMemory } from './browsing/browser-memory.ts';
+  import { BrowsingPreferences } from './browsing/browser-memory.ts';
   import FieldCell from './browsing/FieldCell.svelte';
   import MessageCell from './MessageCell.svelte';
   import { timestampText } from './message-parts.ts';
@@ -27,7 +27,7 @@
   };
   const { topic, rows, marked, newestFirst, onmark, onview, empty }: Props = $props();
   const { router, clusterPreferences } = getPage();
-  const fields = $derived(new BrowserMemory(clusterPreferences).columns(topic));
+  const fields = $derived(new BrowsingPreferences(clusterPreferences).columns(topic));
 
   let table = $state<{ follow(): void }>();
   export function follow(): void {

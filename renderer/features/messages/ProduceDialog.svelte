@@ -30,13 +30,13 @@
   import FormatSelect from './produce/FormatSelect.svelte';
   import SchemaEditor from './produce/SchemaEditor.svelte';
   import { type SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
-  import { subjectsFor } from './produce/subjects-for.ts';
+  import { candidateSubjects } from './produce/subjects-for.ts';
   import {
     bytesOfPart,
     draftOfBytes,
     emptyDraft,
     emptyPart,
-    headersOf,
+    buildRecordHeaders,
     isTooLargeToEdit,
     encodePart,
     type PartDraft,
@@ -74,8 +74,8 @@
   let lookup = $state<'done' | 'running' | 'unknown'>('done');
   let chosePlain = $state({ key: false, value: false });
   const choices = $derived({
-    key: subjectsFor(topic, 'key', subjects),
-    value: subjectsFor(topic, 'value', subjects),
+    key: candidateSubjects(topic, 'key', subjects),
+    value: candidateSubjects(topic, 'value', subjects),
   });
 
   /** The parts that would be sent as text only because no schema has replaced that default. */
@@ -223,7 +223,7 @@
       partition: form.partition,
       key: base64(named.key.bytes),
       value: base64(named.value.bytes),
-      headers: headersOf(form, named).map(({ key, value }) => ({ key, value: base64(value) })),
+      headers: buildRecordHeaders(form, named).map(({ key, value }) => ({ key, value: base64(value) })),
       compression,
       acks,
       count,

@@ -9,7 +9,7 @@
   import Play from '@lucide/svelte/icons/play';
   import { getPage } from '../../state/context.ts';
   import { formatDateTimeInput } from '../../text/date-time.ts';
-  import { parseDateTimeInput, zoneText } from '../../text/time-zone.ts';
+  import { parseDateTimeInput, timeZoneLabel } from '../../text/time-zone.ts';
   import Button from '../../ui/Button.svelte';
   import Menu from '../../ui/Menu.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
@@ -81,7 +81,7 @@
     <input
       type="datetime-local"
       step="1"
-      aria-label="Start time, in {zoneText()}"
+      aria-label="Start time, in {timeZoneLabel()}"
       value={formatDateTimeInput(timeMs)}
       onchange={({ currentTarget: { value } }) =>
         router.setQuery({ time: value === '' ? null : new Date(parseDateTimeInput(value)).toISOString() })}

@@ -2,14 +2,14 @@
 <script lang="ts">
   import type { TopicOutputs } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import FormWarning from '../../ui/FormWarning.svelte';
   import { retentionWarning } from './retention-warning.ts';
 
   /** `oldestTimestamp` is null if the records are written with the current time. */
   const { topic, oldestTimestamp }: { topic: string; oldestTimestamp: number | null } = $props();
   const { cluster } = getPage();
-  const described = new Loaded<TopicOutputs['topic.configs']>();
+  const described = new RequestState<TopicOutputs['topic.configs']>();
   const hasTimestamps = $derived(oldestTimestamp !== null);
   $effect(() => {
     if (hasTimestamps) void described.load(cluster.bridge.request('topic.configs', { topic }), { forget: true });

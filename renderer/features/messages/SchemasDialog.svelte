@@ -11,7 +11,7 @@
   import Field from '../../ui/Field.svelte';
   import { schemaTextMax } from '../../../main/contract/endpoints/messages.ts';
   import { checkSchema, type SavedSchema, savedKindLabels } from '../../../main/serde/decoders/schema-decoders.ts';
-  import { savedKindOf } from '../../../main/serde/schemas/schema-files.ts';
+  import { detectSchemaLanguage } from '../../../main/serde/schemas/schema-files.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: (name: string) => void } = $props();
   const { schemas } = getPage();
@@ -35,7 +35,7 @@
     refusedFile = file.size > schemaTextMax ? file.name : null;
     if (refusedFile !== null) return;
     text = await readText(file);
-    kind = savedKindOf(file.name, text);
+    kind = detectSchemaLanguage(file.name, text);
     if (name === '') name = file.name.replace(/\.(avsc|proto|json|txt)$/i, '').replaceAll(/[^\w.-]/g, '-');
   }
 

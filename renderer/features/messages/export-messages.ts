@@ -5,7 +5,7 @@ import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { type DecoderChoice, isPlainDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
 import { csvHeader, encodeCsv, encodeJson } from '../../../main/serde/records/record-text.ts';
 import type { MessageSource } from './full-messages.ts';
-import { decodedParts, recordOf } from './message-parts.ts';
+import { decodedParts, messageToRecord } from './message-parts.ts';
 
 export type ExportFormat = 'json' | 'ndjson' | 'csv' | 'raw';
 
@@ -26,25 +26,25 @@ export type ExportEncoder = {
 };
 
 /** Whether a CSV file needs columns for decoded keys and values. Its header is written before any record is read. */
-export function expectsDecoded({ topic, decoders }: MessageSource, hasRegistry: boolean): boolean {
+export function needsDecodedColumns({ topic, decoders }: MessageSource, hasRegistry: boolean): boolean {
   const decodes = (choice: DecoderChoice): boolean => !isPlainDecoder(choice) || (hasRegistry && choice.id === 'auto');
   return topic.startsWith('__') || decodes(decoders.key) || decodes(decoders.value);
 }
 
 export function exportEncoder(format: ExportFormat, isDecoded: boolean): ExportEncoder {
-  const json = (message: MessageView): string => encodeJson(recordOf(message), decodedParts(message));
+  const json = (message: MessageView): string => encodeJson(messageToRecord(message), decodedParts(message));
   switch (format) {
     case 'raw':
       return {
         ...bare,
-        part: (messages) => messages.flatMap((message) => [new Uint8Array(recordOf(message).value ?? []), '\n']),
+        part: (messages) => messages.flatMap((message) => [new Uint8Array(messageToRecord(message).value ?? []), '\n']),
       };
     case 'csv':
       return {
         ...bare,
         before: csvHeader(isDecoded),
         part: (messages) =>
-          messages.map((message) => encodeCsv(recordOf(message), isDecoded ? decodedParts(message) : undefined)),
+          messages.map((message) => encodeCsv(messageToRecord(message), isDecoded ? decodedParts(message) : undefined)),
       };
     case 'json':
       return {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diffLines, linesMax } from './line-diff.ts';
+import { diffLines, comparedLinesMax } from './line-diff.ts';
 
 const told = (left: string, right: string): readonly string[] =>
   diffLines(left, right).lines.map(({ side, text }) => `${side} ${text}`);
@@ -17,6 +17,7 @@ test('finds a difference far into a long text', () => {
 });
 
 test('marks the diff as incomplete when the texts are too long to compare', () => {
-  const text = (word: string): string => Array.from({ length: linesMax + 1 }, (_, at) => `${word} ${at}`).join('\n');
+  const text = (word: string): string =>
+    Array.from({ length: comparedLinesMax + 1 }, (_, at) => `${word} ${at}`).join('\n');
   expect(diffLines(text('a'), text('b')).isWhole).toBe(false);
 });

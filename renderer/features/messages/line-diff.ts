@@ -12,7 +12,7 @@ export type Diff = {
 };
 
 /** Limits the compared lines, because the LCS table grows quadratically. The common prefix and suffix do not count. */
-export const linesMax = 1_000;
+export const comparedLinesMax = 1_000;
 /** The number of context lines around the differences. */
 const aroundMax = 100;
 
@@ -26,10 +26,10 @@ export function diffLines(left: string, right: string): Diff {
   const between = (lines: readonly string[]): readonly string[] => lines.slice(head, lines.length - tail);
   const both = (from: number, to: number): readonly DiffLine[] =>
     one.slice(from, to).map((text) => ({ side: 'both', text }));
-  const isWhole = Math.max(between(one).length, between(other).length) <= linesMax;
+  const isWhole = Math.max(between(one).length, between(other).length) <= comparedLinesMax;
   const before = Math.max(0, head - aroundMax);
   const after = isWhole ? Math.max(0, tail - aroundMax) : 0;
-  const differing = diffBetween(between(one).slice(0, linesMax), between(other).slice(0, linesMax));
+  const differing = diffBetween(between(one).slice(0, comparedLinesMax), between(other).slice(0, comparedLinesMax));
   const end = isWhole ? both(one.length - tail, one.length - after) : [];
   return { before, after, isWhole, lines: [...both(before, head), ...differing, ...end] };
 }

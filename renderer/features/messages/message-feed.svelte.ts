@@ -13,7 +13,12 @@ import { LatestScan } from '../../../main/contract/latest-scan.ts';
 import { addObstacles, noObstacles, type ReadObstacles } from '../../../main/contract/read-obstacles.ts';
 import { addUndecoded, type UndecodedCount } from '../../../main/contract/undecoded.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
-import { byTime, newestMessages, type NewestQuery, type NewestState } from './newest-messages.ts';
+import {
+  compareByTimestamp,
+  newestMessages,
+  type NewestMessagesQuery,
+  type NewestMessagesState,
+} from './newest-messages.ts';
 import type { ResponseCache } from '../../state/response-cache.ts';
 
 export type FeedStart =
@@ -81,7 +86,7 @@ export class MessageFeed {
   #number = 0;
   #until: readonly Position[] = [];
   /** The final state of the last backward read, from which a search can be extended. */
-  #newestState: NewestState | null = null;
+  #newestState: NewestMessagesState | null = null;
   /** Whether `messages` came from the cache. The first response replaces them. */
   #isFromCache = false;
 
@@ -95,7 +100,7 @@ export class MessageFeed {
     const begin = isPage(question) ? this.#answers.last('messages.positions', beginningOf(question)) : null;
     const input = begin && readingOf(question, begin.positions, endOf(question, begin.bounds));
     const known = input && this.#answers.last('messages.read', { ...input, limit: limitOf(question), waitMs: 0 });
-    const messages = known?.messages.toSorted(byTime) ?? [];
+    const messages = known?.messages.toSorted(compareByTimestamp) ?? [];
     this.messages = question.from.kind === 'last' ? messages.slice(-question.from.count) : messages;
     this.#isFromCache = this.messages.length > 0;
     if (begin !== null) this.bounds = begin.bounds;
@@ -184,7 +189,7 @@ export class MessageFeed {
     number: number,
     question: FeedQuery,
     from: FeedStart & { readonly kind: 'last' },
-    known: NewestState | null = null,
+    known: NewestMessagesState | null = null,
   ): Promise<void> {
     const newest = {
       count: from.count,
@@ -201,7 +206,7 @@ export class MessageFeed {
           ? this.#answers.request('messages.read', input)
           : this.#bridge.request('messages.read', input);
       },
-    } satisfies NewestQuery;
+    } satisfies NewestMessagesQuery;
     try {
       for await (const state of newestMessages(newest, known)) {
         if (number !== this.#number) return;

@@ -1,19 +1,19 @@
 // Formats a message's key, value and headers for display. Anything that writes, exports or copies bytes must start from
-// `recordOf` instead. Pure.
+// `messageToRecord` instead. Pure.
 
 import type { DecodedView, MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { bytesOfBase64 } from '../../../main/core/bytes.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
 import { unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
 import { isoTime } from '../../../main/core/iso-time.ts';
-import type { DecodedParts, PlacedRecord } from '../../../main/serde/records/record-text.ts';
+import type { DecodedParts, RecordWithPosition } from '../../../main/serde/records/record-text.ts';
 import type { Timestamp } from '../../../main/core/timestamp.ts';
 import { formatDateTime } from '../../text/date-time.ts';
 
 export type Part = 'key' | 'value';
 
 /** Converts a message view to a record. The record is complete only if `message.isWhole`. */
-export function recordOf(message: MessageView): PlacedRecord {
+export function messageToRecord(message: MessageView): RecordWithPosition {
   const bytes = (text: string | null) => (text === null ? null : bytesOfBase64(text));
   const { partition, offset, timestamp, timestampType } = message;
   return {

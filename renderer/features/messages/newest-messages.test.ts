@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { newestMessages, type NewestState } from './newest-messages.ts';
+import { newestMessages, type NewestMessagesState } from './newest-messages.ts';
 
 /** Reads a fake partition of `end` offsets, in which only the offsets in `left` survived compaction or filtering. */
 async function newest(
   end: number,
   left: readonly number[],
   { count = 3, backMax = Infinity } = {},
-  known: NewestState | null = null,
+  known: NewestMessagesState | null = null,
 ) {
   const asked: number[] = [];
-  const states: NewestState[] = [];
+  const states: NewestMessagesState[] = [];
   const place = (offset: number) => [{ partition: 0, offset }];
   const question = {
     count,

@@ -13,7 +13,7 @@ import { addUndecoded } from '../../../main/contract/undecoded.ts';
 
 type Read = MessageOutputs['messages.read'];
 
-export type NewestQuery = {
+export type NewestMessagesQuery = {
   readonly count: number;
   /** The maximum number of offsets to scan. */
   readonly backMax: number;
@@ -21,7 +21,7 @@ export type NewestQuery = {
   read(positions: readonly Position[], until: readonly Position[]): Promise<Read>;
 };
 
-export type NewestState = {
+export type NewestMessagesState = {
   /** Sorted by timestamp. */
   readonly messages: readonly MessageView[];
   /** The number of matches that were read but are older than `messages`. */
@@ -47,9 +47,9 @@ const growth = 8;
 
 /** Yields the state after each response. Pass `known` to continue an earlier search and add to its results. */
 export async function* newestMessages(
-  question: NewestQuery,
-  known: NewestState | null = null,
-): AsyncGenerator<NewestState> {
+  question: NewestMessagesQuery,
+  known: NewestMessagesState | null = null,
+): AsyncGenerator<NewestMessagesState> {
   const { count, backMax } = question;
   let back = Math.min(known === null ? count : known.back * growth, backMax);
   let begin = await question.positions(back);
@@ -57,7 +57,7 @@ export async function* newestMessages(
   const ends = bounds
     .map(({ partition, endOffset }) => ({ partition, offset: endOffset }))
     .toSorted((a, b) => a.partition - b.partition);
-  let state: NewestState = known ?? {
+  let state: NewestMessagesState = known ?? {
     messages: [],
     older: 0,
     problems: [],
@@ -79,7 +79,7 @@ export async function* newestMessages(
     let positions = from;
     for (let atEnd = false; !atEnd;) {
       const answer = await question.read(positions, until);
-      const all = [...state.messages, ...answer.messages].toSorted(byTime);
+      const all = [...state.messages, ...answer.messages].toSorted(compareByTimestamp);
       const over = Math.max(0, all.length - count);
       state = {
         ...state,
@@ -122,6 +122,6 @@ function offsetIn(positions: readonly Position[], partition: number): number {
   return positions.find((one) => one.partition === partition)?.offset ?? Infinity;
 }
 
-export function byTime(a: MessageView, b: MessageView): number {
+export function compareByTimestamp(a: MessageView, b: MessageView): number {
   return Number(a.timestamp) - Number(b.timestamp) || a.partition - b.partition || a.offset - b.offset;
 }

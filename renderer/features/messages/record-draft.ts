@@ -51,7 +51,7 @@ export function emptyDraft(partition: number | null): RecordDraft {
 }
 
 /** Creates a draft for producing a record again. The partition is chosen by key, not copied. */
-export function draftOf({ key, value, headers }: MessageRecord): RecordDraft {
+export function draftFromRecord({ key, value, headers }: MessageRecord): RecordDraft {
   return {
     key: draftOfBytes(key, true),
     value: draftOfBytes(value, false),
@@ -73,7 +73,11 @@ function givenPart(given: GivenBytes, shown: { readonly text: string | null } & 
 }
 
 /** Converts the part to JSON with `schema`, or returns it unchanged if its bytes cannot be decoded. */
-export function withSchema(part: PartDraft, schema: SchemaWriter, header: Uint8Array | null = null): PartDraft {
+export function decodePartWithSchema(
+  part: PartDraft,
+  schema: SchemaWriter,
+  header: Uint8Array | null = null,
+): PartDraft {
   const bytes = part.given?.bytes;
   const read = bytes === undefined || isTooLargeToEdit(part) ? null : schema.read(bytes, header);
   if (bytes === undefined || read === null) return part;
@@ -126,7 +130,7 @@ function withPlainEnds(text: string): string {
 const isFilled = ({ key, value }: HeaderDraft): boolean => key !== '' || value.text !== '' || value.given !== null;
 
 /** Builds the headers to send. Existing schema headers keep their position, and new ones are appended. */
-export function headersOf(
+export function buildRecordHeaders(
   { headers }: RecordDraft,
   named: Readonly<Record<'key' | 'value', EncodedPart>>,
 ): readonly { readonly key: string; readonly value: Uint8Array | null }[] {

@@ -5,7 +5,7 @@
 <script lang="ts">
   import type { FieldView, SegmentOutputs, StoredRecordView } from '../../../main/contract/endpoints/segments.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import { bytesOfBase64 } from '../../../main/core/bytes.ts';
@@ -20,8 +20,8 @@
   const { place }: { place: Place } = $props();
   const { cluster, router } = getPage();
 
-  const answer = new Loaded<SegmentOutputs['segment.batch']>();
-  const recordAnswer = new Loaded<SegmentOutputs['segment.record']>();
+  const answer = new RequestState<SegmentOutputs['segment.batch']>();
+  const recordAnswer = new RequestState<SegmentOutputs['segment.record']>();
   $effect(() => void answer.load(cluster.bridge.request('segment.batch', place)));
   const recordIndex = $derived(router.query('record') === '' ? null : Number(router.query('record')));
   $effect(() => {

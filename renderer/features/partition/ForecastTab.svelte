@@ -8,7 +8,7 @@
   import type { TopicOutputs } from '../../../main/contract/endpoints/topics.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTime, formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount, formatDuration, plural, unknown } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -44,9 +44,9 @@
   ] as const;
 
   let horizon = $state<(typeof horizons)[number]['value']>('24');
-  const listed = new Loaded<SegmentOutputs['partition.segments']>();
-  const preview = new Loaded<SegmentOutputs['partition.compaction']>();
-  const configured = new Loaded<TopicOutputs['topic.configs']>();
+  const listed = new RequestState<SegmentOutputs['partition.segments']>();
+  const preview = new RequestState<SegmentOutputs['partition.compaction']>();
+  const configured = new RequestState<TopicOutputs['topic.configs']>();
   const brokerId = $derived(view.leader >= 0 ? view.leader : (view.replicas[0]?.brokerId ?? 0));
   let loadedAtMs = $state(Date.now());
   type LogState = {

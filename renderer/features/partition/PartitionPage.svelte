@@ -4,7 +4,7 @@
   import type { SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatRate, isrText } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -27,7 +27,7 @@
   const model = getModel();
 
   const view = $derived(model.current.partitions.get(topic)?.find((one) => one.partition === partition) ?? null);
-  const answer = new Loaded<SegmentOutputs['partition.replicas']>();
+  const answer = new RequestState<SegmentOutputs['partition.replicas']>();
   const external = $derived(model.current.facts.external !== null);
   const firstTab = $derived(external ? 'producers' : 'segments');
   const tab = $derived(router.query('tab') || firstTab);

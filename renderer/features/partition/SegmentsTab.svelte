@@ -9,7 +9,7 @@
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
@@ -35,8 +35,8 @@
     Number(router.query('replica')) || (view.leader >= 0 ? view.leader : (view.replicas[0]?.brokerId ?? 0)),
   );
   const place = $derived({ topic, partition, brokerId });
-  const listed = new Loaded(untrack(() => cluster.responses.last('partition.segments', place)));
-  const indexes = new Loaded<SegmentOutputs['segment.indexes']>();
+  const listed = new RequestState(untrack(() => cluster.responses.last('partition.segments', place)));
+  const indexes = new RequestState<SegmentOutputs['segment.indexes']>();
   const segments = $derived(listed.value?.segments ?? []);
   const segment = $derived(
     segments.find((one) => `${one.baseOffset}` === router.query('segment')) ?? segments.at(-1) ?? null,

@@ -4,7 +4,7 @@
   import type { ProbeReport } from '../../../main/contract/probe-views.ts';
   import { probeVerdictText } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
@@ -15,7 +15,7 @@
 
   const { probeId }: { probeId: string } = $props();
   const { cluster, router } = getPage();
-  const loaded = new Loaded<ProbeReport>();
+  const loaded = new RequestState<ProbeReport>();
   $effect(() => {
     const id = probeId;
     untrack(() => void loaded.load(cluster.bridge.request('probe.get', { probeId: id }), { forget: true }));

@@ -7,12 +7,12 @@
   import MeasureBar from './MeasureBar.svelte';
   import PresetTable from './PresetTable.svelte';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import RefusalBox from '../../ui/RefusalBox.svelte';
 
   const { cluster } = getPage();
   const model = getModel();
-  const presets = new Loaded(cluster.responses.last('producers.presets', {}));
+  const presets = new RequestState(cluster.responses.last('producers.presets', {}));
   let measurement = $state.raw<MeasurementView | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   /** Presets that the user excluded from the measurement. */

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { JournalEvent } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { mergeOlderEvents } from '../../state/older-events.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatDuration, plural } from '../../text/format.ts';
@@ -15,7 +15,7 @@
 
   const { cluster, router, actions: verbs } = getPage();
   const model = getModel();
-  const older = new Loaded<readonly JournalEvent[]>();
+  const older = new RequestState<readonly JournalEvent[]>();
   $effect(() => void older.load(cluster.bridge.request('quorum.events', {})));
   const events = $derived(mergeOlderEvents(older.value, model.current.events));
   const elections = $derived(groupEventsIntoElections(events));

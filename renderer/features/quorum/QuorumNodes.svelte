@@ -3,7 +3,7 @@
   import type { QuorumDescription } from '../../../main/contract/quorum-views.ts';
   import type { QuorumView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration, unknown } from '../../text/format.ts';
   import { quorumRoleStyle } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -15,7 +15,7 @@
 
   const quorum = $derived(model.current.facts.quorum);
   // Do not start from the cached response, because its fetch times would be stale.
-  const described = new Loaded<QuorumDescription>();
+  const described = new RequestState<QuorumDescription>();
   $effect(() => {
     const ask = (): void => {
       // Do not refresh while the view is paused or the page is hidden.

@@ -9,7 +9,7 @@
   import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
   import { eventStyleOf, describeJournalEvent } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
   import { senderGaveUpText, describeHoldEffect } from './held-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -50,8 +50,8 @@
   const shownId = $derived(shown?.id ?? null);
   const brokerId = $derived(shown?.fault.brokerId ?? null);
 
-  const message = new Loaded<Message | null>();
-  const limits = new Loaded<ReadonlyMap<string, number>>();
+  const message = new RequestState<Message | null>();
+  const limits = new RequestState<ReadonlyMap<string, number>>();
   $effect(() => {
     if (shownId === null || isOver) return;
     void message.load(cluster.bridge.request('fault.message', { faultId: shownId }), { forget: true });

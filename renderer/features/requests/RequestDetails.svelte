@@ -4,7 +4,7 @@
 <script lang="ts">
   import type { MessageField, RequestDetails, RequestView } from '../../../main/contract/request-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { errorAdvice } from './error-advice.ts';
   import { formatBytes, formatClock, formatDuration } from '../../text/format.ts';
   import { outcomeText, phaseNames, requestPhases, requestDurationMs } from './request-words.ts';
@@ -31,7 +31,7 @@
   const { actions, cluster } = getPage();
 
   const hexBytesMax = 64 * 1024;
-  const answer = new Loaded<RequestDetails>();
+  const answer = new RequestState<RequestDetails>();
   const id = $derived(request.id);
   const isOver = $derived(request.state !== 'under way');
   $effect(() => {

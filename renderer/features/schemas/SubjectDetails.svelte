@@ -3,7 +3,7 @@
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import type { SchemaVersionView, SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import { schemaKindLabels } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
@@ -21,8 +21,8 @@
   const { cluster, router, notices } = getPage();
   // The component is recreated when the subject changes.
   // svelte-ignore state_referenced_locally
-  const loaded = new Loaded(cluster.responses.last('schemas.subject', { subject }));
-  const row = new Loaded<readonly SubjectView[]>();
+  const loaded = new RequestState(cluster.responses.last('schemas.subject', { subject }));
+  const row = new RequestState<readonly SubjectView[]>();
   const ask = async (): Promise<void> => {
     void row.load(cluster.bridge.request('schemas.rows', { subjects: [subject] }));
     await loaded.load(cluster.responses.request('schemas.subject', { subject }));

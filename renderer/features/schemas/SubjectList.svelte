@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeSeconds } from '../../text/date-time.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import { schemaKindLabels, compatibilityLevelText } from '../../text/schema-words.ts';
@@ -21,7 +21,7 @@
   const { cluster, router } = getPage();
   const model = getModel();
   const url = $derived(model.current.facts.schemaRegistryUrl ?? '');
-  const list = new Loaded(cluster.responses.last('schemas.list', {}));
+  const list = new RequestState(cluster.responses.last('schemas.list', {}));
   const ask = (): Promise<void> => {
     details.forget();
     return list.load(cluster.responses.request('schemas.list', {}));

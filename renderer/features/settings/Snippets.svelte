@@ -2,7 +2,7 @@
 <script lang="ts">
   import { defaultClientSecurity } from '../../../main/contract/client-security.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { generateClientSnippet, snippetLanguages } from './client-snippets.ts';
   import { registrySnippetOptions } from './registry-snippets.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -12,7 +12,7 @@
 
   const { cluster, router } = getPage();
   const model = getModel();
-  const presets = new Loaded(cluster.responses.last('producers.presets', {}));
+  const presets = new RequestState(cluster.responses.last('producers.presets', {}));
   $effect(() => void presets.load(cluster.responses.request('producers.presets', {})));
 
   const language = $derived(snippetLanguages.find(({ id }) => id === router.query('language')) ?? snippetLanguages[0]);

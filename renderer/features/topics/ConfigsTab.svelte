@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { readableConfigValue } from './topic-configs.ts';
   import Badge from '../../ui/Badge.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
@@ -18,7 +18,7 @@
 
   const { topic }: { topic: string } = $props();
   const { cluster, router } = getPage();
-  const answer = new Loaded(untrack(() => cluster.responses.last('topic.configs', { topic })));
+  const answer = new RequestState(untrack(() => cluster.responses.last('topic.configs', { topic })));
   const load = (): Promise<void> => answer.load(cluster.responses.request('topic.configs', { topic }));
   $effect(() => void load());
 

@@ -5,7 +5,7 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { plural } from '../../text/format.ts';
   import { readConfigLines } from '../../text/config-lines.ts';
   import { readableConfigValue } from './topic-configs.ts';
@@ -35,7 +35,7 @@
   });
 
   // The default topic configs, loaded each time the dialog opens. The common ones are offered as shortcuts.
-  const defaults = new Loaded<{ readonly configs: readonly ConfigView[] }>();
+  const defaults = new RequestState<{ readonly configs: readonly ConfigView[] }>();
   $effect(() => {
     if (screen.createTopicOpen) void defaults.load(cluster.bridge.request('topic.configDefaults', {}));
   });

@@ -7,9 +7,9 @@
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { RequestRefused } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTimeInput } from '../../text/date-time.ts';
-  import { parseDateTimeInput, zoneText } from '../../text/time-zone.ts';
+  import { parseDateTimeInput, timeZoneLabel } from '../../text/time-zone.ts';
   import { formatList, plural, pluralEstimate } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -28,7 +28,7 @@
   let time = $state('');
   let offset = $state(0);
   /** The offsets for the selected time. They are requested once per time value, not on every partition update. */
-  const found = new Loaded<readonly DeletionOffset[]>();
+  const found = new RequestState<readonly DeletionOffset[]>();
   $effect(() => {
     if (!open) return;
     partition = only;
@@ -111,7 +111,7 @@
       />
     </div>
     {#if mode === 'time'}
-      <Field label="Time" hint="of the records' timestamps, in {zoneText()}">
+      <Field label="Time" hint="of the records' timestamps, in {timeZoneLabel()}">
         {#snippet control(props)}<input {...props} type="datetime-local" bind:value={time} />{/snippet}
       </Field>
     {:else if mode === 'offset'}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ElectionLoss } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { recordsAtRisk, lossText, totalLossText } from './election-losses.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -18,7 +18,7 @@
   };
   let { open = $bindable(), topic, only = null }: Props = $props();
   const { cluster, actions } = getPage();
-  const answer = new Loaded<{ readonly losses: readonly ElectionLoss[] }>();
+  const answer = new RequestState<{ readonly losses: readonly ElectionLoss[] }>();
   let left = $state.raw<ReadonlySet<number>>(new Set());
   $effect(() => {
     if (!open) return;

@@ -8,7 +8,7 @@
   } from '../../../main/contract/endpoints/transactions.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatDateTime } from '../../text/date-time.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -25,7 +25,7 @@
    * maximum transaction timeout.
    */
   let minutes = $state(15);
-  const found = new Loaded<HangingTransactionSearchResult>();
+  const found = new RequestState<HangingTransactionSearchResult>();
   const ask = (): Promise<void> =>
     found.load(cluster.bridge.request('transactions.hanging', { openForMs: Math.round(minutes * minuteMs) }));
   $effect(() => {

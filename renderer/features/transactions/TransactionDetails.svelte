@@ -10,7 +10,7 @@
   } from '../../../main/contract/endpoints/transactions.ts';
   import { isTransactionEntry, transactionSentence } from '../../../main/rehearsal/timeline/transaction-sentences.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, formatPeriod, plural, unknown } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -31,7 +31,7 @@
 
   const transactionalId = $derived(transaction.transactionalId);
   const look = $derived(transactionStatusStyle(transaction.state));
-  const partitions = new Loaded<readonly TransactionPartition[]>();
+  const partitions = new RequestState<readonly TransactionPartition[]>();
   $effect(() => {
     // `transaction` is replaced on every refresh of the list, so the partitions are reloaded at the same rate.
     if (isOpenTransactionState(transaction.state))

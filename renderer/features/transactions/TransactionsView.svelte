@@ -5,7 +5,7 @@
   import { partitionsText } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import { transactionLanes, withOpenTransactions } from '../../../main/rehearsal/timeline/transaction-lanes.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration, formatPeriod, formatList, unknown } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
@@ -27,7 +27,7 @@
   const windowMs = 60_000;
   const lanesMax = 6;
 
-  const list = new Loaded(cluster.responses.last('transactions.list', {}));
+  const list = new RequestState(cluster.responses.last('transactions.list', {}));
   const ask = (): Promise<void> => list.load(cluster.responses.request('transactions.list', {}));
   $effect(() => {
     void ask();

@@ -3,7 +3,7 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
@@ -18,7 +18,7 @@
   let name = $state(`${workspace.name} copy`);
   let withData = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
-  const size = new Loaded<{ readonly bytes: number }>();
+  const size = new RequestState<{ readonly bytes: number }>();
   $effect(() => {
     void size.load(workspaceActions.request('workspaces.dataSize', { id: workspace.id }));
   });

@@ -5,14 +5,14 @@
 <script lang="ts">
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { Loaded } from '../../state/loaded.svelte.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
 
   const { workspace, verb }: { workspace: WorkspaceView; verb: 'stop' | 'reset' | 'delete' } = $props();
   const { workspaceActions, router } = getPage();
-  const size = new Loaded<{ readonly bytes: number }>();
+  const size = new RequestState<{ readonly bytes: number }>();
   $effect(() => {
     void size.load(workspaceActions.request('workspaces.dataSize', { id: workspace.id }));
   });

@@ -7,7 +7,7 @@ import { connectToRunningCluster } from '../../../app/cli/running.ts';
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { messagesLimitMax } from '../../../main/contract/endpoints/messages.ts';
 import { RecordPacker } from '../../../main/serde/records/packed-records.ts';
-import { framed } from '../../../main/serde/schemas/framing.ts';
+import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
 import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
 import { TestCluster } from '../../support/cluster.ts';
 import { createTopic, kafkaFor } from '../../support/kafkajs.ts';
@@ -70,7 +70,7 @@ async function writeOrders(cluster: TestCluster, engine: Bridge, count: number):
   for (const text of schemas) {
     const id = await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'avro-value', { schema: text });
     const writer = messageWriter({ kind: 'AVRO', text }).writing(null);
-    writers.push((json: string) => framed(id, null, writeJson(writer, json)));
+    writers.push((json: string) => addConfluentFraming(id, null, writeJson(writer, json)));
   }
   const packers = { avro: new RecordPacker(), json: new RecordPacker() };
   for (const topic of Object.keys(packers)) await createTopic(kafkaFor(cluster.ready.bootstrap), topic, partitions, 1);

@@ -1,8 +1,8 @@
 // Checks that serializing a value produces exactly the bytes that Confluent's serializers produced.
 
 import { expect, test } from 'vitest';
-import { decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
-import { framed, schemaHeader } from '../../../main/serde/schemas/framing.ts';
+import { findDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
+import { addConfluentFraming, schemaHeader } from '../../../main/serde/schemas/framing.ts';
 import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
 import { serializationCases, type SerializationCase } from './golden-cases.ts';
 
@@ -19,7 +19,7 @@ test.each(serializationCases.map((each) => [`${each.format}, ${each.about}`, eac
     const writer = messageWriter({ kind: each.format, text: textOf(each) }).writing(each.message ?? null);
     const payload = writeJson(writer, JSON.stringify(each.value));
     const header = each.headers?.[0]?.[1];
-    expect(hexOf(header === undefined ? framed(each.id, writer.places, payload) : payload)).toBe(each.hex);
+    expect(hexOf(header === undefined ? addConfluentFraming(each.id, writer.places, payload) : payload)).toBe(each.hex);
     if (header !== undefined) expect(hexOf(schemaHeader(each.guid, writer.places))).toBe(header);
   },
 );
@@ -29,7 +29,7 @@ test('decodes Confluent’s Avro and Protobuf bytes to the original values', () 
     if (each.format === 'JSON') continue;
     const kind = each.format === 'AVRO' ? 'avro' : 'protobuf';
     const schema = { name: 's', kind, text: textOf(each), message: each.message ?? null, isMainFirst: true } as const;
-    const { text, problem } = decoderNamed('schema:s', [schema]).decode(Buffer.from(each.hex, 'hex'));
+    const { text, problem } = findDecoder('schema:s', [schema]).decode(Buffer.from(each.hex, 'hex'));
     expect(problem, each.about).toBeNull();
     // The cases store 64-bit integers as strings.
     const quoted = text.replace(/":(-?\d+)/g, '":"$1"');

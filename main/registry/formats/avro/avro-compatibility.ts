@@ -4,17 +4,17 @@
 import type { Incompatibility } from '../parsed-schema.ts';
 import {
   fullName,
-  typeOf,
+  resolveType,
   type AvroType,
   type EnumType,
   type Field,
   type FixedType,
-  type Named,
+  type NamedAvroType,
   type RecordType,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
 type Path = readonly (string | number)[];
-type Type = ReturnType<typeof typeOf>;
+type Type = ReturnType<typeof resolveType>;
 
 /** Maps each reader type to the writer types that can be promoted to it. */
 const promotions: Readonly<Partial<Record<Type['kind'], readonly Type['kind'][]>>> = {
@@ -37,7 +37,7 @@ class Comparison {
   readonly #seen = new Map<Type, Map<Type, readonly Incompatibility[]>>();
 
   compare(readerType: AvroType, writerType: AvroType, path: Path): readonly Incompatibility[] {
-    const [reader, writer] = [typeOf(readerType), typeOf(writerType)];
+    const [reader, writer] = [resolveType(readerType), resolveType(writerType)];
     const ofReader = this.#seen.get(reader) ?? new Map<Type, readonly Incompatibility[]>();
     this.#seen.set(reader, ofReader);
     const known = ofReader.get(writer);
@@ -78,7 +78,9 @@ class Comparison {
   #writtenUnion(reader: Type, branches: readonly AvroType[], path: Path): readonly Incompatibility[] {
     return branches.flatMap((branch, index) => {
       const found = this.compare(reader, branch, [...path, index]);
-      return found.length === 0 || reader.kind !== 'union' ? found : [missingBranch(typeOf(branch), [...path, index])];
+      return found.length === 0 || reader.kind !== 'union'
+        ? found
+        : [missingBranch(resolveType(branch), [...path, index])];
     });
   }
 
@@ -105,7 +107,7 @@ function severalFields({ name, aliases }: Field, path: Path): Incompatibility {
 }
 
 /** Names are compared without their namespaces. */
-function differentName(reader: Named, writer: Named, path: Path): readonly Incompatibility[] {
+function differentName(reader: NamedAvroType, writer: NamedAvroType, path: Path): readonly Incompatibility[] {
   if (reader.name.name === writer.name.name) return [];
   if (reader.aliases.some((alias) => fullName(alias) === fullName(writer.name))) return [];
   const message = `${fullName(writer.name)} was written, and ${fullName(reader.name)} does not have that name as an alias`;

@@ -4,21 +4,21 @@ import { JsonNumber, printJson } from '../../../serde/json/json-tree.ts';
 import { mergeOutlineEntries, OutlineExpansionLimiter, type OutlineEntry } from '../outline.ts';
 import {
   fullName,
-  typeOf,
+  resolveType,
   type AvroType,
   type Field,
-  type Named,
+  type NamedAvroType,
   type Properties,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
 export function avroOutline(root: AvroType): readonly OutlineEntry[] {
-  const own = typeOf(root);
+  const own = resolveType(root);
   const parts = mergeOutlineEntries(fieldsOf(own, '', new OutlineExpansionLimiter()));
   return own.kind === 'record' ? parts : [part('the schema', own, null), ...parts];
 }
 
-function fieldsOf(type: AvroType, path: string, walk: OutlineExpansionLimiter<Named>): readonly OutlineEntry[] {
-  const own = typeOf(type);
+function fieldsOf(type: AvroType, path: string, walk: OutlineExpansionLimiter<NamedAvroType>): readonly OutlineEntry[] {
+  const own = resolveType(type);
   const below = (name: string): string => (path === '' ? name : `${path}.${name}`);
   switch (own.kind) {
     case 'array':
@@ -44,7 +44,7 @@ function part(name: string, type: AvroType, field: Field | null): OutlineEntry {
 }
 
 function typeText(type: AvroType): string {
-  const own = typeOf(type);
+  const own = resolveType(type);
   switch (own.kind) {
     case 'union':
       return own.branches.map(typeText).join(' or ');
@@ -70,7 +70,7 @@ function logicalText(properties: Properties): string | null {
 }
 
 function unitOf(type: AvroType): string | null {
-  const own = typeOf(type);
+  const own = resolveType(type);
   if (own.kind === 'union') return own.branches.map(unitOf).find((unit) => unit !== null) ?? null;
   if (!('properties' in own)) return null;
   const logical = own.properties.get('logicalType');

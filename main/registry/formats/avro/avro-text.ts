@@ -9,7 +9,7 @@ import {
   type AvroName,
   type AvroType,
   type Field,
-  type Named,
+  type NamedAvroType,
   type Properties,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
@@ -58,7 +58,7 @@ class Printer {
     }
   }
 
-  #named(type: Named, space: string): Printable {
+  #named(type: NamedAvroType, space: string): Printable {
     const name = fullName(type.name);
     if (this.#known.has(name)) return shortName(type.name, space);
     this.#known.add(name);
@@ -80,7 +80,7 @@ class Printer {
     return new Map(entries);
   }
 
-  #body(type: Named): Entries {
+  #body(type: NamedAvroType): Entries {
     switch (type.kind) {
       case 'record':
         return [['fields', type.fields.map((field) => this.#field(field, type.name.space))]];

@@ -1,7 +1,7 @@
 // Encodes and decodes compiled descriptors (FileDescriptorProto), using a table of the few descriptor.proto messages
 // that are needed. A full Protobuf library would slow down every start. Pure.
 
-import { base128 } from '../../../core/base-128.ts';
+import { encodeVarint } from '../../../core/base-128.ts';
 import { ByteReader } from '../../../serde/schemas/byte-reader.ts';
 
 /**
@@ -295,5 +295,5 @@ function writeValue(number: number, type: Field['type'], value: unknown): readon
 }
 
 function varint(value: number): Uint8Array {
-  return Uint8Array.from(base128(BigInt(value)));
+  return Uint8Array.from(encodeVarint(BigInt(value)));
 }

@@ -4,7 +4,7 @@ import { decode, type DecodeOptions } from 'cborg';
 import { isoOfNanoseconds, parseDateTime } from '../../schemas/date-times.ts';
 import { integerOfBytes } from '../../schemas/decimals.ts';
 import { DecimalValue, TimeValue } from '../../schemas/typed-values.ts';
-import { fromLibrary } from './library-values.ts';
+import { decodeWithLibrary } from './library-values.ts';
 
 /** Supplies a decoder for every tag number, because the CBOR library rejects a tag that has none. */
 const tags: NonNullable<DecodeOptions['tags']> = new Proxy(
@@ -19,7 +19,7 @@ const tags: NonNullable<DecodeOptions['tags']> = new Proxy(
 
 /** Throws SchemaProblem. */
 export function readCbor(bytes: Uint8Array): unknown {
-  return fromLibrary('CBOR', () => decode(bytes, { useMaps: true, tags }));
+  return decodeWithLibrary('CBOR', () => decode(bytes, { useMaps: true, tags }));
 }
 
 /** Returns null for an unknown tag, or content that does not suit the tag. */

@@ -2,7 +2,7 @@
 // and dates are numbers. Pure.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
-import { momentText } from '../../schemas/avro/avro-reader.ts';
+import { decodeLogicalTime } from '../../schemas/avro/avro-reader.ts';
 import { connectTypeOf, variableDecimalName } from '../../schemas/avro/logical-types.ts';
 import { SchemaProblem, toNumberIfSafe } from '../../schemas/byte-reader.ts';
 import { bytesOfBase64 } from '../../../core/bytes.ts';
@@ -44,7 +44,7 @@ function typedValue(json: Json, schema: JsonObject): unknown {
   }
   const logical = connectTypeOf(avroKinds.get(schema.get('type')) ?? '', schema.get('name'), schema.get('parameters'));
   if (logical === null || logical.kind === 'uuid') return null;
-  if (logical.kind !== 'decimal') return isWhole(json) ? momentText(BigInt(json.text), logical) : null;
+  if (logical.kind !== 'decimal') return isWhole(json) ? decodeLogicalTime(BigInt(json.text), logical) : null;
   return json instanceof JsonNumber ? new DecimalValue(json.text) : decimalOfBase64(json, logical.scale);
 }
 

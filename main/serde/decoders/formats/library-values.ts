@@ -11,7 +11,11 @@ const depthMax = 200;
  * Calls a library's decoder in `read` and converts its result. `keyOf` converts a map key to a member name. Throws
  * SchemaProblem if `read` fails.
  */
-export function fromLibrary(format: string, read: () => unknown, keyOf: (key: unknown) => string = keyText): unknown {
+export function decodeWithLibrary(
+  format: string,
+  read: () => unknown,
+  keyOf: (key: unknown) => string = keyText,
+): unknown {
   const convert = (value: unknown, depth: number): unknown => {
     if (depth > depthMax) throw new Error('the value is nested too deeply');
     if (typeof value === 'bigint') return toNumberIfSafe(value);

@@ -4,7 +4,7 @@ import { decode, decodeTimestampToTimeSpec, EXT_TIMESTAMP, type DecoderOptions }
 import { SchemaProblem } from '../../schemas/byte-reader.ts';
 import { isoOfNanoseconds } from '../../schemas/date-times.ts';
 import { TimeValue } from '../../schemas/typed-values.ts';
-import { fromLibrary, keyText } from './library-values.ts';
+import { decodeWithLibrary, keyText } from './library-values.ts';
 
 /** The library returns plain objects, which would move numeric keys to the front. A prefix keeps their order. */
 const keyPrefix = '.';
@@ -18,7 +18,7 @@ const options: DecoderOptions = {
 /** Throws SchemaProblem. */
 export function readMessagePack(bytes: Uint8Array): unknown {
   if (!isMessagePack(bytes)) throw new SchemaProblem('not MessagePack: the bytes are not exactly one value');
-  return fromLibrary(
+  return decodeWithLibrary(
     'MessagePack',
     () => decode(bytes, options),
     (key) => String(key).slice(keyPrefix.length),

@@ -1,10 +1,10 @@
 // Checks that a default value in an Avro schema matches its type. Pure.
 
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
-import { typeOf, type AvroType } from './avro-types.ts';
+import { resolveType, type AvroType } from './avro-types.ts';
 
 export function fitsType(type: AvroType, value: Json | undefined): boolean {
-  const own = typeOf(type);
+  const own = resolveType(type);
   switch (own.kind) {
     case 'null':
       return value === null;

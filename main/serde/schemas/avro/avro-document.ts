@@ -4,7 +4,7 @@ import { JsonProblem } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
 import { schemaTexts, withReferenceHint } from '../schema-text.ts';
 import { AvroParser } from './avro-parser.ts';
-import { typeOf, type AvroType, type Named } from './avro-types.ts';
+import { resolveType, type AvroType, type NamedAvroType } from './avro-types.ts';
 
 /** Throws InvalidSchema. */
 export function avroDocument(text: string): AvroType {
@@ -34,10 +34,10 @@ function parsed(texts: readonly string[]): readonly AvroType[] {
 
 /** Collects the named types that a schema uses, including itself. */
 function typesIn(root: AvroType): ReadonlySet<AvroType> {
-  const found = new Set<Named>();
+  const found = new Set<NamedAvroType>();
   const waiting = [root];
   for (let type = waiting.pop(); type !== undefined; type = waiting.pop()) {
-    const own = typeOf(type);
+    const own = resolveType(type);
     if (own.kind === 'array' || own.kind === 'map') waiting.push(own.items);
     else if (own.kind === 'union') for (const branch of own.branches) waiting.push(branch);
     else if ('name' in own && !found.has(own)) {

@@ -16,11 +16,11 @@ import {
   avroName,
   fullName,
   isPrimitiveName,
-  typeOf,
+  resolveType,
   type AvroName,
   type AvroType,
   type Field,
-  type Named,
+  type NamedAvroType,
   type Properties,
   type Reference,
 } from './avro-types.ts';
@@ -56,7 +56,7 @@ export type AvroRules = {
 
 /** Parses schemas in sequence. Each may use the types defined by earlier ones. */
 export class AvroParser {
-  readonly #types = new Map<string, Named>();
+  readonly #types = new Map<string, NamedAvroType>();
   readonly #rules: AvroRules;
   #pending: { reference: Reference; given: string; space: string; place: string }[] = [];
   /** The field being parsed, for error messages. */
@@ -213,7 +213,7 @@ export class AvroParser {
     return this.#define({ kind: 'fixed', size: bytes, ...namedParts(schema, name, typeAttributes) });
   }
 
-  #define(type: Named): Named {
+  #define(type: NamedAvroType): NamedAvroType {
     const name = fullName(type.name);
     if (isPrimitiveName(name)) throw new InvalidSchema(`a type can't be named "${name}" like a primitive type`);
     if (this.#types.has(name) && this.#rules.isLenient !== true)
@@ -284,7 +284,7 @@ function nameInUnion(branch: AvroType, schema: Json | undefined): string {
 }
 
 function checkDefaults(type: AvroType, seen: Set<AvroType>): void {
-  const own = typeOf(type);
+  const own = resolveType(type);
   if (seen.has(own)) return;
   seen.add(own);
   if (own.kind === 'union') for (const branch of own.branches) checkDefaults(branch, seen);

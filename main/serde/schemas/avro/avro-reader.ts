@@ -180,14 +180,14 @@ function primitiveReader(type: Primitive): Read {
   const logical = logicalTypeOf(type);
   if (logical === null || logical.kind === 'uuid') return read;
   if (logical.kind === 'decimal') return (reader) => decimal(bytesOf(reader), logical.scale);
-  return (reader) => momentText(BigInt(read(reader) as number | bigint), logical);
+  return (reader) => decodeLogicalTime(BigInt(read(reader) as number | bigint), logical);
 }
 
 /**
  * Converts the number of a date, time or timestamp logical type to a TimeValue. Returns the raw number if it is outside
  * the range of dates, or if a time of day is outside one day.
  */
-export function momentText(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
+export function decodeLogicalTime(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
   const text = isoOfNanoseconds(count * logical.unitNanoseconds, isLocal);
   if (text === null || (logical.kind === 'time' && !text.startsWith('1970-01-01'))) return toNumberIfSafe(count);

@@ -8,14 +8,14 @@ export type PrimitiveName = (typeof primitiveNames)[number];
 /** Attributes outside Avro's core schema syntax, including `logicalType`. */
 export type Properties = ReadonlyMap<string, Json>;
 
-export type AvroType = Primitive | Collection | Union | Named | Reference;
+export type AvroType = Primitive | Collection | Union | NamedAvroType | Reference;
 
 export type Primitive = { readonly kind: PrimitiveName; readonly properties: Properties };
 export type Collection = { readonly kind: 'array' | 'map'; readonly items: AvroType; readonly properties: Properties };
 export type Union = { readonly kind: 'union'; readonly branches: readonly AvroType[] };
-export type Named = RecordType | EnumType | FixedType;
+export type NamedAvroType = RecordType | EnumType | FixedType;
 /** A reference to a named type that is defined elsewhere, possibly an enclosing type. */
-export type Reference = { readonly kind: 'reference'; target: Named | null };
+export type Reference = { readonly kind: 'reference'; target: NamedAvroType | null };
 
 type NamedParts = {
   readonly name: AvroName;
@@ -59,7 +59,7 @@ export function fullName({ name, space }: AvroName): string {
 }
 
 /** Resolves a reference to its target. Other types are returned unchanged. */
-export function typeOf(type: AvroType): Exclude<AvroType, Reference> {
+export function resolveType(type: AvroType): Exclude<AvroType, Reference> {
   if (type.kind !== 'reference') return type;
   if (type.target === null) throw new Error('a reference was not resolved');
   return type.target;

@@ -5,19 +5,19 @@ import { bytesOfUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { avroBytes, bytesOfCharacters } from '../byte-text.ts';
-import { bytesOfInteger, bytesOfLength, decimalOf, parseInteger, withScale } from '../decimals.ts';
-import { withinStack } from '../invalid-schema.ts';
-import { dayNanoseconds, parseDateTime, timeOfDay } from '../date-times.ts';
+import { bytesOfInteger, fixedLengthIntegerBytes, parseDecimal, parseInteger, rescaleDecimal } from '../decimals.ts';
+import { rejectOnStackOverflow } from '../invalid-schema.ts';
+import { dayNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
 import { valuePreview, PathTracker, ValueProblem, type ValuePath } from '../value-problem.ts';
-import { fullName, typeOf, type AvroType, type FixedType, type Primitive, type RecordType } from './avro-types.ts';
+import { fullName, resolveType, type AvroType, type FixedType, type Primitive, type RecordType } from './avro-types.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
-import { bestBranches, candidateBranches, branchName, branchNamed } from './union-branches.ts';
+import { bestBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
 
 /** The returned function throws ValueProblem if a value does not match the schema. */
 export function avroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => {
     const writer = new AvroWriter();
-    withinStack(() => writer.write(type, value));
+    rejectOnStackOverflow(() => writer.write(type, value));
     return writer.out.written();
   };
 }
@@ -37,7 +37,7 @@ class AvroWriter {
   #isDefault = false;
 
   write(type: AvroType, value: Json): void {
-    const own = typeOf(type);
+    const own = resolveType(type);
     switch (own.kind) {
       case 'record':
         return isVariableDecimal(own) && !isObject(value) ? this.#variableDecimal(value) : this.#record(own, value);
@@ -91,7 +91,7 @@ class AvroWriter {
 
   #variableDecimal(value: Json): void {
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
-    const { unscaled, scale } = decimalOf(text) ?? this.#fail('a number', value);
+    const { unscaled, scale } = parseDecimal(text) ?? this.#fail('a number', value);
     this.out.zigzag(scale);
     this.#bytes(bytesOfInteger(unscaled));
   }
@@ -126,7 +126,7 @@ class AvroWriter {
     }
     const bytes = written.get(best[0] ?? -1);
     if (bytes !== undefined) return this.out.bytes(bytes);
-    const named = branchNamed(branches, value);
+    const named = unwrapNamedBranch(branches, value);
     if (named !== null) {
       return this.#place.within(named.name, () => this.#branch(branches, named.index, named.value));
     }
@@ -164,7 +164,7 @@ class AvroWriter {
     const { size } = type;
     const logical = this.#isDefault ? null : logicalTypeOf(type);
     if (logical?.kind === 'decimal') {
-      const bytes = bytesOfLength(this.#decimal(logical, value), size);
+      const bytes = fixedLengthIntegerBytes(this.#decimal(logical, value), size);
       return this.out.bytes(bytes ?? this.#place.fail(`${valuePreview(value)} needs more than ${size} bytes`));
     }
     const uuid = logical?.kind === 'uuid' && typeof value === 'string' ? uuidDigits(value) : null;
@@ -213,7 +213,7 @@ class AvroWriter {
   /** Returns null if the text is not a date or time. It may still be the raw number. */
   #moment(logical: LogicalType, text: string): bigint | null {
     if (logical.kind === 'decimal' || logical.kind === 'uuid') return null;
-    const nanoseconds = logical.kind === 'time' ? timeOfDay(text) : this.#momentOf(logical, text);
+    const nanoseconds = logical.kind === 'time' ? parseTimeOfDay(text) : this.#momentOf(logical, text);
     if (nanoseconds === null) return null;
     if (nanoseconds % logical.unitNanoseconds === 0n) return nanoseconds / logical.unitNanoseconds;
     return this.#place.fail(
@@ -235,8 +235,8 @@ class AvroWriter {
   #decimal(logical: LogicalType & { readonly kind: 'decimal' }, value: Json): bigint {
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
     const { precision, scale } = logical;
-    const decimal = decimalOf(text) ?? this.#fail('a number', value);
-    const unscaled = withScale(decimal, scale);
+    const decimal = parseDecimal(text) ?? this.#fail('a number', value);
+    const unscaled = rescaleDecimal(decimal, scale);
     if (unscaled === null) return this.#place.fail(`${text} has more than ${scale} digits after the decimal point`);
     const digits = (unscaled < 0n ? -unscaled : unscaled).toString().length;
     if (precision > 0 && digits > precision) this.#place.fail(`${text} has more than ${precision} digits`);
@@ -271,11 +271,11 @@ function wordsFor(logical: LogicalType | null): string {
 }
 
 function isRecord(type: AvroType | undefined): boolean {
-  return type !== undefined && typeOf(type).kind === 'record';
+  return type !== undefined && resolveType(type).kind === 'record';
 }
 
 function isNullable(type: AvroType): boolean {
-  const own = typeOf(type);
+  const own = resolveType(type);
   return own.kind === 'null' || (own.kind === 'union' && own.branches.some((branch) => branch.kind === 'null'));
 }
 

@@ -4,7 +4,7 @@ import type { Json } from '../../json/json-tree.ts';
 import { ValueProblem } from '../value-problem.ts';
 import type { AvroType } from './avro-types.ts';
 import { avroWriter } from './avro-writer.ts';
-import { bestBranches, candidateBranches, branchName, branchNamed } from './union-branches.ts';
+import { bestBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
 
 type Chosen = { readonly index: number; readonly value: Json };
 
@@ -31,7 +31,7 @@ function writableBranches(branches: readonly AvroType[], value: Json): readonly 
 /** Finds the branch of a value that is wrapped in its branch name, or is still incomplete. */
 function unwritableBranch(branches: readonly AvroType[], value: Json): Chosen | null {
   const [first] = candidateBranches(branches, value);
-  return branchNamed(branches, value) ?? (first === undefined ? null : { index: first, value });
+  return unwrapNamedBranch(branches, value) ?? (first === undefined ? null : { index: first, value });
 }
 
 function canWrite(branch: AvroType | undefined, value: Json): boolean {

@@ -4,14 +4,14 @@
 import { ByteReader } from '../byte-reader.ts';
 import { ByteWriter } from '../byte-writer.ts';
 
-export function withLength(raw: Uint8Array): Uint8Array<ArrayBuffer> {
+export function addLengthPrefix(raw: Uint8Array): Uint8Array<ArrayBuffer> {
   const out = new ByteWriter();
   out.zigzag(raw.length);
   out.bytes(raw);
   return out.written();
 }
 
-export function withoutLength(encoded: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
+export function stripLengthPrefix(encoded: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
   const reader = new ByteReader(encoded);
   reader.zigzag('a length');
   return encoded.slice(reader.at);

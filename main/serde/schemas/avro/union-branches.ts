@@ -2,7 +2,7 @@
 // branch name: {"string": "text"}. Pure.
 
 import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
-import { fullName, typeOf, type AvroType } from './avro-types.ts';
+import { fullName, resolveType, type AvroType } from './avro-types.ts';
 import { isVariableDecimal, logicalTypeOf } from './logical-types.ts';
 
 /** Returns the indexes of the branches that could hold the value, most likely first. */
@@ -25,7 +25,7 @@ export function bestBranches(
 ): readonly number[] {
   const records = writable.flatMap((index) => {
     const branch = branches[index];
-    const own = branch && typeOf(branch);
+    const own = branch && resolveType(branch);
     return own?.kind === 'record' ? [{ index, isComplete: isObject(value) && value.size === own.fields.length }] : [];
   });
   if (records.length < 2) return writable.slice(0, 1);
@@ -34,7 +34,7 @@ export function bestBranches(
 }
 
 /** Unwraps a value like {"shop.Order": …} or {"string": …}. Returns null if no branch has that name. */
-export function branchNamed(
+export function unwrapNamedBranch(
   branches: readonly AvroType[],
   value: Json,
 ): { readonly index: number; readonly name: string; readonly value: Json } | null {
@@ -52,7 +52,7 @@ export function isAmbiguousBranch(branch: AvroType, branches: readonly AvroType[
 }
 
 function lookOf(branch: AvroType): string {
-  const own = typeOf(branch);
+  const own = resolveType(branch);
   return logicalTypeOf(own) === null && !isVariableDecimal(own) ? (looks.get(own.kind) ?? 'text') : 'text';
 }
 
@@ -69,12 +69,12 @@ const looks: ReadonlyMap<AvroType['kind'], string> = new Map([
 ]);
 
 export function branchName(branch: AvroType): string {
-  const own = typeOf(branch);
+  const own = resolveType(branch);
   return 'name' in own ? fullName(own.name) : own.kind;
 }
 
 function namesOf(branch: AvroType): readonly string[] {
-  const own = typeOf(branch);
+  const own = resolveType(branch);
   if ('name' in own) return [fullName(own.name), own.name.name];
   const logical = 'properties' in own ? own.properties.get('logicalType') : undefined;
   return typeof logical === 'string' ? [own.kind, `${own.kind}.${logical}`, logical] : [own.kind];
@@ -82,7 +82,7 @@ function namesOf(branch: AvroType): readonly string[] {
 
 /** A lower rank is more likely. Null means that the branch cannot hold the value. */
 function rankOf(branch: AvroType, value: Json): number | null {
-  const own = typeOf(branch);
+  const own = resolveType(branch);
   const logical = logicalTypeOf(own);
   if (value === null) return own.kind === 'null' ? 0 : null;
   if (typeof value === 'boolean') return own.kind === 'boolean' ? 0 : null;

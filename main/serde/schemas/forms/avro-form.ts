@@ -1,14 +1,14 @@
 // Builds the input form description for an Avro schema. Pure.
 
 import { printJson } from '../../json/json-tree.ts';
-import { typeOf, type AvroType, type Field, type Primitive } from '../avro/avro-types.ts';
+import { resolveType, type AvroType, type Field, type Primitive } from '../avro/avro-types.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../avro/logical-types.ts';
 import { chosenBranch, valueOfBranch } from '../avro/chosen-branch.ts';
 import { branchName } from '../avro/union-branches.ts';
 import type { FormField, FormType } from './form-type.ts';
 
 export function avroForm(type: AvroType): FormType {
-  const own = typeOf(type);
+  const own = resolveType(type);
   const logical = logicalTypeOf(own);
   const logicalWords = logical && wordsOf(logical);
   switch (own.kind) {
@@ -43,7 +43,7 @@ const kinds = {
 } as const satisfies Readonly<Record<Exclude<Primitive['kind'], 'string'>, FormType['kind']>>;
 
 function fieldOf({ name, type, doc, default: given }: Field): FormField {
-  const own = typeOf(type);
+  const own = resolveType(type);
   const isNullable = own.kind === 'union' && own.branches.some(({ kind }) => kind === 'null');
   const absent =
     given !== undefined ? `default ${printJson(given)}` : isNullable || own.kind === 'null' ? 'null' : null;

@@ -56,13 +56,13 @@ const broadDepthMax = 3;
  * Returns the initial value for a type, such as an empty string or list. A record starts with only its required
  * containers and constants.
  */
-export function blankOf(type: FormType, depth = 0): Json {
+export function initialFormValue(type: FormType, depth = 0): Json {
   switch (type.kind) {
     case 'record': {
       const blank = new Map<string, Json>();
       for (const field of type.fields()) {
         if (field.absent === null && needsNoInput(field.type) && depth < blankDepthMax) {
-          blank.set(field.name, blankOf(field.type, depth + 1));
+          blank.set(field.name, initialFormValue(field.type, depth + 1));
         }
       }
       return blank;
@@ -78,7 +78,7 @@ export function blankOf(type: FormType, depth = 0): Json {
         options.findIndex(({ kind }) => kind !== 'null'),
       );
       const option = options[index];
-      return option === undefined ? null : type.written(index, blankOf(option, depth + 1));
+      return option === undefined ? null : type.written(index, initialFormValue(option, depth + 1));
     }
     case 'enum':
       return type.symbols[0] ?? null;
@@ -117,7 +117,7 @@ export function unknownMembers(value: JsonObject, fields: readonly FormField[]):
 /**
  * Sets a field, inserting it in schema order and clearing the rest of its oneof. An undefined `next` removes the field.
  */
-export function withMember(
+export function withFieldValue(
   value: Json | undefined,
   fields: readonly FormField[],
   field: FormField,

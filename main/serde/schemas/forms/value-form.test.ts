@@ -1,10 +1,17 @@
 import { expect, test } from 'vitest';
 import { isObject, parseJson, printJson, type Json } from '../../json/json-tree.ts';
-import { messageWriter, type WritingSchema } from '../message-writer.ts';
-import { blankOf, type FormField, type FormType, memberOf, parseNumberInput, withMember } from './form-type.ts';
+import { messageWriter, type WriterSchema } from '../message-writer.ts';
+import {
+  initialFormValue,
+  type FormField,
+  type FormType,
+  memberOf,
+  parseNumberInput,
+  withFieldValue,
+} from './form-type.ts';
 import { valueForm } from './value-form.ts';
 
-const avro: WritingSchema = {
+const avro: WriterSchema = {
   kind: 'AVRO',
   text: JSON.stringify({
     type: 'record',
@@ -48,16 +55,16 @@ test('lists an Avro record’s fields with their type labels, docs and defaults'
     ['address', 'record', 'Address', null, null],
     ['tags', 'list', 'list', null, null],
   ]);
-  expect(printJson(blankOf(form))).toBe('{"address":{},"tags":[]}');
+  expect(printJson(initialFormValue(form))).toBe('{"address":{},"tags":[]}');
 });
 
 test('inserts members in schema order and preserves all digits', () => {
   const form = valueForm(avro, null);
   const text = '{"level":"HIGH","odd":1.10,"id":9223372036854775807}';
-  const value = withMember(parseJson(text), fieldsOf(form), field(form, 'note'), '');
+  const value = withFieldValue(parseJson(text), fieldsOf(form), field(form, 'note'), '');
   expect(printJson(value)).toBe('{"level":"HIGH","odd":1.10,"id":9223372036854775807,"note":""}');
   expect(memberOf(value, field(form, 'note'))).toBe('');
-  expect(printJson(withMember(value, fieldsOf(form), field(form, 'level'), undefined))).toBe(
+  expect(printJson(withFieldValue(value, fieldsOf(form), field(form, 'level'), undefined))).toBe(
     '{"odd":1.10,"id":9223372036854775807,"note":""}',
   );
   expect(printJson(parseNumberInput('9223372036854775807'))).toBe('9223372036854775807');
@@ -77,7 +84,7 @@ test('writes the union branch that the user chose', () => {
 });
 
 test('keeps only one field of a oneof, and accepts a field’s proto and JSON names', () => {
-  const schema: WritingSchema = {
+  const schema: WriterSchema = {
     kind: 'PROTOBUF',
     text: `syntax = "proto3"; import "google/protobuf/timestamp.proto";
       message Pay { int64 id = 1; oneof by { string card_no = 2; Cash cash = 3; } google.protobuf.Timestamp at = 4;
@@ -96,12 +103,12 @@ test('keeps only one field of a oneof, and accepts a field’s proto and JSON na
   ]);
   const given = parseJson('{"id":1,"cardNo":"5"}');
   expect(memberOf(given, field(form, 'card_no'))).toBe('5');
-  expect(printJson(withMember(given, fieldsOf(form), field(form, 'card_no'), '6'))).toBe('{"id":1,"cardNo":"6"}');
-  expect(printJson(withMember(given, fieldsOf(form), field(form, 'cash'), new Map()))).toBe('{"id":1,"cash":{}}');
+  expect(printJson(withFieldValue(given, fieldsOf(form), field(form, 'card_no'), '6'))).toBe('{"id":1,"cardNo":"6"}');
+  expect(printJson(withFieldValue(given, fieldsOf(form), field(form, 'cash'), new Map()))).toBe('{"id":1,"cash":{}}');
 });
 
 test('supports JSON Schema references, alternatives and additional properties', () => {
-  const schema: WritingSchema = {
+  const schema: WriterSchema = {
     kind: 'JSON',
     text: JSON.stringify({
       type: 'object',
@@ -129,7 +136,7 @@ test('supports JSON Schema references, alternatives and additional properties', 
   ]);
   const by = choice(form, 'by');
   const cash = by.options()[1];
-  const blank = cash && blankOf(cash);
+  const blank = cash && initialFormValue(cash);
   expect(printJson(blank)).toBe('{"kind":"cash"}');
   expect(by.chosen(blank ?? null)).toMatchObject({ index: 1 });
 });
@@ -138,19 +145,19 @@ test('terminates on self-referencing schemas', () => {
   const endless = '{"anyOf":[{"$ref":"#"},{"type":"null"}]}';
   expect(valueForm({ kind: 'JSON', text: endless }, null).kind).toBe('choice');
   const needsItself = '{"type":"record","name":"A","fields":[{"name":"a","type":"A"}]}';
-  expect(isObject(blankOf(valueForm({ kind: 'AVRO', text: needsItself }, null)))).toBe(true);
+  expect(isObject(initialFormValue(valueForm({ kind: 'AVRO', text: needsItself }, null)))).toBe(true);
 });
 
 test('the writer accepts a blank form once its required fields are filled in', () => {
   const form = valueForm(avro, null);
-  let value: Json = blankOf(form);
+  let value: Json = initialFormValue(form);
   const typed: readonly (readonly [string, Json])[] = [
     ['id', parseNumberInput('9007199254740993')],
     ['price', '0.10'],
     ['ref', choice(form, 'ref').written(1, parseNumberInput('7'))],
     ['address', parseJson('{"city":""}')],
   ];
-  for (const [name, next] of typed) value = withMember(value, fieldsOf(form), field(form, name), next);
+  for (const [name, next] of typed) value = withFieldValue(value, fieldsOf(form), field(form, name), next);
   const bytes = messageWriter(avro).writing(null).write(value);
   expect(Buffer.from(bytes).toString('hex')).toBe('828080808080802000' + '020a' + '00' + '020e' + '00' + '00');
 });

@@ -3,7 +3,7 @@
 import { Validator, type OutputUnit, type Schema, type SchemaDraft } from '@cfworker/json-schema';
 import { errorMessage } from '../../../core/error-message.ts';
 import { printJson, type Json } from '../../json/json-tree.ts';
-import { InvalidSchema, withinStack } from '../invalid-schema.ts';
+import { InvalidSchema, rejectOnStackOverflow } from '../invalid-schema.ts';
 import { ValueProblem, type ValuePath } from '../value-problem.ts';
 import { jsonDocument } from './json-document.ts';
 
@@ -29,7 +29,7 @@ function draftOf(schema: Schema | boolean): SchemaDraft {
 /** The validator throws on a malformed or unresolved reference, and on an invalid pattern. */
 function asInvalidSchema<Result>(run: () => Result): Result {
   try {
-    return withinStack(run);
+    return rejectOnStackOverflow(run);
   } catch (error) {
     const [cause = ''] = errorMessage(error).split(/\n|  Absolute URI/);
     throw new InvalidSchema(cause, { cause: error });

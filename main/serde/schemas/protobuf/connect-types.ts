@@ -4,8 +4,8 @@
 import { JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { hexText } from '../byte-reader.ts';
 import { bytesOfHexText } from '../byte-text.ts';
-import { isoOfNanoseconds, parseDateTime, timeOfDay } from '../date-times.ts';
-import { bytesOfInteger, decimalOf, integerOfBytes } from '../decimals.ts';
+import { isoOfNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
+import { bytesOfInteger, parseDecimal, integerOfBytes } from '../decimals.ts';
 import { DecimalValue, TimeValue } from '../typed-values.ts';
 import type { Members } from '../value-json.ts';
 import type { MessageType } from './message-types.ts';
@@ -38,7 +38,7 @@ const decimal: ConnectType = {
     return bytes && DecimalValue.of(integerOfBytes(bytes), Number(fields.get('scale') ?? 0));
   },
   write: (text) => {
-    const parsed = decimalOf(text);
+    const parsed = parseDecimal(text);
     if (parsed === null) return null;
     const precision = String(parsed.unscaled).replace('-', '').length;
     return numberFields({ precision, scale: parsed.scale }).set('value', hexText(bytesOfInteger(parsed.unscaled)));
@@ -66,12 +66,12 @@ const time: ConnectType = {
   words: 'time of day, like 12:30:00',
   read: (fields) => {
     const clock = ['hours', 'minutes', 'seconds'].map((name) => padded(fields, name)).join(':');
-    const nanoseconds = timeOfDay(`${clock}.${padded(fields, 'nanos', 9)}`);
+    const nanoseconds = parseTimeOfDay(`${clock}.${padded(fields, 'nanos', 9)}`);
     const text = nanoseconds === null ? null : isoOfNanoseconds(nanoseconds, true);
     return text === null ? null : new TimeValue(text.slice(text.indexOf('T') + 1));
   },
   write: (text) => {
-    const nanoseconds = timeOfDay(text);
+    const nanoseconds = parseTimeOfDay(text);
     if (nanoseconds === null) return null;
     const [all, nanos] = [nanoseconds / perSecond, nanoseconds % perSecond];
     return numberFields({ hours: all / 3600n, minutes: (all / 60n) % 60n, seconds: all % 60n, nanos });

@@ -12,7 +12,7 @@ import {
   type ProtoEnum,
   type ProtoFile,
 } from './proto-file.ts';
-import { fileFeatures, withFeatures, type Features } from './proto-features.ts';
+import { fileFeatures, applyFeatureOptions, type Features } from './proto-features.ts';
 import { qualifyName, ProtoNames } from './proto-names.ts';
 import { parseProtoFiles } from './proto-parser.ts';
 import { wellKnownText } from './well-known-files.ts';
@@ -214,7 +214,7 @@ export class MessageTypes {
 
   #field({ field, scope, features: inherited, oneof, isGroup }: Declared): MessageField {
     const { name, number, options } = field;
-    const { presence, repeatedEncoding, messageEncoding } = withFeatures(inherited, options);
+    const { presence, repeatedEncoding, messageEncoding } = applyFeatureOptions(inherited, options);
     const map = this.#names.mapType(field.type, scope);
     const type = this.#type(map?.value ?? field.type, scope, name);
     const isRepeated = map === null && field.label === 'repeated';

@@ -15,14 +15,14 @@ export function fileFeatures({ syntax, options }: ProtoFile): Features {
     repeatedEncoding: syntax === null || syntax === 'proto2' ? 'EXPANDED' : 'PACKED',
     messageEncoding: 'LENGTH_PREFIXED',
   };
-  return withFeatures(defaults, options);
+  return applyFeatureOptions(defaults, options);
 }
 
 /**
  * Applies the feature options of a file or field to the inherited features. They apply in any syntax, because a
  * registry that receives a compiled descriptor drops its edition but keeps its features.
  */
-export function withFeatures(inherited: Features, options: readonly ProtoOption[]): Features {
+export function applyFeatureOptions(inherited: Features, options: readonly ProtoOption[]): Features {
   return {
     presence: featureOf(options, 'field_presence') ?? inherited.presence,
     repeatedEncoding: featureOf(options, 'repeated_field_encoding') ?? inherited.repeatedEncoding,

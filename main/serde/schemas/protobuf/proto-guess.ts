@@ -21,14 +21,14 @@ function readFields(reader: ByteReader, depth: number, group: number | null = nu
   while (group !== null || reader.left > 0) {
     const [number, wire] = readTag(reader);
     if (wire === groupWireTypes.end && number === group) break;
-    const value = readUnknown(reader, [number, wire], depth);
+    const value = readUnknownField(reader, [number, wire], depth);
     const known = result.get(`${number}`);
     result.set(`${number}`, known === undefined ? value : [...asList(known), value]);
   }
   return result;
 }
 
-export function readUnknown(reader: ByteReader, [number, wire]: Tag, depth = 0): unknown {
+export function readUnknownField(reader: ByteReader, [number, wire]: Tag, depth = 0): unknown {
   switch (wire) {
     case groupWireTypes.start:
       if (depth >= depthMax) reader.fail('groups are nested too deeply');

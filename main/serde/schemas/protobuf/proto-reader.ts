@@ -14,7 +14,7 @@ import {
   type ScalarName,
   type ValueType,
 } from './message-types.ts';
-import { groupWireTypes, readLengthDelimited, readTag, readUnknown } from './proto-guess.ts';
+import { groupWireTypes, readLengthDelimited, readTag, readUnknownField } from './proto-guess.ts';
 
 const depthMax = 100;
 const wireNames = ['varint', '8 bytes', 'length and bytes', 'group', 'end of group', '4 bytes'] as const;
@@ -59,7 +59,7 @@ export class ProtoReader {
       if (wire === groupWireTypes.end && number === group) break;
       const field = type.fields.get(number);
       if (field === undefined) {
-        append(result, `unknown ${number}`, readUnknown(reader, [number, wire]));
+        append(result, `unknown ${number}`, readUnknownField(reader, [number, wire]));
         continue;
       }
       reader.within(field.name, () => this.#field(reader, field, wire, result));

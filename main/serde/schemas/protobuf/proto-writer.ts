@@ -6,7 +6,7 @@ import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../..
 import { protobufBytes } from '../byte-text.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { parseInteger } from '../decimals.ts';
-import { durationOf, parseDateTime } from '../date-times.ts';
+import { parseDuration, parseDateTime } from '../date-times.ts';
 import { valuePreview, PathTracker } from '../value-problem.ts';
 import { connectTypeOfMessage } from './connect-types.ts';
 import {
@@ -222,7 +222,7 @@ class ProtoWriter {
         return typeof value === 'string' ? this.#timestamp(value) : null;
       case 'google.protobuf.Duration':
         if (typeof value !== 'string') return null;
-        return secondsAndNanos(durationOf(value) ?? this.#fail('a duration like "1.5s"', value));
+        return secondsAndNanos(parseDuration(value) ?? this.#fail('a duration like "1.5s"', value));
       case 'google.protobuf.FieldMask':
         return typeof value === 'string' ? new Map([['paths', pathsOf(value)]]) : null;
       case 'google.protobuf.Struct':

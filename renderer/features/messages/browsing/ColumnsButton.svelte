@@ -7,11 +7,11 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
   import Field from '../../../ui/Field.svelte';
-  import { BrowserMemory } from './browser-memory.ts';
+  import { BrowsingPreferences } from './browser-memory.ts';
   import { parseFieldPath, suggestFields } from './field-columns.ts';
 
   const { topic, messages }: { topic: string; messages: readonly MessageView[] } = $props();
-  const memory = new BrowserMemory(getPage().clusterPreferences);
+  const memory = new BrowsingPreferences(getPage().clusterPreferences);
   const columnsMax = 12;
 
   let open = $state(false);

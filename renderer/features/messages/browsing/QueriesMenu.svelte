@@ -9,12 +9,12 @@
   import DialogForm from '../../../ui/DialogForm.svelte';
   import Field from '../../../ui/Field.svelte';
   import Menu, { type MenuItem } from '../../../ui/Menu.svelte';
-  import { BrowserMemory, type SavedQuery } from './browser-memory.ts';
+  import { BrowsingPreferences, type SavedQuery } from './browser-memory.ts';
   import { filterLabel, isSameQuery, startLabel, withoutSelection } from './query-history.ts';
 
   const { topic }: { topic: string } = $props();
   const { router, clusterPreferences, notices } = getPage();
-  const memory = new BrowserMemory(clusterPreferences);
+  const memory = new BrowsingPreferences(clusterPreferences);
   const current = $derived(withoutSelection(router.route.query));
   const saved = $derived(memory.savedQueries(topic));
   let isSaving = $state(false);

@@ -4,13 +4,13 @@
   import { tick } from 'svelte';
   import { getModel, getPage } from '../../../state/context.ts';
   import IconButton from '../../../ui/IconButton.svelte';
-  import { BrowserMemory } from './browser-memory.ts';
+  import { BrowsingPreferences } from './browser-memory.ts';
   import TopicPicker from './TopicPicker.svelte';
 
   const { topic, partition }: { topic: string; partition: number | null } = $props();
   const { router, clusterPreferences } = getPage();
   const model = getModel();
-  const memory = new BrowserMemory(clusterPreferences);
+  const memory = new BrowsingPreferences(clusterPreferences);
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
   const favorites = $derived(memory.favorites);
   const isFavorite = $derived(favorites.has(topic));

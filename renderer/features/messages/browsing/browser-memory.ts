@@ -18,10 +18,10 @@ const savedPrefix = (topic: string): string => `messages.query:${topic}:`;
 const querySchema = v.record(v.string(), v.string());
 const visitsSchema = v.array(v.object({ topic: v.string(), query: querySchema, recent: v.array(querySchema) }));
 
-export type Visit = { readonly topic: string; readonly query: Query; readonly recent: readonly Query[] };
+export type TopicVisit = { readonly topic: string; readonly query: Query; readonly recent: readonly Query[] };
 export type SavedQuery = { readonly name: string; readonly query: Query };
 
-export class BrowserMemory {
+export class BrowsingPreferences {
   readonly #store: PreferenceStore;
 
   constructor(store: PreferenceStore) {
@@ -29,11 +29,11 @@ export class BrowserMemory {
   }
 
   /** The last visit of each topic, most recent first. */
-  get visits(): readonly Visit[] {
+  get visits(): readonly TopicVisit[] {
     return this.#store.get(visitsEntry, visitsSchema, []);
   }
 
-  visitOf(topic: string): Visit {
+  visitOf(topic: string): TopicVisit {
     return this.visits.find((visit) => visit.topic === topic) ?? { topic, query: {}, recent: [] };
   }
 

@@ -12,7 +12,7 @@ import {
   type PreviewRecord,
 } from '../../../../main/serde/import/import-job.ts';
 import type { FromWorker, ToWorker } from './import-worker.ts';
-import type { FileChoices, Source } from '../../../../main/serde/import/read-file.ts';
+import type { FileChoices, ImportSource } from '../../../../main/serde/import/read-file.ts';
 import { batchLimitsForRate, pause, describeStopReason, writeBatch, type BatchOutcome } from './write-batch.ts';
 
 const refusedShownMax = 500;
@@ -29,7 +29,7 @@ export type WriteState =
   { readonly kind: 'none' | 'running' | 'done' } | { readonly kind: 'stopped'; readonly reason: string | null };
 
 export class FileImport {
-  source = $state.raw<Source | null>(null);
+  source = $state.raw<ImportSource | null>(null);
   choices = $state.raw<FileChoices>({});
   found = $state.raw<ScanResult | null>(null);
   /** Whether `found` is incomplete or reflects earlier choices. */
@@ -63,7 +63,7 @@ export class FileImport {
   }
 
   /** Sets a new source, or clears it with null. */
-  take(source: Source | null): void {
+  take(source: ImportSource | null): void {
     this.choices = {};
     this.#examine(source);
   }
@@ -73,7 +73,7 @@ export class FileImport {
     this.#examine(this.source);
   }
 
-  #examine(source: Source | null): void {
+  #examine(source: ImportSource | null): void {
     if (this.isRunning) return;
     Object.assign(this, { source, failure: null, state: { kind: 'none' }, written: 0, refused: 0 });
     this.unconfirmed = 0;

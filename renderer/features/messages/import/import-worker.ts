@@ -10,15 +10,15 @@ import {
   type ImportBatch,
   type BatchPlan,
 } from '../../../../main/serde/import/import-job.ts';
-import type { FileChoices, FileView, Source } from '../../../../main/serde/import/read-file.ts';
+import type { FileChoices, InspectedFile, ImportSource } from '../../../../main/serde/import/read-file.ts';
 
 export type ToWorker =
-  | { readonly kind: 'examine'; readonly job: number; readonly source: Source; readonly choices: FileChoices }
+  | { readonly kind: 'examine'; readonly job: number; readonly source: ImportSource; readonly choices: FileChoices }
   | {
       readonly kind: 'write';
       readonly job: number;
-      readonly source: Source;
-      readonly view: FileView;
+      readonly source: ImportSource;
+      readonly view: InspectedFile;
       readonly plan: BatchPlan;
     }
   | { readonly kind: 'next'; readonly job: number }

@@ -6,13 +6,13 @@ import { guidOf, schemaHeaders, type SchemaReference } from '../../../../main/se
 import { schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import type { SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 import { InvalidSchema } from '../../../../main/serde/schemas/invalid-schema.ts';
-import { type HeaderDraft, type PartDraft, type RecordDraft, withSchema } from '../record-draft.ts';
+import { type HeaderDraft, type PartDraft, type RecordDraft, decodePartWithSchema } from '../record-draft.ts';
 import { SchemaWriter } from './schema-writer.ts';
 
 type FindSchema = (part: 'key' | 'value', reference: SchemaReference) => Promise<SchemaForReading | null>;
 
 /** `own` holds the saved schemas that the user chose as decoders, if any. */
-export async function readBySchemas(
+export async function decodeRecordToDraft(
   draft: RecordDraft,
   findSchema: FindSchema,
   own: Readonly<Record<'key' | 'value', SavedSchema | null>> = { key: null, value: null },
@@ -46,7 +46,7 @@ async function readPart(
   if (naming !== null && guid !== null) {
     const schema = await findSchema(name, guid);
     const writer = schema && (await usable(() => SchemaWriter.load({ ...schema, guid })));
-    const read = writer === null ? part : withSchema(part, writer, naming);
+    const read = writer === null ? part : decodePartWithSchema(part, writer, naming);
     return read === part ? unread : { part: read, header };
   }
   const id = schemaIdOf(part.given.bytes);
@@ -54,12 +54,12 @@ async function readPart(
   // id.
   for (const load of own === null ? [] : [id, null].map((one) => () => SchemaWriter.loadOwn(own, one))) {
     const writer = await usable(load);
-    const read = writer === null ? part : withSchema(part, writer);
+    const read = writer === null ? part : decodePartWithSchema(part, writer);
     if (read !== part) return { part: read, header: null };
   }
   const schema = id === null ? null : await findSchema(name, id);
   const writer = schema && (await usable(() => SchemaWriter.load(schema)));
-  return writer === null ? unread : { part: withSchema(part, writer), header: null };
+  return writer === null ? unread : { part: decodePartWithSchema(part, writer), header: null };
 }
 
 /** Returns null for a schema that the writer does not support. */

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import {
   bytesOfPart,
-  draftOf,
+  draftFromRecord,
   draftOfBytes,
   emptyPart,
-  headersOf,
+  buildRecordHeaders,
   encodePart,
   type RecordDraft,
-  withSchema,
+  decodePartWithSchema,
 } from '../record-draft.ts';
-import { readBySchemas } from './read-by-schemas.ts';
+import { decodeRecordToDraft } from './read-by-schemas.ts';
 import { SchemaWriter, type Schema } from './schema-writer.ts';
 
 const place = { subject: 'orders-value', version: 2, id: 258 };
@@ -34,7 +34,7 @@ const hexOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toS
 test('edits schema-encoded bytes as JSON and keeps them unchanged until edited', async () => {
   const schema = await SchemaWriter.load(avro);
   const bytes = Uint8Array.from(Buffer.from('00000001020a020278', 'hex'));
-  const part = withSchema(draftOfBytes(bytes, false), schema);
+  const part = decodePartWithSchema(draftOfBytes(bytes, false), schema);
   expect(JSON.parse(part.text)).toEqual({ a: 5, b: 'x' });
   expect(bytesOfPart(part)).toBe(bytes);
   part.text = '{"a": 6}';
@@ -45,7 +45,7 @@ test('keeps the union branch of an edited record when another branch has the sam
   const record = (name: string) => ({ type: 'record', name, fields: [{ name: 'id', type: ['null', 'long'] }] });
   const text = JSON.stringify([record('Placed'), record('Cancelled')]);
   const schema = await SchemaWriter.load({ ...place, kind: 'AVRO', text });
-  const edited = (hex: string) => withSchema(draftOfBytes(bytesOf(hex), false), schema);
+  const edited = (hex: string) => decodePartWithSchema(draftOfBytes(bytesOf(hex), false), schema);
   expect(JSON.parse(edited('000000010200020a').text)).toEqual({ Placed: { id: { long: 5 } } });
   const cancelled = edited('000000010202020a');
   expect(JSON.parse(cancelled.text)).toEqual({ Cancelled: { id: { long: 5 } } });
@@ -56,7 +56,7 @@ test('keeps the union branch of an edited record when another branch has the sam
 test('decodes a record with its schemas for producing it again', async () => {
   const value = Uint8Array.from(Buffer.from('000000010202020a0178', 'hex'));
   const draft = { key: emptyPart(true), value: draftOfBytes(value, false), headers: [], partition: null };
-  const shown = await readBySchemas(draft, (_, id) => Promise.resolve(id === 258 ? proto : null));
+  const shown = await decodeRecordToDraft(draft, (_, id) => Promise.resolve(id === 258 ? proto : null));
   expect(shown.value).toMatchObject({ text: '{\n  "s": "x"\n}', message: 's.B' });
   expect(shown.key.schema).toBeNull();
   expect(bytesOfPart(shown.value)).toBe(value);
@@ -72,14 +72,14 @@ const bytesOf = (hex: string) => Uint8Array.from(Buffer.from(hex, 'hex'));
 function besideHeader(value: string, header: string): Promise<RecordDraft> {
   const trace = { key: 'trace', value: bytesOf('31') };
   const headers = [{ key: '__value_schema_id', value: bytesOf(header) }, trace];
-  const draft = draftOf({ key: null, value: bytesOf(value), headers });
-  return readBySchemas(draft, (_, one) => Promise.resolve(one === guid ? proto : null));
+  const draft = draftFromRecord({ key: null, value: bytesOf(value), headers });
+  return decodeRecordToDraft(draft, (_, one) => Promise.resolve(one === guid ? proto : null));
 }
 const sent = (draft: RecordDraft): readonly string[] => {
   const [key, value] = [encodePart(draft.key), encodePart(draft.value)];
   return [
     hexOf(value.bytes),
-    ...headersOf(draft, { key, value }).map((header) => `${header.key} ${hexOf(header.value)}`),
+    ...buildRecordHeaders(draft, { key, value }).map((header) => `${header.key} ${hexOf(header.value)}`),
   ];
 };
 
@@ -109,7 +109,7 @@ test('sends a value with an unknown schema and its header unchanged', async () =
 
 test('treats a kafkajs message without message indexes as the first Protobuf type', async () => {
   const bytes = bytesOf('00000001020805');
-  const part = withSchema(draftOfBytes(bytes, false), await SchemaWriter.load(proto));
+  const part = decodePartWithSchema(draftOfBytes(bytes, false), await SchemaWriter.load(proto));
   expect(part).toMatchObject({ text: '{\n  "n": 5\n}', message: 's.A' });
   expect(bytesOfPart(part)).toBe(bytes);
 });
@@ -120,8 +120,8 @@ test('a saved schema writes unframed messages and decodes reused ones', async ()
   expect(hexOf(bytesOfPart(typed))).toBe('0a0178');
 
   const again = async (value: string): Promise<RecordDraft> => {
-    const draft = draftOf({ key: null, value: bytesOf(value), headers: [] });
-    return readBySchemas(draft, () => Promise.resolve(null), { key: null, value: saved });
+    const draft = draftFromRecord({ key: null, value: bytesOf(value), headers: [] });
+    return decodeRecordToDraft(draft, () => Promise.resolve(null), { key: null, value: saved });
   };
   const bare = await again('0a0178');
   expect(bare.value).toMatchObject({ text: '{\n  "s": "x"\n}', message: 's.B' });

@@ -11,7 +11,7 @@ import { printJson } from '../../../../main/serde/json/json-tree.ts';
 import { framingBytes, pretty, schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import { decodeWithSchema, withHeaderFraming } from '../../../../main/serde/decoders/registry-decoder.ts';
 import {
-  decoderNamed,
+  findDecoder,
   parseProtobufFraming,
   type SavedSchema,
 } from '../../../../main/serde/decoders/schema-decoders.ts';
@@ -154,7 +154,7 @@ export class SchemaWriter {
     const kinds = { AVRO: 'avro', PROTOBUF: 'protobuf', JSON: 'json' } as const;
     const message = this.schema.message ?? null;
     const saved: SavedSchema = { name, kind: kinds[kind], text, message };
-    const read = decoderNamed(`schema:${name}`, [saved]).decode(bytes);
+    const read = findDecoder(`schema:${name}`, [saved]).decode(bytes);
     if (read.problem !== null) return null;
     return { text: pretty(this.#writer.toEdit(bytes) ?? read.text), message, payload: bytes };
   }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { SubjectView } from '../../../../main/contract/endpoints/schemas.ts';
-import { subjectsFor } from './subjects-for.ts';
+import { candidateSubjects } from './subjects-for.ts';
 
 const subjects = ['orders-key', 'orders-value', 'returns-value', 'shop.Order', 'orders-shop.Order'].map(
   (subject): SubjectView => ({ subject, latest: null }),
 );
 const names = (topic: string, part: 'key' | 'value') => {
-  const { usual, others } = subjectsFor(topic, part, subjects);
+  const { usual, others } = candidateSubjects(topic, part, subjects);
   return [usual?.subject ?? null, ...others.map(({ subject }) => subject)];
 };
 

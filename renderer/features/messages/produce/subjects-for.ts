@@ -10,7 +10,11 @@ export type SubjectChoices = {
   readonly others: readonly SubjectView[];
 };
 
-export function subjectsFor(topic: string, part: 'key' | 'value', subjects: readonly SubjectView[]): SubjectChoices {
+export function candidateSubjects(
+  topic: string,
+  part: 'key' | 'value',
+  subjects: readonly SubjectView[],
+): SubjectChoices {
   const ofTopics = /-(?:key|value)$/;
   const others = subjects.filter(({ subject }) => !ofTopics.test(subject));
   const isOwn = ({ subject }: SubjectView): boolean => subject.startsWith(`${topic}-`);

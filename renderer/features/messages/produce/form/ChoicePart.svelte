@@ -1,7 +1,7 @@
 <!-- Edits a union value: a type selector and the field for the chosen type. -->
 <script lang="ts">
   import type { Json } from '../../../../../main/serde/json/json-tree.ts';
-  import { blankOf, type ChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { initialFormValue, type ChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import type { InnerPart } from './part-props.ts';
   import { relativeProblemPath } from './problem-path.ts';
@@ -39,7 +39,7 @@
     const blank = options[next];
     if (chosen !== null) typed.set(chosen.index, chosen.value);
     if (blank === undefined) return onchange(undefined);
-    onchange(type.written(next, typed.get(next) ?? blankOf(blank)));
+    onchange(type.written(next, typed.get(next) ?? initialFormValue(blank)));
   }
 </script>
 

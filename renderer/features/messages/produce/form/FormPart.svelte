@@ -1,7 +1,7 @@
 <!-- Renders the control for one part of a value, or its raw JSON if the value does not match the type. -->
 <script lang="ts">
   import { isArray, isObject, type Json, JsonNumber, printJson } from '../../../../../main/serde/json/json-tree.ts';
-  import { blankOf, parseNumberInput } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { initialFormValue, parseNumberInput } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import Button from '../../../../ui/Button.svelte';
   import ChoicePart from './ChoicePart.svelte';
   import ListPart from './ListPart.svelte';
@@ -40,7 +40,7 @@
 {#snippet other()}
   <span class="other">
     <code>{printJson(value ?? null)}</code>
-    <Button size="small" onclick={() => onchange(blankOf(type))}>Reset</Button>
+    <Button size="small" onclick={() => onchange(initialFormValue(type))}>Reset</Button>
   </span>
 {/snippet}
 
@@ -86,7 +86,7 @@
 {:else if value === undefined}
   <span class="other">
     <span class="quiet">{absent ?? 'needed'}</span>
-    <Button size="small" onclick={() => onchange(blankOf(type))}>Set</Button>
+    <Button size="small" onclick={() => onchange(initialFormValue(type))}>Set</Button>
   </span>
 {:else if type.kind === 'record' && isObject(value)}
   <RecordPart {type} {value} {label} {problem} {onchange} {inner} />

@@ -4,7 +4,11 @@
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
   import type { Json } from '../../../../../main/serde/json/json-tree.ts';
-  import { blankOf, type FormType, needsWideLayout } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import {
+    initialFormValue,
+    type FormType,
+    needsWideLayout,
+  } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import { formatCount } from '../../../../text/format.ts';
   import Button from '../../../../ui/Button.svelte';
@@ -27,7 +31,7 @@
   let list = $state<HTMLElement>();
 
   async function addAt(index: number): Promise<void> {
-    onchange(value.toSpliced(index, 0, blankOf(type)));
+    onchange(value.toSpliced(index, 0, initialFormValue(type)));
     await tick();
     list?.children[index]?.querySelector<HTMLElement>('input, select, textarea, button')?.focus();
   }

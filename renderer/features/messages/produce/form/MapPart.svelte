@@ -3,7 +3,7 @@
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
   import type { Json, JsonObject } from '../../../../../main/serde/json/json-tree.ts';
-  import { blankOf, type FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { initialFormValue, type FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';
@@ -26,7 +26,7 @@
   function add(): void {
     let name = 'key';
     for (let number = 2; value.has(name); number++) name = `key${number}`;
-    onchange(new Map([...value, [name, blankOf(type)]]));
+    onchange(new Map([...value, [name, initialFormValue(type)]]));
   }
 
   function rename(input: HTMLInputElement, old: string): void {

@@ -8,7 +8,7 @@
     memberOf,
     unknownMembers,
     type RecordForm,
-    withMember,
+    withFieldValue,
   } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import IconButton from '../../../../ui/IconButton.svelte';
@@ -27,7 +27,7 @@
   const fields = $derived(type.fields());
   const odd = $derived(unknownMembers(value, fields));
 
-  const set = (field: FormField, next: Json | undefined): void => onchange(withMember(value, fields, field, next));
+  const set = (field: FormField, next: Json | undefined): void => onchange(withFieldValue(value, fields, field, next));
   const without = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
   /** Fields of the top-level record need no path prefix. */
   const nameIn = (name: string): string => (/^(?:Key|Value)$/.test(label) ? name : `${label}.${name}`);

@@ -7,7 +7,7 @@
   import { errorMessage } from '../../../../../main/core/error-message.ts';
   import { indentJson, isJson } from '../../../../../main/serde/json/exact-json.ts';
   import { parseJson, printJson, type Json } from '../../../../../main/serde/json/json-tree.ts';
-  import { blankOf, type FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { initialFormValue, type FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import FormPart from './FormPart.svelte';
   import type { PartProps } from './part-props.ts';
@@ -26,7 +26,7 @@
   let unfinished = $state.raw<{ readonly text: string; readonly value: Json } | null>(null);
   const shown = $derived.by((): { readonly value: Json } | { readonly why: string } => {
     if (unfinished?.text === text) return unfinished;
-    if (text.trim() === '') return { value: blankOf(type) };
+    if (text.trim() === '') return { value: initialFormValue(type) };
     try {
       return { value: parseJson(text) };
     } catch (error) {
@@ -52,7 +52,7 @@
   // If the blank value is already valid, fill it in so that it can be sent without edits.
   untrack(() => {
     if (text.trim() !== '') return;
-    const blank = blankOf(type);
+    const blank = initialFormValue(type);
     if (problemIn(printJson(blank)) === null) write(blank);
   });
 </script>
@@ -76,7 +76,7 @@
       {label}
       {problem}
       absent={null}
-      onchange={(next) => write(next ?? blankOf(type))}
+      onchange={(next) => write(next ?? initialFormValue(type))}
       {inner}
     />
   </div>
