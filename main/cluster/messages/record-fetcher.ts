@@ -179,7 +179,7 @@ function recordsBetween({ records }: FetchedRecords, fromOffset: number, untilOf
   return count;
 }
 
-/** Describes why a partition returned no records within {@link patienceMs}. */
+/** Describes why a partition returned no records within {@link stalledReadTimeoutMs}. */
 export function stallReason(outcome: FetchOutcome): string {
   return outcome.kind === 'throttled'
     ? `broker ${outcome.leader} is throttling this client because it exceeds a quota`

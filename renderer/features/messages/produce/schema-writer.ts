@@ -104,10 +104,10 @@ export class SchemaWriter {
   named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedPart {
     const { places } = this.#writer.writing(message);
     const { id, guid } = this.schema;
-    const { framed, schemaHeader } = this.#modules.framing;
+    const { addConfluentFraming, schemaHeader } = this.#modules.framing;
     if (naming === 'header' && guid) return { bytes: payload, header: schemaHeader(guid, places) };
     if (id === null) return { bytes: payload, header: null };
-    return { bytes: framed(id, places, payload), header: null };
+    return { bytes: addConfluentFraming(id, places, payload), header: null };
   }
 
   /** Returns the validation error and its range in the text, or null if the JSON can be encoded. */
