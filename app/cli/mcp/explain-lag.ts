@@ -89,7 +89,7 @@ function causesOf({ state, members, totalLag }: GroupView, partitions: LagReport
   return causes.length === 0 ? [paceOf(behind)] : causes;
 }
 
-/** Describes how fast a healthy group is reducing its lag. */
+/** Describes whether a group that shows no problem is keeping pace or catching up. */
 function paceOf(behind: LagReport['partitions']): string {
   if (behind.some((each) => each.committedPerSecond === null || each.writtenPerSecond === null)) {
     return 'Not known: the group was seen in one of the two polls only.';

@@ -37,7 +37,7 @@ test('the cache is bounded and separate for each subject, and a read keeps the s
   expect([cache.tableFor('a').key.known.size, cache.tableFor('b').value.known.size]).toEqual([0, 0]);
 });
 
-test('the cache expires a failed lookup sooner than a found schema', async () => {
+test('the cache expires an unknown schema id sooner than a found schema', async () => {
   const { state, cache, resolve } = setUp((id) => (id === 1 ? schemaOf(id) : null));
   await resolve(2);
   state.nowMs += 5000;

@@ -30,7 +30,10 @@ const cachedCharactersMax = 16 * 1024 * 1024;
  * recreated.
  */
 const foundTtlMs = 60_000;
-/** Failed lookups expire quickly, so that a schema shows up soon after it is registered or its registry comes back. */
+/**
+ * Unknown ids and failed lookups expire quickly, so that a schema shows up soon after it is registered or its registry
+ * comes back.
+ */
 const notFoundTtlMs = 1000;
 const lookupsAtOnce = 8;
 /**

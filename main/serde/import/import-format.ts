@@ -231,7 +231,7 @@ function shapeOf(cell: string): 'year' | 'date' | 'data' | 'text' {
 
 /**
  * Whether a first line with numbers or dates may still be a header, as in a table with a column per year. It may be if
- * its numbers ascend, or if one of its cells is unlike all cells below it.
+ * it holds consecutive integers, or if one of its cells is unlike all cells below it.
  */
 function mayNameColumns(names: readonly (string | null)[], others: readonly TableLine[]): boolean {
   const numbers = names.flatMap((name) => (name !== null && /^\s*\d+\s*$/.test(name) ? [Number(name)] : []));

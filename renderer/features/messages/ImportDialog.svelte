@@ -44,7 +44,7 @@
   const canImport = $derived(
     found !== null && !job.isReading && !asks && found.records > 0 && job.state.kind !== 'done',
   );
-  /** Keeps its identity while only the counts change. */
+  /** The preview rows. This stays the same array while only the counts change, so the rows are not rebuilt. */
   const shown = $derived(found?.shown ?? []);
   const rows = $derived(job.refusedRecords.length === 0 ? shown : [...shown, ...job.refusedRecords]);
   const submit = $derived.by(() => {

@@ -136,14 +136,14 @@
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
   const ends = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
-  // The number of new offsets. Not counted at the end of a read_committed view, where open transactions can hold
-  // records back.
+  // The number of offsets written since the read. It stays zero at the end of a read_committed view, where open
+  // transactions can hold records back.
   const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function readNew(): void {
     if (begin !== 'live') again += 1;
   }
-  /** The number of offsets before the range that was read from the end. */
+  /** When reading from the end of the topic, the number of older offsets that were not read. */
   const leftOut = $derived.by(() => {
     if (begin !== 'last') return 0;
     const starts = new Map(feed.bounds.map((one) => [one.partition, one.logStartOffset]));
@@ -162,7 +162,8 @@
   let marked = $state.raw<ReadonlyMap<string, MessageView>>(new Map());
   const chosen = $derived([...marked.values()]);
   $effect(() => {
-    // The selected messages belong to this topic and were decoded with these decoders.
+    // Clear the selection when the topic or a decoder changes, because the selected messages were read with the old
+    // ones.
     void [topic, keyDecoder, valueDecoder];
     marked = new Map();
   });
@@ -197,7 +198,7 @@
   async function produceAgain(message: MessageView): Promise<void> {
     const [read] = await whole([message]);
     if (read === undefined) return;
-    // Without its schema, a part is shown and sent again as its original bytes.
+    // If its schema cannot be loaded, a key or value is shown and produced again as its original bytes.
     const find = (part: Part, reference: number | string) =>
       cluster.bridge.request('schemas.resolve', { subject: `${topic}-${part}`, reference }).catch(() => null);
     draft = await decodeRecordToDraft(draftFromRecord(messageToRecord(read)), find, {

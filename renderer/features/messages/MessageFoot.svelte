@@ -24,7 +24,9 @@
     some.length > 6
       ? plural(some.length, 'partition')
       : `${some.length === 1 ? 'partition' : 'partitions'} ${formatList(some)}`;
-  /** Exclude newer offsets from the range, since the Refresh button counts them. */
+  /**
+   * The offset bounds for the summary. They exclude offsets written since the read, which the Refresh button counts.
+   */
   const bounds = $derived.by(() => {
     if (live || waiting === 0) return feed.bounds;
     const ends = new Map(feed.positions.map(({ partition, offset }) => [partition, offset]));

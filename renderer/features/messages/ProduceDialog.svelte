@@ -61,7 +61,7 @@
     form = { key: { ...key }, value: { ...value }, headers: copied, partition };
     done = null;
     chosePlain = { key: false, value: false };
-    // The model changes constantly, and tracking it would reset the form.
+    // Read the cluster model without tracking it. It changes constantly, and each change would reset the form.
     untrack(() => {
       if (model.current.facts.schemaRegistryUrl) void findSchemas();
     });
@@ -78,7 +78,9 @@
     value: candidateSubjects(topic, 'value', subjects),
   });
 
-  /** The parts that would be sent as text only because no schema has replaced that default. */
+  /**
+   * Lists `key` and `value` if they would be sent as plain text only by default, without the user having chosen that.
+   */
   const plainByDefault = $derived(
     (['key', 'value'] as const).filter((name) => {
       const { isNull, schema, encoder, given } = form[name];
@@ -90,7 +92,10 @@
     plainByDefault.filter((name) => lookup === 'unknown' || (lookup === 'done' && choices[name].usual !== null)),
   );
 
-  /** Loads the subjects and preselects the topic's schemas, unless a part has given bytes or a chosen format. */
+  /**
+   * Loads the subjects and preselects the topic's key and value schemas, except where the form already has a record's
+   * bytes or the user has chosen a format.
+   */
   async function findSchemas(): Promise<void> {
     schemaProblem = null;
     lookup = 'running';
@@ -117,7 +122,8 @@
       if (!isWanted(form[part])) return;
       form[part].schema = schema;
       form[part].message = null;
-      // A failure of the key's schema stays visible while the value's is loaded.
+      // Keep the error during the initial lookup, so that loading the value's schema does not hide a failure of the
+      // key's.
       if (lookup !== 'running') schemaProblem = null;
     } catch (error) {
       const refusal = toRefusal(error);
@@ -158,7 +164,7 @@
 
   const isUnwritten = (part: PartDraft): boolean => part.schema !== null && !part.isNull && part.text.trim() === '';
 
-  /** Returns why the part cannot be encoded, or null. Bytes that are sent unchanged need no check. */
+  /** Returns why the key or value cannot be encoded, or null. Bytes that are sent unchanged need no check. */
   function problemOf(part: PartDraft): string | null {
     if (part.isNull || isTooLargeToEdit(part) || isUnwritten(part)) return null;
     try {
@@ -204,7 +210,7 @@
     }
   }
 
-  /** Key and value identify their schemas in the same way, as serializers do. */
+  /** Whether the schema id goes into a payload prefix or a header. One choice applies to both key and value. */
   const naming = $derived((form.value.schema === null ? form.key : form.value).naming);
   const canUseHeader = $derived([form.key, form.value].some((part) => part.schema?.schema.guid));
   function nameIn(place: SchemaIdLocation): void {

@@ -27,7 +27,7 @@
     linked: string;
     committed: boolean;
     control: boolean;
-    /** The decoder choices. */
+    /** The key and value decoder selectors. */
     children: Snippet;
   };
   const { feed, begin, offset, timeMs, lastCount, linked, committed, control, children }: Props = $props();
@@ -123,7 +123,7 @@
     </datalist>
   </form>
   {@render children()}
-  <!-- The latest values are always committed data records. -->
+  <!-- The "Latest per key" view reads only committed data records, so these options do not apply to it. -->
   {#if begin !== 'latest'}<Menu
       heading="Isolation and control records"
       items={[

@@ -1,5 +1,5 @@
 <!--
-  Reports gaps, throttles and records that could not be decoded. Reloads the list when their schema registry is back.
+  Reports gaps, throttles and records that could not be decoded. Reloads the list when a failed schema lookup succeeds.
 -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
@@ -16,7 +16,8 @@
   const obstacles = $derived(obstacleText(feed.obstacles));
 
   const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
-  // Reloading a live view would drop its rows.
+  // A message whose schema lookup failed, used to poll the registry. A live view does not poll, because reloading would
+  // drop its rows.
   const waiting = $derived(feed.question?.live ? undefined : feed.messages.find(awaitsRegistry));
   $effect(() => {
     if (waiting === undefined || feed.question === null) return;
@@ -24,7 +25,7 @@
     const input = { topic, partition: waiting.partition, offset: waiting.offset, decoders };
     let isActive = true;
     const check = async (): Promise<void> => {
-      // The notice already reports the failure, so a failed check only means checking again.
+      // Ignore errors and check again later. The notice already reports that the lookup failed.
       const message = await cluster.bridge.request('messages.one', input).catch(() => null);
       if (!isActive) return;
       if (message !== null && !awaitsRegistry(message)) onagain();

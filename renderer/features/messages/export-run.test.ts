@@ -4,7 +4,7 @@ import { obstacleText } from '../../../main/contract/read-obstacles.ts';
 import { exportEncoder } from './export-messages.ts';
 import { type ExportRange, exportRange } from './export-run.ts';
 
-test('an export continues past a gap, and reports it together with throttles', async () => {
+test('an export continues past deleted offsets, and reports the gap and any quota throttling', async () => {
   const at = (offset: number) => [{ partition: 0, offset }];
   const empty = { messages: [], scanned: 0, undecoded: [], problems: [] };
   const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];

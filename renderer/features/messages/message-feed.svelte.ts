@@ -23,7 +23,7 @@ import type { ResponseCache } from '../../state/response-cache.ts';
 
 export type FeedStart =
   | { readonly kind: 'oldest' }
-  /** `back` is the maximum number of offsets that a search covers. */
+  /** Starts at the newest `count` messages. `back` is the maximum number of offsets that a search covers. */
   | { readonly kind: 'last'; readonly count: number; readonly back?: number }
   | { readonly kind: 'offset'; readonly offset: number }
   | { readonly kind: 'time'; readonly wallMs: number }
@@ -360,7 +360,7 @@ function extendsSearch(before: FeedQuery, now: FeedQuery): boolean {
 const isPage = ({ live, from, text, expression }: FeedQuery): boolean =>
   !live && from.kind !== 'latest' && text === '' && expression === '';
 
-/** A backward read needs every message of a range in order to pick the newest. */
+/** Returns the record limit per request. A backward read needs every message of a range in order to pick the newest. */
 const limitOf = ({ from }: FeedQuery): number => (from.kind === 'last' ? messagesLimitMax : pageSize);
 
 function beginningOf({ topic, partitions, from, isolation }: FeedQuery): InputOf<'messages.positions'> {

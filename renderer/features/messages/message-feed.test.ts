@@ -58,7 +58,7 @@ test('shows the cached messages until the new response arrives', async () => {
   expect(values(feed)).toEqual(['a', 'b', 'c']);
 });
 
-test('starts a search empty, and clears the messages when a request fails', async () => {
+test('clears the previous messages when a search starts or a request fails', async () => {
   const { bridge, refuse } = topicOf(['a']);
   const feed = new MessageFeed(bridge, new ResponseCache(bridge));
   await feed.ask(newest);
@@ -137,7 +137,7 @@ test('a forward read continues until it includes the selected message', async ()
 });
 
 test.each<FeedQuery['from']>([newest.from, { kind: 'oldest' }])(
-  'keeps gaps and throttles when reading from $kind',
+  'reports gaps and throttles when the start position is $kind',
   async (from) => {
     const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];
     const { bridge } = topicOf(['a'], { gaps, throttledMs: 3000 });

@@ -55,7 +55,7 @@ export function utcText(timestamp: Timestamp): string | null {
 }
 
 /**
- * Returns the decoded key and value to export next to the bytes. A part is null if it needs no decoding, if decoding
+ * Returns the decoded key and value to export next to the bytes. Each is null if it needs no decoding, if decoding
  * failed, or if only its length suggests that it is a number.
  */
 export function decodedParts({ decoded }: MessageView): DecodedParts {

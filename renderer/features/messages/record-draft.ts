@@ -1,5 +1,5 @@
-// The editable state of a record in the produce form. Unedited parts are sent with their original bytes, regardless of
-// how the form displays them. Pure.
+// The editable state of a record in the produce form. An unedited key, value or header is sent with its original bytes,
+// regardless of how the form displays it. Pure.
 
 import { hexOf, readableText } from '../../../main/core/bytes.ts';
 import { decode, encode, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
@@ -28,7 +28,10 @@ type GivenBytes = EncodedPart & { readonly bytes: Uint8Array; readonly payload: 
 export type HeaderDraft = {
   key: string;
   value: PartDraft;
-  /** Set if this header identifies the schema of the key or value. It is regenerated from that part. */
+  /**
+   * Set if this header identifies the schema of the key or the value. The header is then regenerated from that key or
+   * value.
+   */
   names?: 'key' | 'value';
 };
 
@@ -72,7 +75,7 @@ function givenPart(given: GivenBytes, shown: { readonly text: string | null } & 
   return { isNull: false, ...shown, text: shown.text ?? '', given: { ...given, ...shown } };
 }
 
-/** Converts the part to JSON with `schema`, or returns it unchanged if its bytes cannot be decoded. */
+/** Converts a key or value to JSON with `schema`, or returns it unchanged if its bytes cannot be decoded. */
 export function decodePartWithSchema(
   part: PartDraft,
   schema: SchemaWriter,
@@ -95,7 +98,7 @@ function shownAs(bytes: Uint8Array, oneLine: boolean): { text: string | null; en
   return { text: hexOf(bytes), encoder: 'hex' };
 }
 
-/** Whether the part is too large to edit, so that the form shows only its size. */
+/** Whether the key or value is too large to edit, so that the form shows only its size. */
 export function isTooLargeToEdit(part: PartDraft): boolean {
   return part.given !== null && part.given.text === null;
 }
@@ -105,7 +108,10 @@ export function bytesOfPart(part: PartDraft): Uint8Array | null {
   return encodePart(part).bytes;
 }
 
-/** Returns the part's bytes and its schema header, if it uses one. An unedited part keeps its original payload. */
+/**
+ * Returns the bytes of a key or value and its schema header, if it uses one. If unedited, it keeps its original
+ * payload.
+ */
 export function encodePart(part: PartDraft): EncodedPart {
   const { isNull, text, encoder, schema, message, naming, given } = part;
   if (isNull) return { bytes: null, header: null };

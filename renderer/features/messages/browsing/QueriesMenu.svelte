@@ -27,7 +27,7 @@
   }
 
   function remove(entry: SavedQuery): void {
-    // The notice outlives this component, so its action must not read the prop.
+    // Copy the topic, because the notice's Undo action can run after this component is destroyed.
     const owner = topic;
     memory.saveQuery(owner, entry.name, null);
     notices.done(`Deleted the query “${entry.name}”`, {

@@ -5,11 +5,11 @@ import { withRecentQuery } from './query-history.ts';
 const history = (...queries: Query[]) => queries.reduce(withRecentQuery, []);
 const typing = (...texts: string[]): Query[] => texts.map((text) => ({ text }));
 
-test('typing and deleting a search leaves one entry', () => {
+test('typing a search and deleting it again leaves one history entry', () => {
   expect(history(...typing('e', 'eu', 'eur', 'eu', 'e', '', 'u', 'us'))).toEqual(typing('us', 'eur'));
 });
 
-test('a repeated filter moves to the front with its new start position and without the selection', () => {
+test('repeating a filter moves it to the front of the history, with its new start position and no selected message', () => {
   const where = 'offset > 3';
   expect(history({ where }, { text: 'a' }, { where, from: 'oldest', message: '0-4' })).toEqual([
     { where, from: 'oldest' },
@@ -17,6 +17,6 @@ test('a repeated filter moves to the front with its new start position and witho
   ]);
 });
 
-test('the list is bounded', () => {
+test('the query history has a maximum length', () => {
   expect(history(...typing(...'abcdefghijk'))).toEqual(typing(...'kjihgfed'));
 });

@@ -32,7 +32,7 @@ export class FileImport {
   source = $state.raw<ImportSource | null>(null);
   choices = $state.raw<FileChoices>({});
   found = $state.raw<ScanResult | null>(null);
-  /** Whether `found` is incomplete or reflects earlier choices. */
+  /** Whether the scan result in `found` is still incomplete or reflects earlier choices. */
   isReading = $state(false);
   /** Why the file cannot be read, or null. */
   failure = $state.raw<string | null>(null);

@@ -33,7 +33,7 @@
   const ownPrefix = 'own:';
   const another = 'another';
   const offered = $derived([...(subjects.usual === null ? [] : [subjects.usual]), ...subjects.others]);
-  /** The schema of a reused message may not be among this topic's subjects. */
+  /** The schema in use. For a message that is produced again, it may not be among this topic's subjects. */
   const current = $derived(part.schema?.schema ?? null);
   const chosen = $derived(
     current === null ? part.encoder : `${isOwn(current.subject) ? ownPrefix : schemaPrefix}${current.subject}`,
@@ -41,7 +41,7 @@
   const isOffered = $derived(
     current === null || isOwn(current.subject) || offered.some(({ subject }) => subject === current.subject),
   );
-  /** Saved schemas have version 0. */
+  /** Whether `name` refers to a saved schema and not a registry subject. Saved schemas have version 0. */
   function isOwn(name: string): boolean {
     return current?.version === 0 && own.some((schema) => schema.name === name);
   }

@@ -1,5 +1,5 @@
-// Prepares a record for producing again by decoding its key and value to JSON with their schemas. Unedited parts keep
-// their original bytes.
+// Prepares a record for producing again by decoding its key and value to JSON with their schemas. An unedited key or
+// value keeps its original bytes.
 
 import type { SchemaForReading } from '../../../../main/contract/endpoints/schemas.ts';
 import { guidOf, schemaHeaders, type SchemaReference } from '../../../../main/serde/decoders/registry-decoder.ts';
@@ -11,7 +11,10 @@ import { SchemaWriter } from './schema-writer.ts';
 
 type FindSchema = (part: 'key' | 'value', reference: SchemaReference) => Promise<SchemaForReading | null>;
 
-/** `own` holds the saved schemas that the user chose as decoders, if any. */
+/**
+ * Decodes the draft's key and value to editable JSON. `own` holds the saved schemas that the user chose as decoders, if
+ * any.
+ */
 export async function decodeRecordToDraft(
   draft: RecordDraft,
   findSchema: FindSchema,
