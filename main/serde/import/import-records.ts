@@ -55,8 +55,8 @@ export function mappableColumns(rows: readonly Row[], form: ImportFormat, layout
 
 /**
  * Maps a column to a record part if its name matches. Rows may lack a column, since a key or headers are optional. A
- * `value` column counts only in a file of Kafka records. Next to unrelated fields, as in a sensor reading, the whole row
- * is the value.
+ * `value` column counts only in a file of Kafka records. Next to unrelated fields, as in a sensor reading, the whole
+ * row is the value.
  */
 export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: FileLayout): ColumnMapping {
   const good = rows.filter(({ problem }) => problem === null);
