@@ -117,7 +117,7 @@ class Search implements RecordSelector {
     const outcome = verdicts.outcomes.get(offset);
     if (outcome === undefined) return false;
     if (outcome.verdict === 'failed') this.failed += 1;
-    // Count decoding failures only for non-matching records here. Those of matches are counted when they are decoded
+    // Count decoding failures only for non-matching records here. Matching records are counted when they are decoded
     // for display.
     if (outcome.verdict !== 'yes') this.#countUndecoded(outcome.failure);
     return outcome.verdict === 'yes';

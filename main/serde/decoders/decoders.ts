@@ -41,7 +41,7 @@ export type Decoded = {
   readonly kind: DecoderName;
   /** Why the chosen decoder failed. `text` then holds the raw content, usually as hex. */
   readonly problem: string | null;
-  /** Set if the format was inferred from weak evidence, such as the length. Says what was assumed. */
+  /** Describes the assumption made, if the format was inferred from weak evidence such as the length. */
   readonly guess?: string;
   /**
    * The value that filters compare: Maps, arrays, scalars, bigints and the classes of `schemas/typed-values.ts`. If it
