@@ -19,7 +19,7 @@ const tags: NonNullable<DecodeOptions['tags']> = new Proxy(
 
 /** Throws SchemaProblem. */
 export function readCbor(bytes: Uint8Array): unknown {
-  return decodeWithLibrary('CBOR', () => decode(bytes, { useMaps: true, tags }));
+  return decodeWithLibrary('CBOR', () => decode(bytes, { useMaps: true, rejectDuplicateMapKeys: true, tags }));
 }
 
 /** Returns null for an unknown tag, or content that does not suit the tag. */

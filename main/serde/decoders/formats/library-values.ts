@@ -8,13 +8,13 @@ import { jsonOfValue } from '../../schemas/value-json.ts';
 const depthMax = 200;
 
 /**
- * Calls a library's decoder in `read` and converts its result. `keyOf` converts a map key to a member name. Throws
- * SchemaProblem if `read` fails.
+ * Calls a library's decoder in `read` and converts its result. If the library returns maps as plain objects, `keyOf`
+ * returns the map key that a property represents. Throws SchemaProblem if `read` fails.
  */
 export function decodeWithLibrary(
   format: string,
   read: () => unknown,
-  keyOf: (key: unknown) => string = keyText,
+  keyOf = (property: unknown) => property,
 ): unknown {
   const convert = (value: unknown, depth: number): unknown => {
     if (depth > depthMax) throw new Error('the value is nested too deeply');
@@ -25,8 +25,12 @@ export function decodeWithLibrary(
     if (Array.isArray(value)) return value.map((item) => convert(item, depth + 1));
     const isMap = value instanceof Map;
     const entries: Iterable<readonly [unknown, unknown]> = isMap ? value : Object.entries(value);
-    const nameOf = (key: unknown): string => (isMap ? keyText(convert(key, depth + 1)) : keyOf(key));
-    return new Map(Array.from(entries, ([key, each]) => [nameOf(key), convert(each, depth + 1)]));
+    return mapWithUniqueNames(
+      Array.from(entries, ([key, each]) => [
+        keyText(convert(isMap ? key : keyOf(key), depth + 1)),
+        convert(each, depth + 1),
+      ]),
+    );
   };
   try {
     return convert(read(), 0);
@@ -38,7 +42,21 @@ export function decodeWithLibrary(
 }
 
 /** Converts a map key to text. MessagePack and CBOR allow keys of any type. */
-export function keyText(key: unknown): string {
-  if (key instanceof Uint8Array) return hexText(key);
+function keyText(key: unknown): string {
   return typeof key === 'string' ? key : jsonOfValue(key);
+}
+
+/** Keeps entries whose keys have the same text, such as 1 and "1", by numbering the later ones: `1`, `1 (2)`. */
+function mapWithUniqueNames(entries: readonly (readonly [string, unknown])[]): Map<string, unknown> {
+  const byName = new Map(entries);
+  if (byName.size === entries.length) return byName;
+  const unique = new Map<string, unknown>();
+  const lastNumbers = new Map<string, number>();
+  for (const [name, value] of entries) {
+    let number = (lastNumbers.get(name) ?? 0) + 1;
+    while (number > 1 && byName.has(`${name} (${number})`)) number += 1;
+    lastNumbers.set(name, number);
+    unique.set(number === 1 ? name : `${name} (${number})`, value);
+  }
+  return unique;
 }

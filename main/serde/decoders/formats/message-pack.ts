@@ -4,24 +4,24 @@ import { decode, decodeTimestampToTimeSpec, EXT_TIMESTAMP, type DecoderOptions }
 import { SchemaProblem } from '../../schemas/byte-reader.ts';
 import { isoOfNanoseconds } from '../../schemas/date-times.ts';
 import { TimeValue } from '../../schemas/typed-values.ts';
-import { decodeWithLibrary, keyText } from './library-values.ts';
-
-/** The library returns plain objects, which would move numeric keys to the front. A prefix keeps their order. */
-const keyPrefix = '.';
+import { decodeWithLibrary } from './library-values.ts';
 
 const options: DecoderOptions = {
   useBigInt64: true,
-  mapKeyConverter: (key) => keyPrefix + keyText(key),
   extensionCodec: { tryToEncode: () => null, decode: readExtension },
 };
 
 /** Throws SchemaProblem. */
 export function readMessagePack(bytes: Uint8Array): unknown {
   if (!isMessagePack(bytes)) throw new SchemaProblem('not MessagePack: the bytes are not exactly one value');
+  // The library returns plain objects, which would reorder numeric keys and merge 1 with "1". Each key is therefore
+  // replaced by a unique property name that holds its index in `keys`.
+  const keys: unknown[] = [];
+  const mapKeyConverter = (key: unknown): string => `#${keys.push(key) - 1}`;
   return decodeWithLibrary(
     'MessagePack',
-    () => decode(bytes, options),
-    (key) => String(key).slice(keyPrefix.length),
+    () => decode(bytes, { ...options, mapKeyConverter }),
+    (property) => keys[Number(String(property).slice(1))],
   );
 }
 
