@@ -13,7 +13,7 @@ import {
   type ProtoFile,
 } from './proto-file.ts';
 import { fileFeatures, applyFeatureOptions, type Features } from './proto-features.ts';
-import { qualifyName, ProtoNames } from './proto-names.ts';
+import { isMapEntry, qualifyName, ProtoNames } from './proto-names.ts';
 import { parseProtoFiles } from './proto-parser.ts';
 import { wellKnownText } from './well-known-files.ts';
 
@@ -70,7 +70,7 @@ export type MessageField = {
 };
 
 export class MessageTypes {
-  /** The full names of all message types. */
+  /** The full names of all message types, except the entry types that protoc generates for maps. */
   readonly names: readonly string[];
   /** The top-level messages of the main file, in declaration order. */
   readonly #roots: readonly Placed[];
@@ -101,7 +101,7 @@ export class MessageTypes {
         .flatMap(withGroups)
         .map(({ fullName }) => [fullName, file] as const);
     this.#fileOf = new Map([...wellKnown, ...this.#files].flatMap(placesOf));
-    this.names = this.#files.flatMap((file) => messagesOf(file).map(({ fullName }) => fullName));
+    this.names = declaredNames(this.#files.flatMap(messagesOf));
     if (this.names.length === 0) throw new InvalidSchema('there is no message in this file');
     for (const file of this.#files) this.#addExtensions(file);
     withReferenceHint(texts, () => this.names.map((name) => this.#message(name)));
@@ -110,17 +110,16 @@ export class MessageTypes {
 
   /** The full names of the main file's message types, which are the ones that framing can identify. */
   get ownNames(): readonly string[] {
-    const withNested = (message: Placed): readonly string[] => [
-      message.fullName,
-      ...nestedOf(message).flatMap(withNested),
-    ];
-    return this.#roots.flatMap(withNested);
+    return declaredNames(this.#roots.flatMap(withNested));
   }
 
   /** Finds a message type by its full or unqualified name. Null selects the main file's first message. */
   find(name: string | null): MessageType {
     const wanted = name ?? this.#roots[0]?.fullName ?? '';
-    const found = this.names.includes(wanted) ? wanted : this.names.find((each) => each.endsWith(`.${wanted}`));
+    const found =
+      this.names.includes(wanted) || this.#isEntryType(wanted)
+        ? wanted
+        : this.names.find((each) => each.endsWith(`.${wanted}`));
     if (found === undefined) throw new InvalidSchema(`there is no message ${wanted} in this file`);
     return this.#message(found);
   }
@@ -151,6 +150,12 @@ export class MessageTypes {
       if (found.fullName === fullName) return places;
       messages = nestedOf(found);
     }
+  }
+
+  /** Entry types are not listed, but a record's message indexes or a saved schema can still refer to one. */
+  #isEntryType(fullName: string): boolean {
+    const type = this.#names.find(`.${fullName}`, '')?.type;
+    return type?.kind === 'message' && isMapEntry(type);
   }
 
   #addExtensions(file: ProtoFile): void {
@@ -293,8 +298,16 @@ function placed(types: ProtoFile['types'], around: string): readonly Placed[] {
 
 /** Includes nested messages. */
 function messagesOf(file: ProtoFile): readonly Placed[] {
-  const withNested = (message: Placed): readonly Placed[] => [message, ...nestedOf(message).flatMap(withNested)];
   return rootsOf(file).flatMap(withNested);
+}
+
+function withNested(message: Placed): readonly Placed[] {
+  return [message, ...nestedOf(message).flatMap(withNested)];
+}
+
+/** Omits the entry types of maps. They occupy a message index, but are not meant to be written on their own. */
+function declaredNames(messages: readonly Placed[]): readonly string[] {
+  return messages.filter(({ message }) => !isMapEntry(message)).map(({ fullName }) => fullName);
 }
 
 /** Lists a message with its nested messages and those that its groups define. */

@@ -133,3 +133,12 @@ test('does not mistake an unused import for the main file', () => {
   expect(types.placesOf('a.M.In.Deep')).toEqual([0, 0, 0]);
   expect(types.placesOf('b.Unused')).toBeNull();
 });
+
+test('does not list map entry types, which still count in message indexes', () => {
+  const entry = 'message MEntry { option map_entry = true; string key = 1; int32 value = 2; }';
+  const types = new MessageTypes(`${head} message Acct { repeated MEntry m = 1; ${entry} message In { } }`);
+  expect(types.names).toEqual(['a.Acct', 'a.Acct.In']);
+  expect(types.ownNames).toEqual(['a.Acct', 'a.Acct.In']);
+  expect(types.placesOf('a.Acct.In')).toEqual([0, 1]);
+  expect(types.nameAt([0, 1])).toBe('a.Acct.In');
+});
