@@ -24,6 +24,8 @@
     if (!first) return;
     event.preventDefault();
     first.focus();
+    // Select a suggested value, as the Tab key does, so that typing replaces it.
+    if (first instanceof HTMLInputElement) first.select();
   }
 </script>
 

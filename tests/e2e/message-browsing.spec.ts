@@ -86,7 +86,10 @@ test('saved and recent queries belong to their topic, and a deleted one can be r
   };
   await searchBox(page).fill('eur');
   await choose('Save this query');
-  await page.getByRole('dialog').getByLabel('Name').fill('Euro payments');
+  const name = page.getByRole('dialog').getByLabel('Name');
+  await expect(name).toBeFocused();
+  await page.keyboard.type('Euro payments');
+  await expect(name).toHaveValue('Euro payments');
   await page.keyboard.press('Enter');
   await searchBox(page).fill('usd');
   await choose('Euro payments');
