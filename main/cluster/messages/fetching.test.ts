@@ -10,6 +10,7 @@ import { pause } from '../../runtime/pause.ts';
 import { RecordPacker } from '../../serde/records/packed-records.ts';
 import type { RequestBody, SendOptions } from '../../wire/net/rpc-client.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { addObstacles, noObstacles } from '../../contract/read-obstacles.ts';
 import { alterClientQuotasApi } from '../../wire/protocol/messages/alter-client-quotas.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts';
@@ -269,4 +270,19 @@ test('imports and copies fall back to no compression if the cluster rejects lz4'
   const copied = await settle(handlers['messages.copy']({ ...copy, places: [{ partition: 0, offset: 0 }] }));
   expect(copied.results).toEqual([{ partition: 0, offset: 16 }]);
   expect(codecs).toEqual(['lz4', 'none', 'none']);
+});
+
+test('a scan for the latest values reports throttles and deleted ranges', async () => {
+  const { handlers, settle, deleteBefore, limitRate } = await setUp();
+  await deleteBefore(100);
+  await limitRate(20_000);
+  const input = { ...page, heldKeyIds: [], keysMax: 1000 };
+  let obstacles = noObstacles;
+  for (let offset = 0; offset < 600;) {
+    const step = await settle(handlers['messages.latest']({ ...input, positions: [{ partition: 0, offset }] }));
+    obstacles = addObstacles(obstacles, step);
+    offset = step.positions[0]?.offset ?? Infinity;
+  }
+  expect(obstacles.gaps).toEqual([{ partition: 0, fromOffset: 0, toOffset: 100, cause: 'deleted' }]);
+  expect(obstacles.throttledMs).toBeGreaterThan(0);
 });

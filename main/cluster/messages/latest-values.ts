@@ -7,7 +7,12 @@
 
 import { createHash } from 'node:crypto';
 import type { InputOf } from '../../contract/contract.ts';
-import { type MessageOutputs, messagesLimitMax, type Position } from '../../contract/endpoints/messages.ts';
+import {
+  type MessageOutputs,
+  messagesLimitMax,
+  type Position,
+  type ReadGap,
+} from '../../contract/endpoints/messages.ts';
 import { base64Of } from '../../core/bytes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { MessageReader } from './message-reader.ts';
@@ -48,7 +53,8 @@ export async function readLatestValues(
     },
     (partition, offset) => candidates.get(partition)?.has(offset) ?? false,
   );
-  rejectTruncation(input.topic, [...stretch.gaps, ...found.gaps]);
+  const gaps = [...stretch.gaps, ...found.gaps];
+  rejectTruncation(input.topic, gaps);
 
   // If the filtering pass ended early, the next step resumes where it stopped and adds back the superseded keys that
   // this pass did not reach. Once the key limit is reached, the remaining candidates are skipped instead.
@@ -71,6 +77,9 @@ export async function readLatestValues(
     keyless: passed.filter(({ hasKey }) => !hasKey).length,
     failed: found.failed,
     undecoded: found.undecoded,
+    // The next step reports a gap that lies beyond the returned position.
+    gaps: mergeGaps(gaps).filter(({ partition, toOffset }) => toOffset <= (reached.get(partition) ?? 0)),
+    throttledMs: Math.max(stretch.throttledMs, found.throttledMs),
   };
 }
 
@@ -107,8 +116,19 @@ function keyIdOf(partition: number, key: Uint8Array): string {
  * Throws if the log was truncated during the scan. A truncation can remove a record that already superseded another,
  * and the scan cannot undo that.
  */
-function rejectTruncation(topic: string, gaps: MessageOutputs['messages.read']['gaps']): void {
+function rejectTruncation(topic: string, gaps: readonly ReadGap[]): void {
   const gap = gaps.find(({ cause }) => cause === 'truncated');
   if (gap === undefined) return;
   throw new ClusterError('LOG_TRUNCATED', `${topic}-${gap.partition} was truncated during the scan`, 'scan it again');
+}
+
+/** Joins overlapping gaps. Both passes can run into the same deleted offsets, which must be counted once. */
+function mergeGaps(gaps: readonly ReadGap[]): readonly ReadGap[] {
+  const merged: ReadGap[] = [];
+  for (const gap of gaps.toSorted((a, b) => a.partition - b.partition || a.fromOffset - b.fromOffset)) {
+    const last = merged.at(-1);
+    if (last?.partition !== gap.partition || last.toOffset < gap.fromOffset) merged.push(gap);
+    else merged[merged.length - 1] = { ...last, toOffset: Math.max(last.toOffset, gap.toOffset) };
+  }
+  return merged;
 }

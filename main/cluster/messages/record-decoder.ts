@@ -6,14 +6,13 @@ import { hexOf, readableText } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
 import type { Decoded } from '../../serde/decoders/decoders.ts';
+import { decodeFramed, type SchemaLookup } from '../../serde/decoders/registry-decoder.ts';
 import {
-  decodeFramed,
   findSchemaHeader,
   type RecordPart,
-  type SchemaLookup,
   type SchemaReference,
   schemaReferenceOf,
-} from '../../serde/decoders/registry-decoder.ts';
+} from '../../serde/decoders/schema-reference.ts';
 import { type Decoder, resolveDecoderChoice, isPlainDecoder } from '../../serde/decoders/schema-decoders.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { decodeInternalRecord } from './internal-records.ts';
@@ -127,6 +126,7 @@ export class RecordDecoder {
       text: cut(decoded.text),
       labeledText: decoded.typed === undefined ? null : cut(decoded.typed()),
       kind: decoded.kind,
+      format: decoded.format ?? decoded.kind,
       isVerbatim: isBare && isVerbatim(decoded),
       problem: decoded.problem,
       guess: decoded.guess ?? null,
@@ -156,7 +156,7 @@ export class RecordDecoder {
 
   #internal(part: RecordPart, record: StoredRecord): Decoded | null {
     const text = decodeInternalRecord(this.#topic, record)?.[part] ?? null;
-    return text === null ? null : { text, kind: 'json', problem: null, note: 'by Kafka’s schema' };
+    return text === null ? null : { text, kind: 'json', format: 'binary', problem: null, note: 'by Kafka’s schema' };
   }
 
   /**

@@ -1,7 +1,7 @@
 // Exposes a record to text search and filter expressions. Keys and values are decoded on first use and cached. Pure.
 
 import { decode, type Decoded } from '../../serde/decoders/decoders.ts';
-import type { RecordPart } from '../../serde/decoders/registry-decoder.ts';
+import type { RecordPart } from '../../serde/decoders/schema-reference.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseExact, unescapeUnicode } from '../../serde/json/exact-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';

@@ -3,7 +3,8 @@
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { RecordPart, SchemaLookup, SchemaReference } from '../../serde/decoders/registry-decoder.ts';
+import type { SchemaLookup } from '../../serde/decoders/registry-decoder.ts';
+import type { RecordPart, SchemaReference } from '../../serde/decoders/schema-reference.ts';
 import { ClusterError } from '../cluster-error.ts';
 import {
   type MissingSchemas,

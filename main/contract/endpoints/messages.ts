@@ -252,6 +252,8 @@ export type DecodedView = {
   readonly labeledText: string | null;
   /** The format of `text`, such as `json`, `text`, `int64` or `hex`. */
   readonly kind: string;
+  /** The format of the bytes, such as `Avro` or `CBOR`. It equals `kind` unless they were converted to JSON. */
+  readonly format: string;
   /** True if `text` only spells out the bytes, as text, hex or Base64. */
   readonly isVerbatim: boolean;
   /** Why decoding failed. */
@@ -365,7 +367,7 @@ export type MessageOutputs = {
   };
   'messages.latest': Pick<
     MessageOutputs['messages.read'],
-    'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'undecoded'
+    'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'undecoded' | 'gaps' | 'throttledMs'
   > & {
     /** The ids in `heldKeyIds` whose keys have a newer record. The client removes them before it adds `values`. */
     readonly superseded: readonly string[];

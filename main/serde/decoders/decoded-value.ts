@@ -6,7 +6,12 @@ import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { jsonOfValue } from '../schemas/value-json.ts';
 import type { Decoded } from './decoders.ts';
 
-export type DecodedValue = { readonly value: unknown; readonly note: string | null; readonly typed?: () => unknown };
+export type DecodedValue = {
+  readonly value: unknown;
+  readonly format: string;
+  readonly note: string | null;
+  readonly typed?: () => unknown;
+};
 
 /** Shows the bytes as hex with the reason if `read` cannot decode them. */
 export function decodeOrFallBackToHex(
@@ -32,11 +37,13 @@ class LazyDecoded implements Decoded {
   declare readonly text: string;
   readonly kind = 'json';
   readonly problem = null;
+  readonly format: string;
   readonly note: string | null;
   readonly value: unknown;
   readonly typed: (() => string) | undefined;
 
-  constructor({ value, note, typed }: DecodedValue) {
+  constructor({ value, format, note, typed }: DecodedValue) {
+    this.format = format;
     this.note = note;
     this.value = value;
     this.typed = typed && (() => jsonOfValue(typed()));

@@ -39,6 +39,8 @@ export const decoderLabels: Readonly<Record<DecoderName, string>> = {
 export type Decoded = {
   readonly text: string;
   readonly kind: DecoderName;
+  /** The format of the bytes, such as Avro, if `text` is a conversion to JSON. */
+  readonly format?: string;
   /** Why the chosen decoder failed. `text` then holds the raw content, usually as hex. */
   readonly problem: string | null;
   /** Describes the assumption made, if the format was inferred from weak evidence such as the length. */

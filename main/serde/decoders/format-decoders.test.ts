@@ -5,7 +5,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { valueGenerator } from '../generator/value-generator.ts';
 import { messageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
 import { DecimalValue, TimeValue } from '../schemas/typed-values.ts';
-import { decodeFramed } from './registry-decoder.ts';
+import { decodeFramed, decodeWithSchema } from './registry-decoder.ts';
 import { findDecoder, type SavedSchema } from './schema-decoders.ts';
 
 const decoded = (hex: string, id = 'auto') => findDecoder(id, []).decode(Buffer.from(hex, 'hex'));
@@ -24,6 +24,8 @@ test.each([
     '{"big":18446744073709551615,"raw":"0xff","at":"2024-08-13T10:00:00.000Z","7":[null,1.5],"ext":{"extension 5":"0x61"}}',
   ],
   ['CBOR', 'a26463697479644f736c6f616e05', '{"city":"Oslo","n":5}'],
+  ['MessagePack', '950102030405', '[1,2,3,4,5]'],
+  ['CBOR', '850102030405', '[1,2,3,4,5]'],
   ['CBOR', 'a1626174c11a66bb2ea0', '{"at":"2024-08-13T10:00:00.000Z"}'],
   [
     'CBOR',
@@ -31,7 +33,7 @@ test.each([
     '{"big":1180591620717411303424,"raw":"0xff","at":"2024-08-13T10:00:00Z","7":[null,1.5],"price":"19.99","other":{"tag 999":"x"}}',
   ],
 ])('recognizes %s and marks it as a guess (%#)', (format, hex, text) => {
-  expect(decoded(hex)).toMatchObject({ text, guess: expect.stringContaining(format) });
+  expect(decoded(hex)).toMatchObject({ text, format, guess: expect.stringContaining(format) });
 });
 
 test('explicitly chosen MessagePack and CBOR decoders accept scalars and report invalid bytes', () => {
@@ -41,13 +43,36 @@ test('explicitly chosen MessagePack and CBOR decoders accept scalars and report 
   expect(decoded('a261', 'cbor').problem).toContain('not CBOR');
 });
 
+test.each([
+  ['msgpack', '8201a161a131a162', '{"1":"a","1 (2)":"b"}'],
+  ['cbor', 'a201616161316162', '{"1":"a","1 (2)":"b"}'],
+  ['msgpack', '83a16101a16102a5612028322903', '{"a":1,"a (3)":2,"a (2)":3}'],
+  ['msgpack', '8181a1610102', '{"{\\"a\\":1}":2}'],
+])('%s keeps every entry of a map whose keys have the same text (%#)', (id, hex, text) => {
+  expect(decoded(hex, id).text).toBe(text);
+});
+
+test('reports a repeated CBOR key instead of dropping an entry', () => {
+  expect(decoded('a2616101616102', 'cbor').problem).toContain('repeat map key "a"');
+});
+
+test('names the format of the bytes, although the text is JSON', () => {
+  const schemaOf = (kind: 'AVRO' | 'PROTOBUF', text: string) => ({ id: 1, kind, text, subject: 's', version: 1 });
+  const framed = (hex: string) => Buffer.from(`0000000001${hex}`, 'hex');
+  const proto = 'syntax = "proto3"; message A { int32 n = 1; }';
+  expect(decodeWithSchema(schemaOf('AVRO', '"int"'), framed('02')).format).toBe('Avro');
+  expect(decodeWithSchema(schemaOf('PROTOBUF', proto), framed('000801')).format).toBe('Protobuf');
+  expect(decoded('0801', 'protobuf').format).toBe('Protobuf');
+  expect(withSchema('avro', '"string"', 'ff').format).toBeUndefined();
+});
+
 test('refuses endless nesting and array lengths that the bytes cannot hold', () => {
   expect(decoded('dcffff'.repeat(100_000), 'msgpack').problem).toContain('not exactly one value');
   expect(decoded(`${'91'.repeat(100_000)}00`, 'msgpack').problem).toContain('nested too deeply');
   expect(decoded(`${'81'.repeat(100_000)}00`, 'cbor').problem).toContain('not CBOR');
 });
 
-test.each([4, 8, 16, 32])('rarely mistakes %i random bytes for a structured format', (length) => {
+test.each([4, 5, 6, 7, 8, 16, 32])('rarely mistakes %i random bytes for a structured format', (length) => {
   const random = seededRandom('formats', length);
   const guesses = Array.from({ length: 2000 }, () => decoded(hexOf(random.bytes(length))));
   expect(guesses.filter(({ value }) => value !== undefined).length).toBeLessThan(10);

@@ -19,7 +19,7 @@ import {
 
 function formatDecoder(id: string, label: string, read: (bytes: Uint8Array) => unknown) {
   const decodeBytes = (bytes: Uint8Array, isCut?: boolean): Decoded =>
-    decodeOrFallBackToHex(bytes, isCut, () => ({ value: read(bytes), note: null }));
+    decodeOrFallBackToHex(bytes, isCut, () => ({ value: read(bytes), format: label, note: null }));
   return { id, label, decode: decodeBytes };
 }
 
@@ -62,7 +62,7 @@ export function decodeGlue(bytes: Uint8Array): Decoded {
 
 /**
  * Detects MessagePack or CBOR. Almost any byte is a valid value in both, so the bytes must form exactly one map with
- * readable keys, or one list that is too long to be an integer.
+ * readable keys, or one list of more than 4 bytes. A list of 8 bytes is more likely a long.
  */
 function guessStructure(bytes: Uint8Array): Decoded | null {
   const [first = 0] = bytes;
@@ -76,7 +76,7 @@ function guessStructure(bytes: Uint8Array): Decoded | null {
     const isLikely =
       value instanceof Map
         ? [...value.keys()].every((key) => (isLong ? /^[^\p{C}\ufffd]+$/u : /^[A-Za-z_]\w*$/).test(String(key)))
-        : Array.isArray(value) && isLong;
+        : Array.isArray(value) && bytes.length > 4 && bytes.length !== 8;
     if (isLikely) return Object.assign(decoded, { guess: `read as ${label} because the bytes are valid ${label}` });
   }
   return null;
@@ -93,6 +93,7 @@ export function guessWindowedKey(bytes: Uint8Array, decodeKey: (key: Uint8Array)
     if (split === null || key === null || key.problem !== null) continue;
     const decoded = decodeOrFallBackToHex(bytes, false, () => ({
       value: windowedValue(split, key),
+      format: windowLabels[kind],
       note: key.note ?? null,
     }));
     return Object.assign(decoded, { guess: 'read as a windowed key of Kafka Streams because it ends with a time' });

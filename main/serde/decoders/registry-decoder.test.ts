@@ -1,12 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  decodeFramed,
-  findSchemaHeader,
-  type RecordPart,
-  type RegisteredSchema,
-  type SchemaLookup,
-  schemaReferenceOf,
-} from './registry-decoder.ts';
+import { decodeFramed, type RegisteredSchema, type SchemaLookup } from './registry-decoder.ts';
+import { findSchemaHeader, type RecordPart, schemaReferenceOf } from './schema-reference.ts';
 
 const schema = (kind: RegisteredSchema['kind'], text: string): RegisteredSchema => ({
   kind,

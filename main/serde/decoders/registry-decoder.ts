@@ -2,11 +2,10 @@
 // schema header identifies. Pure: the caller looks the schemas up.
 
 import { hexOf } from '../../core/bytes.ts';
-import { decode, type Decoded, framingBytes, schemaIdOf } from './decoders.ts';
+import { decode, type Decoded, framingBytes } from './decoders.ts';
 import { guessWindowedKey } from './format-decoders.ts';
 import { type Decoder, resolveDecoderChoice } from './schema-decoders.ts';
-
-export type RecordPart = 'key' | 'value';
+import { type RecordPart, withHeaderFraming } from './schema-reference.ts';
 
 export type RegisteredSchema = {
   readonly kind: 'AVRO' | 'PROTOBUF' | 'JSON';
@@ -15,9 +14,6 @@ export type RegisteredSchema = {
   readonly subject: string;
   readonly version: number;
 };
-
-/** A schema id or a GUID. */
-export type SchemaReference = number | string;
 
 export type SchemaLookup =
   | { readonly status: 'found'; readonly schema: RegisteredSchema & { readonly id: number } }
@@ -32,46 +28,8 @@ export type FramedKeyOrValue = {
   readonly header: Uint8Array | null;
 };
 
-const guidBytes = 16;
 const longBytes = 8;
 const compiledMax = 200;
-
-/** The headers that identify the schema when a client writes the payload without framing. */
-export const schemaHeaders = { key: '__key_schema_id', value: '__value_schema_id' } as const;
-
-/** Returns the value of the last schema header, which is the one clients use, or null if there is none. */
-export function findSchemaHeader<Value>(
-  part: RecordPart,
-  headers: readonly { readonly key: string; readonly value: Value | null }[],
-): Value | null {
-  if (headers.length === 0) return null;
-  return headers.findLast(({ key }) => key === schemaHeaders[part])?.value ?? null;
-}
-
-/** Returns the schema that the header or else the framing refers to, or null if neither does. */
-export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null): SchemaReference | null {
-  const named = header && (guidOf(header) ?? schemaIdOf(header));
-  // Ignore schema id 0. Registries do not assign it, and every 8-byte integer below 2^24 would appear to have it.
-  return named ?? (schemaIdOf(bytes) || null);
-}
-
-/** Returns null if the header does not contain a GUID. */
-export function guidOf(header: Uint8Array): string | null {
-  if (header[0] !== 1 || header.length <= guidBytes) return null;
-  const digits = hexOf(header.subarray(1, 1 + guidBytes));
-  return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
-}
-
-/** Prefixes the bytes with the framing that their schema header replaces. Without such a header, they are unchanged. */
-export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null): Uint8Array {
-  const indexesAt = header && (guidOf(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && framingBytes);
-  if (header === null || !indexesAt) return bytes;
-  // Leave the schema id in the prefix at zero, because the header has already selected the schema.
-  const framed = new Uint8Array(framingBytes + header.length - indexesAt + bytes.length);
-  framed.set(header.subarray(indexesAt), framingBytes);
-  framed.set(bytes, framed.length - bytes.length);
-  return framed;
-}
 
 /**
  * Decodes a key or value with the result of looking up its schema. If the schema is unavailable or does not fit, the

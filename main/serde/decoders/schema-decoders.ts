@@ -51,6 +51,7 @@ const builtIn: readonly Decoder[] = [
     decode: (bytes, isCut) =>
       decodeOrFallBackToHex(bytes, isCut, () => ({
         value: readWithoutSchema(bytes, parseProtobufFraming(bytes).from),
+        format: 'Protobuf',
         note: null,
       })),
   },
@@ -135,6 +136,7 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
   const [read, readTyped] = rejectOnStackOverflow(() => [avroReader(type), avroTypedReader(type)] as const);
   const reading = (bytes: Uint8Array, from: number, note: string | null): DecodedValue => ({
     value: read(bytes, from),
+    format: 'Avro',
     note,
     ...(readTyped === null ? {} : { typed: () => readTyped(bytes, from) }),
   });
@@ -174,7 +176,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     const index = Number(start.varint('the message index'));
     glueNames ??= glueMessageNames(types);
     const name = schema.message ?? glueNames[index] ?? start.fail(`${schema.name} has no message at index ${index}`);
-    return { value: reader.read(payload, start.at, types.find(name)), note };
+    return { value: reader.read(payload, start.at, types.find(name)), format: 'Protobuf', note };
   };
   return (bytes) => {
     // No Protobuf message starts with the byte 3, which would be a field with the number 0.
@@ -189,6 +191,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     const message = types.find(schema.message ?? named);
     return {
       value: reader.read(bytes, from, message),
+      format: 'Protobuf',
       note: places === null ? null : `schema id ${schemaIdOf(bytes)}`,
     };
   };

@@ -177,7 +177,7 @@
         <span class="caption truncate"
           >{part === null ? 'null' : formatBytes(partBytes)}{decoded === null || look === 'hex'
             ? ''
-            : `, ${decoded.kind}${decoded.note ? `, ${decoded.note}` : ''}`}</span
+            : `, ${decoded.format}${decoded.note ? `, ${decoded.note}` : ''}`}</span
         >
         <span class="space"></span>
         {#if part !== null && !cut}

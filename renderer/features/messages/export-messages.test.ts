@@ -39,6 +39,7 @@ const withKey = (own: MessageView, key: Partial<DecodedView>): MessageView => {
     text: '',
     labeledText: null,
     kind: 'json',
+    format: 'json',
     isVerbatim: false,
     problem: null,
     guess: null,

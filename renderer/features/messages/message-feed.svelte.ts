@@ -176,6 +176,7 @@ export class MessageFeed {
         this.problems = step.problems;
         this.scanned += step.scanned;
         this.failed += step.failed;
+        this.obstacles = addObstacles(this.obstacles, step);
         this.undecoded = addUndecoded(this.undecoded, step.undecoded);
       }
     } catch (error) {

@@ -37,6 +37,8 @@ function topicOf(log: string[], obstacles = {}): { bridge: Bridge; refuse: (mess
       ...obstacles,
     }),
   };
+  answers['messages.latest'] = () =>
+    Object.assign({ superseded: [], values: [], isLimited: false, keyless: 0 }, answers['messages.read']?.());
   const request = (endpoint: string): Promise<unknown> =>
     refused === null ? Promise.resolve(answers[endpoint]?.()) : Promise.reject(new Error(refused));
   return { bridge: { request } as unknown as Bridge, refuse: (message) => (refused = message) };
@@ -136,7 +138,7 @@ test('a forward read continues until it includes the selected message', async ()
   expect(feed.messages).toHaveLength(600);
 });
 
-test.each<FeedQuery['from']>([newest.from, { kind: 'oldest' }])(
+test.each<FeedQuery['from']>([newest.from, { kind: 'oldest' }, { kind: 'latest' }])(
   'reports gaps and throttles when the start position is $kind',
   async (from) => {
     const gaps = [{ partition: 0, fromOffset: 0, toOffset: 450, cause: 'deleted' }];

@@ -3,7 +3,7 @@
 
 import { hexOf, readableText } from '../../../main/core/bytes.ts';
 import { decode, encode, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
-import { schemaHeaders } from '../../../main/serde/decoders/registry-decoder.ts';
+import { schemaHeaders } from '../../../main/serde/decoders/schema-reference.ts';
 import type { MessageRecord } from '../../../main/serde/records/record-text.ts';
 import type { EncodedPart, SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
 

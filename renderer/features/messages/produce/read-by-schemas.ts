@@ -2,7 +2,7 @@
 // value keeps its original bytes.
 
 import type { SchemaForReading } from '../../../../main/contract/endpoints/schemas.ts';
-import { guidOf, schemaHeaders, type SchemaReference } from '../../../../main/serde/decoders/registry-decoder.ts';
+import { guidOf, schemaHeaders, type SchemaReference } from '../../../../main/serde/decoders/schema-reference.ts';
 import { schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import type { SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 import { InvalidSchema } from '../../../../main/serde/schemas/invalid-schema.ts';

@@ -9,7 +9,8 @@ import type { MessageWriter } from '../../../../main/serde/schemas/message-write
 import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
 import { printJson } from '../../../../main/serde/json/json-tree.ts';
 import { framingBytes, pretty, schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
-import { decodeWithSchema, withHeaderFraming } from '../../../../main/serde/decoders/registry-decoder.ts';
+import { decodeWithSchema } from '../../../../main/serde/decoders/registry-decoder.ts';
+import { withHeaderFraming } from '../../../../main/serde/decoders/schema-reference.ts';
 import {
   findDecoder,
   parseProtobufFraming,

@@ -1,0 +1,48 @@
+// Finds the registry schema that a key or value refers to, in its Confluent framing or in its schema header. Pure.
+
+import { hexOf } from '../../core/bytes.ts';
+import { framingBytes, schemaIdOf } from './decoders.ts';
+
+export type RecordPart = 'key' | 'value';
+
+/** A schema id or a GUID. */
+export type SchemaReference = number | string;
+
+const guidBytes = 16;
+
+/** The headers that identify the schema when a client writes the payload without framing. */
+export const schemaHeaders = { key: '__key_schema_id', value: '__value_schema_id' } as const;
+
+/** Returns the value of the last schema header, which is the one clients use, or null if there is none. */
+export function findSchemaHeader<Value>(
+  part: RecordPart,
+  headers: readonly { readonly key: string; readonly value: Value | null }[],
+): Value | null {
+  if (headers.length === 0) return null;
+  return headers.findLast(({ key }) => key === schemaHeaders[part])?.value ?? null;
+}
+
+/** Returns the schema that the header or else the framing refers to, or null if neither does. */
+export function schemaReferenceOf(bytes: Uint8Array, header: Uint8Array | null): SchemaReference | null {
+  const named = header && (guidOf(header) ?? schemaIdOf(header));
+  // Ignore schema id 0. Registries do not assign it, and every 8-byte integer below 2^24 would appear to have it.
+  return named ?? (schemaIdOf(bytes) || null);
+}
+
+/** Returns null if the header does not contain a GUID. */
+export function guidOf(header: Uint8Array): string | null {
+  if (header[0] !== 1 || header.length <= guidBytes) return null;
+  const digits = hexOf(header.subarray(1, 1 + guidBytes));
+  return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
+}
+
+/** Prefixes the bytes with the framing that their schema header replaces. Without such a header, they are unchanged. */
+export function withHeaderFraming(bytes: Uint8Array, header: Uint8Array | null): Uint8Array {
+  const indexesAt = header && (guidOf(header) !== null ? 1 + guidBytes : schemaIdOf(header) !== null && framingBytes);
+  if (header === null || !indexesAt) return bytes;
+  // Leave the schema id in the prefix at zero, because the header has already selected the schema.
+  const framed = new Uint8Array(framingBytes + header.length - indexesAt + bytes.length);
+  framed.set(header.subarray(indexesAt), framingBytes);
+  framed.set(bytes, framed.length - bytes.length);
+  return framed;
+}
