@@ -76,6 +76,43 @@ test('produces with schemas that have references, and asks before producing with
   }
 });
 
+test('Import and Send to ask before writing records without the topic’s schema', async ({ page }) => {
+  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
+  try {
+    await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'pay-value', { schema: record('Pay') });
+    await createTopic(kafkaFor(cluster.ready.bootstrap), 'pay', 1, 1);
+    const dialog = page.getByRole('dialog');
+    const consent = dialog.getByLabel('Send without a schema');
+    const records = dialog.getByRole('textbox', { name: 'Records', exact: true });
+    const button = (name: string): Locator => dialog.getByRole('button', { name, exact: true });
+    await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/pay`);
+    await page.getByRole('button', { name: 'Import' }).first().click();
+
+    await records.fill('{"key":"plain","value":{"id":1}}');
+    await button('Import 1').click();
+    await expect(dialog.getByText('Nothing was written')).toBeVisible();
+    await consent.check();
+    await button('Import 1').click();
+    await expect(dialog.getByText('0 @ 0')).toBeVisible();
+
+    await records.fill('{"key":"framed","value":{"base64":"AAAAAAECYQ=="}}');
+    await expect(consent).toBeHidden();
+    await button('Import 1').click();
+    await expect(dialog.getByText('0 @ 1')).toBeVisible();
+    await button('Close').first().click();
+
+    await page.getByRole('row', { name: 'framed' }).click();
+    await expect(page.getByText('7 B, Avro, pay-value')).toBeVisible();
+    await page.getByRole('row', { name: 'plain' }).click();
+    await page.getByRole('button', { name: 'Send to' }).click();
+    await dialog.getByRole('combobox', { name: 'Topic' }).selectOption('pay');
+    await button('Send').click();
+    await expect(dialog.getByText('Nothing was written')).toBeVisible();
+  } finally {
+    await cluster.down();
+  }
+});
+
 test('shows and filters MessagePack, CBOR and JSON in Glue’s framing', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1');
   try {

@@ -397,3 +397,17 @@ test('reports comments and Markdown fences around a JSON list, and imports the l
   expect((await importedTextRecords(source)).map(({ key }) => key)).toEqual(['1', '2']);
   expect((await invalidRowMessages(source)).map((problem) => problem.split(':')[0])).toEqual(['1', '2', '7']);
 });
+
+const framedCell = '{"base64":"AAAAAAEC"}';
+const framedLine = `{"key":${framedCell},"value":${framedCell}}\n`;
+const guidHeader = `{"__value_schema_id":{"base64":"${Buffer.alloc(17, 1).toString('base64')}"}}`;
+
+test.each([
+  ['plain JSON', '{"key":"k","value":{"id":1}}', { key: true, value: true }],
+  ['framed bytes', framedLine.repeat(300), { key: false, value: false }],
+  ['a tombstone', '{"key":"k","value":null}', { key: true, value: false }],
+  ['a schema header', `{"key":null,"value":"x","headers":${guidHeader}}`, { key: false, value: false }],
+  ['a late plain value', `${framedLine.repeat(300)}{"key":null,"value":"x"}`, { key: false, value: true }],
+])('reports which parts have no schema id in a file with %s', async (_, text, unframed) => {
+  expect((await scanToEnd(pastedSource(text))).unframed).toEqual(unframed);
+});

@@ -2,6 +2,7 @@
 // batches to produce. Only the counts, the first rows and the first errors stay in memory.
 
 import { base64Of, hexOf, readableText } from '../../core/bytes.ts';
+import { findSchemaHeader, type RecordPart, schemaReferenceOf } from '../decoders/schema-reference.ts';
 import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import { EncodingError } from './decode-file.ts';
@@ -25,6 +26,8 @@ export type ScanCounts = {
   readonly records: number;
   readonly leftOut: number;
   readonly tombstones: number;
+  /** Whether any key, and any value, is not null and refers to no registry schema. */
+  readonly unframed: Readonly<Record<RecordPart, boolean>>;
   readonly oldestTimestamp: number | null;
   readonly readBytes: number;
   readonly isComplete: boolean;
@@ -63,11 +66,13 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
   let shown: readonly PreviewRecord[] = [];
   let [records, leftOut, tombstones] = [0, 0, 0];
   let oldestTimestamp: number | null = null;
+  const unframed = { key: false, value: false };
   for await (const { rows, readBytes, isLast: isComplete } of readRows(source, view)) {
     const more: PreviewRecord[] = [];
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
-      const record = toRecord(row, view, !isFirst);
+      // Past the preview, a part's bytes are needed only until the first unframed one is found.
+      const record = isFirst ? toRecord(row, view) : toRecord(row, view, unframed);
       if (record.problem !== null) {
         leftOut += 1;
         if (isFirst || leftOut <= shownProblems) {
@@ -79,12 +84,29 @@ async function* count(source: ImportSource, view: InspectedFile): AsyncGenerator
       if (isFirst) more.push(shownRecord(record, records + leftOut));
       records += 1;
       if (record.value === null) tombstones += 1;
+      unframed.key ||= isUnframed(record, 'key');
+      unframed.value ||= isUnframed(record, 'value');
       const { timestamp } = record;
       if (typeof timestamp === 'number') oldestTimestamp = Math.min(oldestTimestamp ?? timestamp, timestamp);
     }
     if (more.length > 0) shown = [...shown, ...more];
-    yield { view, shown, records, leftOut, tombstones, oldestTimestamp, readBytes, isComplete };
+    yield {
+      view,
+      shown,
+      records,
+      leftOut,
+      tombstones,
+      unframed: { ...unframed },
+      oldestTimestamp,
+      readBytes,
+      isComplete,
+    };
   }
+}
+
+function isUnframed(record: ImportRecord, part: RecordPart): boolean {
+  const bytes = record[part];
+  return bytes !== null && schemaReferenceOf(bytes, findSchemaHeader(part, record.headers)) === null;
 }
 
 function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, index: number): PreviewRecord {

@@ -107,15 +107,19 @@ export type RecordPlan = {
 /** Placeholder for a non-null key or value whose content is not needed. */
 const something = new Uint8Array();
 
-/** With `isCounted`, the record is only being counted, so its key and value are not encoded. */
-export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordPlan, isCounted = false): ImportRecord {
+/** A part that is true in `skipped` is replaced by a placeholder, which saves encoding it when it is only counted. */
+export function toRecord(
+  row: Row,
+  { form, layout, mapping, dateOrder }: RecordPlan,
+  skipped = { key: false, value: false },
+): ImportRecord {
   const { line } = row;
   const failed = (problem: string): ImportRecord => ({ ...nothing, line, problem });
   if (row.problem !== null) return failed(row.problem);
   const isJsonText = form.kind === 'json';
-  const bytes = (column: string | null): Uint8Array | null => {
+  const bytes = (column: string | null, isSkipped: boolean): Uint8Array | null => {
     if (column === null) return null;
-    if (isCounted && (column === wholeLineColumn || column === wholeRowColumn)) return something;
+    if (isSkipped && (column === wholeLineColumn || column === wholeRowColumn)) return something;
     if (column === wholeLineColumn) return bytesOfUtf8(isJsonText ? onOneLine(row.text) : row.text);
     if (column === wholeRowColumn) return bytesOfUtf8(rowAsJson(row));
     const cell = row.cells.get(column);
@@ -124,7 +128,7 @@ export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordP
       throw new RecordTextError(`it has no "${column}"`);
     }
     if (cell === null || (isJsonText && cell === 'null')) return null;
-    if (isCounted) return something;
+    if (isSkipped) return something;
     if (isJsonText) return bytesOfJson(onOneLine(cell));
     if (!layout.isExport) return bytesOfUtf8(cell);
     return layout.table.columns.includes('timestampType') ? bytesOfCell(cell) : bytesOfLegacyCell(cell);
@@ -137,8 +141,8 @@ export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordP
   try {
     return {
       line,
-      key: mapping.key !== null && !row.cells.has(mapping.key) ? null : bytes(mapping.key),
-      value: bytes(mapping.value),
+      key: mapping.key !== null && !row.cells.has(mapping.key) ? null : bytes(mapping.key, skipped.key),
+      value: bytes(mapping.value, skipped.value),
       headers: headersOf(mapping.headers === null ? null : (row.cells.get(mapping.headers) ?? null)),
       partition: partitionOf(plain(mapping.partition)),
       timestamp: momentIn(plain(mapping.timestamp), dateOrder, hasKafkaTimestamps(row, form)),

@@ -19,6 +19,7 @@
   import InternalTopicConsent from './InternalTopicConsent.svelte';
   import { utcText } from './message-parts.ts';
   import RetentionWarning from './RetentionWarning.svelte';
+  import SchemaConsent from './SchemaConsent.svelte';
 
   type Props = { open: boolean; topic: string; partitionCount: number; onimported: () => void };
   let { open = $bindable(), topic, partitionCount, onimported }: Props = $props();
@@ -29,6 +30,7 @@
   let text = $state('');
   /** Records per second, or null for no limit. */
   let rate = $state<number | null>(null);
+  let isCheckingSchema = $state(false);
   let picker = $state<HTMLInputElement | null>(null);
 
   const { found } = $derived(job);
@@ -121,7 +123,7 @@
     onclose={() => (open = false)}
     {submit}
     close="Close"
-    disabled={!canImport || job.isRunning}
+    disabled={!canImport || job.isRunning || isCheckingSchema}
   >
     <InternalTopicConsent {topic} />
     <div class="source" role="group" aria-label="Source" ondragover={(event) => event.preventDefault()} ondrop={drop}>
@@ -167,6 +169,12 @@
         <NumberField label="Records/s" min={1} max={100_000} placeholder="no limit" bind:value={rate} />
       </fieldset>
     {/if}
+    <SchemaConsent
+      {topic}
+      unframed={found?.unframed ?? { key: false, value: false }}
+      source={job.source}
+      bind:isChecking={isCheckingSchema}
+    />
     <RetentionWarning {topic} oldestTimestamp={found?.oldestTimestamp ?? null} />
     <div class="preview">
       <DataTable {rows} {columns} rowHeight={26} keyOf={(row) => row.index} label="Lines to import">

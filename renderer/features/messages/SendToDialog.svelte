@@ -9,6 +9,12 @@
     type MessageView,
     type ProducedRecord,
   } from '../../../main/contract/endpoints/messages.ts';
+  import { bytesOfBase64 } from '../../../main/core/bytes.ts';
+  import {
+    findSchemaHeader,
+    type RecordPart,
+    schemaReferenceOf,
+  } from '../../../main/serde/decoders/schema-reference.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -19,6 +25,7 @@
   import Switch from '../../ui/Switch.svelte';
   import { inLogOrder } from './log-order.ts';
   import RetentionWarning from './RetentionWarning.svelte';
+  import SchemaConsent from './SchemaConsent.svelte';
 
   type Props = { open: boolean; topic: string; messages: readonly MessageView[] };
   let { open = $bindable(), topic, messages }: Props = $props();
@@ -48,6 +55,17 @@
     const timestamps = sendable.map(({ timestamp }) => Number(timestamp)).filter((timestamp) => timestamp >= 0);
     return timestamps.length === 0 ? null : Math.min(...timestamps);
   });
+
+  const unframed = $derived({ key: hasUnframed('key'), value: hasUnframed('value') });
+  let isCheckingSchema = $state(false);
+
+  function hasUnframed(part: RecordPart): boolean {
+    return sendable.some((message) => {
+      const [bytes, header] = [message[part], findSchemaHeader(part, message.headers)];
+      if (bytes === null) return false;
+      return schemaReferenceOf(bytesOfBase64(bytes), header === null ? null : bytesOfBase64(header)) === null;
+    });
+  }
 
   async function send(): Promise<void> {
     const controller = new AbortController();
@@ -95,7 +113,7 @@
     onclose={() => (open = false)}
     submit="Send"
     close="Close"
-    disabled={sendable.length === 0 || target === ''}
+    disabled={sendable.length === 0 || target === '' || isCheckingSchema}
   >
     <fieldset disabled={running !== null}>
       <Field label="Topic">
@@ -114,6 +132,12 @@
       <Switch label="Keep the timestamps" checked={keepTime} onchange={(on) => (keepTime = on)} />
       <Switch label="Keep the partition numbers" checked={samePartition} onchange={(on) => (samePartition = on)} />
     </fieldset>
+    {#if target !== ''}<SchemaConsent
+        topic={target}
+        {unframed}
+        source={target}
+        bind:isChecking={isCheckingSchema}
+      />{/if}
     {#if keepTime && target !== ''}<RetentionWarning topic={target} {oldestTimestamp} />{/if}
     {#if messages.length > sendable.length}
       <p class="note">

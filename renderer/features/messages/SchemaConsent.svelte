@@ -1,0 +1,47 @@
+<!-- Asks for confirmation before a form writes records without a schema id to a topic that has, or may have, a schema. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
+  import type { RecordPart } from '../../../main/serde/decoders/schema-reference.ts';
+  import { getModel, getPage } from '../../state/context.ts';
+  import { RequestState } from '../../state/loaded.svelte.ts';
+  import FormConsent from '../../ui/FormConsent.svelte';
+  import RefusalBox from '../../ui/RefusalBox.svelte';
+  import { subjectsFor } from './produce/subjects-for.ts';
+
+  type Props = {
+    topic: string;
+    /** Whether any key, and any value, has no schema id. */
+    unframed: Readonly<Record<RecordPart, boolean>>;
+    /** The user is asked again when this changes. */
+    source: unknown;
+    /** True until it is known whether to ask. The form must not be submitted in the meantime. */
+    isChecking: boolean;
+  };
+  let { topic, unframed, source, isChecking = $bindable() }: Props = $props();
+  const { cluster } = getPage();
+  const model = getModel();
+  const hasRegistry = $derived(Boolean(model.current.facts.schemaRegistryUrl));
+  const list = new RequestState<{ readonly subjects: readonly SubjectView[] }>();
+  const load = () => list.load(cluster.bridge.request('schemas.list', {}));
+  $effect(() => {
+    if (hasRegistry) void untrack(load);
+  });
+
+  const unframedParts = $derived((['key', 'value'] as const).filter((part) => unframed[part]));
+  $effect(() => {
+    isChecking = list.loading && unframedParts.length > 0;
+  });
+  const hasSubject = (part: RecordPart): boolean => subjectsFor(topic, part, list.value?.subjects ?? []).usual !== null;
+  const parts = $derived(list.refusal === null ? unframedParts.filter(hasSubject) : unframedParts);
+  const warning = $derived.by(() => {
+    const cause = list.refusal === null ? `${topic} has a schema` : `${topic} may have a schema`;
+    const names = parts.map((part) => `${part}s`).join(' and ');
+    return `${cause}, but ${names} would be written without one. Consumers that need a schema can’t read them.`;
+  });
+</script>
+
+{#if parts.length > 0}
+  {#if list.refusal !== null}<RefusalBox refusal={list.refusal} onretry={load} />{/if}
+  {#key source}<FormConsent {warning} label="Send without a schema" />{/key}
+{/if}
