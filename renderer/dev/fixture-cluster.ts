@@ -4,7 +4,7 @@
 import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
 import { handleFixtureFaultRequest } from './fixture-faults.ts';
 import { FixtureData } from './fixture-data.ts';
-import { fixtureWorkspaces } from './fixture-workspaces.ts';
+import { buildFixtureWorkspaceList } from './fixture-workspaces.ts';
 import { FixturePreferences } from './fixture-preferences.ts';
 import { FixtureTraffic } from './fixture-traffic.ts';
 import { FixtureViews } from './fixture-views.ts';
@@ -74,7 +74,7 @@ export class FixtureCluster {
   request(endpoint: string, input: Record<string, unknown>): unknown {
     const brokerId = Number(input['brokerId']);
     if (endpoint === 'cluster.snapshot') return this.#views.snapshot();
-    if (endpoint === 'workspaces.list') return fixtureWorkspaces(this.#views.snapshot().view);
+    if (endpoint === 'workspaces.list') return buildFixtureWorkspaceList(this.#views.snapshot().view);
     if (endpoint.startsWith('preferences.')) return this.#preferences.request(endpoint, input);
     if (endpoint === 'broker.kill') return this.#kill(brokerId);
     if (endpoint === 'broker.pause') return this.#pause(brokerId);

@@ -3,7 +3,7 @@
 import type { ClusterView } from '../../main/contract/views.ts';
 import type { WorkspaceList } from '../../main/contract/workspace-views.ts';
 
-export function fixtureWorkspaces(view: ClusterView): WorkspaceList {
+export function buildFixtureWorkspaceList(view: ClusterView): WorkspaceList {
   const { clusterId, bootstrap, profile, dataDir, state, brokers, topics } = view;
   const sum = (name: 'messagesInPerSecond' | 'bytesInPerSecond' | 'residentBytes') =>
     brokers.reduce((total, broker) => total + (broker[name] ?? 0), 0);

@@ -4,7 +4,7 @@ import { testPartition, testTopic, testClusterView } from './fixtures.test-data.
 import {
   replicaLag,
   isLeaderless,
-  matrixRows,
+  buildReplicaMatrixRows,
   matrixStructureKey,
   partitionsWithoutPreferredLeader,
   emptyListTitle,
@@ -24,7 +24,7 @@ const { topics, partitions } = buildClusterModel(
 );
 const everything: MatrixRowOptions = { filter: '', condition: 'all', showInternal: false, folded: new Set() };
 const keys = (choice: Partial<MatrixRowOptions>): string[] =>
-  matrixRows(topics, partitions, { ...everything, ...choice }).map((row) => row.key);
+  buildReplicaMatrixRows(topics, partitions, { ...everything, ...choice }).map((row) => row.key);
 
 test('lists each topic above its partitions and hides internal topics by default', () => {
   expect(keys({})).toEqual(['orders', 'orders-0', 'orders-1', 'payments', 'payments-0']);
@@ -53,7 +53,7 @@ test('keeps only the partitions that match the selected health filter', () => {
 
 test('shows offline partitions of internal topics even while internal topics are hidden', () => {
   const lost = new Map(partitions).set('__consumer_offsets', [testPartition('__consumer_offsets', 0, { leader: -1 })]);
-  const offline = matrixRows(topics, lost, { ...everything, condition: 'offline' }).map((row) => row.key);
+  const offline = buildReplicaMatrixRows(topics, lost, { ...everything, condition: 'offline' }).map((row) => row.key);
   expect(offline).toEqual(['payments', 'payments-0', '__consumer_offsets', '__consumer_offsets-0']);
 });
 

@@ -1,9 +1,9 @@
 // Computes the rows of the partition matrix and the health of partitions, topics and brokers.
 
 import type { BrokerView, PartitionView, ReplicaView, TopicView } from '../../main/contract/views.ts';
-import { rateSum, type RateSum } from './rate-sum.ts';
+import { sumKnownRates, type RateSum } from './rate-sum.ts';
 
-export type MatrixRow =
+export type ReplicaMatrixRow =
   | { readonly kind: 'topic'; readonly key: string; readonly topic: TopicView; readonly folded: boolean }
   | { readonly kind: 'partition'; readonly key: string; readonly topic: string; readonly partition: number };
 
@@ -30,12 +30,12 @@ export type MatrixRowOptions = {
   readonly folded: ReadonlySet<string>;
 };
 
-export function matrixRows(
+export function buildReplicaMatrixRows(
   topics: readonly TopicView[],
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
   choice: MatrixRowOptions,
-): readonly MatrixRow[] {
-  const rows: MatrixRow[] = [];
+): readonly ReplicaMatrixRow[] {
+  const rows: ReplicaMatrixRow[] = [];
   const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
   for (const topic of topics) {
     // Hidden internal topics are still shown when they match the text filter or a health filter is selected.
@@ -191,7 +191,7 @@ function summaryOf(partitions: readonly PartitionView[]): TopicSummary {
     if (isUnderReplicated(partition)) underReplicated += 1;
     if (partition.move !== undefined) moving += 1;
   }
-  const messagesIn = rateSum(partitions.map(({ messagesInPerSecond }) => messagesInPerSecond));
+  const messagesIn = sumKnownRates(partitions.map(({ messagesInPerSecond }) => messagesInPerSecond));
   return { underReplicated, offline, refusing, moving, messagesIn };
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addRates, rateSum, rateText } from './rate-sum.ts';
+import { combineRateSums, sumKnownRates, formatRateSum } from './rate-sum.ts';
 
 test.each([
   ['40', [30, 10]],
@@ -8,10 +8,10 @@ test.each([
   ['—', [0, null]],
   ['0', []],
 ])('the sum is shown as %s for the rates %j', (text, rates) => {
-  expect(rateText(rateSum(rates))).toBe(text);
+  expect(formatRateSum(sumKnownRates(rates))).toBe(text);
 });
 
 test('addRates returns a partial or unknown total if its inputs are partial or unknown', () => {
-  expect(rateText(addRates([rateSum([30, null]), rateSum([12])]))).toBe('≥ 42');
-  expect(rateText(addRates([rateSum([null]), rateSum([null])]))).toBe('—');
+  expect(formatRateSum(combineRateSums([sumKnownRates([30, null]), sumKnownRates([12])]))).toBe('≥ 42');
+  expect(formatRateSum(combineRateSums([sumKnownRates([null]), sumKnownRates([null])]))).toBe('—');
 });

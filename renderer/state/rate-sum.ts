@@ -9,7 +9,7 @@ export type RateSum = {
   readonly isPartial: boolean;
 };
 
-export function rateSum(rates: readonly (number | null)[]): RateSum {
+export function sumKnownRates(rates: readonly (number | null)[]): RateSum {
   const known = rates.filter((rate) => rate !== null);
   const isUnknown = rates.length > 0 && known.length === 0;
   return {
@@ -18,13 +18,13 @@ export function rateSum(rates: readonly (number | null)[]): RateSum {
   };
 }
 
-export function addRates(sums: readonly RateSum[]): RateSum {
-  const { perSecond, isPartial } = rateSum(sums.map((sum) => sum.perSecond));
+export function combineRateSums(sums: readonly RateSum[]): RateSum {
+  const { perSecond, isPartial } = sumKnownRates(sums.map((sum) => sum.perSecond));
   return { perSecond, isPartial: isPartial || sums.some((sum) => sum.isPartial) };
 }
 
 /** Formats a sum as `40`, as `≥ 40` if it is partial, or as `—` if it is partial and the known part is zero. */
-export function rateText({ perSecond, isPartial }: RateSum): string {
+export function formatRateSum({ perSecond, isPartial }: RateSum): string {
   if (!isPartial) return formatRate(perSecond);
   return (perSecond ?? 0) === 0 ? unknown : `≥ ${formatRate(perSecond)}`;
 }

@@ -4,7 +4,7 @@
 import { eventFamilies, type EventFamily } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
 /** The replicas to reassign: those of the named topics, or all replicas on one broker. */
-export type MoveRequest = { readonly topics: readonly string[] } | { readonly offBroker: number };
+export type ReassignmentDialogTarget = { readonly topics: readonly string[] } | { readonly offBroker: number };
 
 export class ClusterUiState {
   /** Topics whose partitions are collapsed. */
@@ -25,7 +25,7 @@ export class ClusterUiState {
   /** The topics for which the delete confirmation is open. */
   topicsToDelete = $state.raw<readonly string[]>([]);
   /** The topics or the broker that the open reassignment dialog applies to, or null if the dialog is closed. */
-  move = $state.raw<MoveRequest | null>(null);
+  move = $state.raw<ReassignmentDialogTarget | null>(null);
 
   toggleFold(topic: string): void {
     this.folded = toggled(this.folded, topic);

@@ -1,12 +1,12 @@
 // Parses user-entered `name=value` lines. Validating the names and values is left to Kafka.
 
-export type ConfigLines = {
+export type ParsedConfigLines = {
   readonly values: Record<string, string>;
   readonly count: number;
   readonly problem: string | null;
 };
 
-export function readConfigLines(text: string): ConfigLines {
+export function readConfigLines(text: string): ParsedConfigLines {
   const values: Record<string, string> = {};
   const lines = text.split('\n');
   for (const [index, line] of lines.entries()) {

@@ -1,7 +1,7 @@
 // Formats dates and times in the time zone that the user selected.
 
 import { formatClock, unknown } from './format.ts';
-import { zonedDate } from './time-zone.ts';
+import { shiftToSelectedZone } from './time-zone.ts';
 
 /** Formats the date and time to the second, for example for the start of a drill run. */
 export function formatDateTimeSeconds(wallMs: number): string {
@@ -16,26 +16,26 @@ export function formatTime(wallMs: number): string {
 /** Formats a time today to the millisecond, and any other time as a date and time to the second. */
 export function formatTimestamp(wallMs: number): string {
   if (isToday(wallMs)) return formatClock(wallMs);
-  const at = zonedDate(wallMs);
+  const at = shiftToSelectedZone(wallMs);
   if (wallMs < 0 || Number.isNaN(at.getTime())) return formatDateTime(wallMs);
-  const isThisYear = at.getUTCFullYear() === zonedDate(Date.now()).getUTCFullYear();
+  const isThisYear = at.getUTCFullYear() === shiftToSelectedZone(Date.now()).getUTCFullYear();
   return formatDateTimeSeconds(wallMs).slice(isThisYear ? 'YYYY-'.length : 0);
 }
 
 export function isToday(wallMs: number): boolean {
   const day = (at: Date): number => Math.floor(at.getTime() / 86_400_000);
-  return day(zonedDate(wallMs)) === day(zonedDate(Date.now()));
+  return day(shiftToSelectedZone(wallMs)) === day(shiftToSelectedZone(Date.now()));
 }
 
 /** Formats a time as the value of a `datetime-local` input. */
 export function formatDateTimeInput(wallMs: number): string {
-  return zonedDate(wallMs).toISOString().slice(0, 19);
+  return shiftToSelectedZone(wallMs).toISOString().slice(0, 19);
 }
 
 /** Formats the date and time with milliseconds. A value outside the Date range is shown as a plain number. */
 export function formatDateTime(wallMs: number): string {
   if (wallMs < 0) return unknown;
-  const at = zonedDate(wallMs);
+  const at = shiftToSelectedZone(wallMs);
   if (Number.isNaN(at.getTime())) return String(wallMs);
   const two = (value: number): string => String(value).padStart(2, '0');
   return `${at.getUTCFullYear()}-${two(at.getUTCMonth() + 1)}-${two(at.getUTCDate())} ${formatClock(wallMs)}`;

@@ -19,7 +19,7 @@ export function zoneName(): string {
 }
 
 /** Returns a shifted Date whose UTC fields give the time in the selected zone. */
-export function zonedDate(wallMs: number): Date {
+export function shiftToSelectedZone(wallMs: number): Date {
   const at = new Date(wallMs);
   return chosen() === 'utc' ? at : new Date(wallMs - at.getTimezoneOffset() * 60_000);
 }

@@ -1,10 +1,10 @@
 <!-- A form field that shows all of its few options at once, with a description of the selected option below. -->
 <script lang="ts" generics="Value extends string">
-  import Segmented, { type Choice } from './Segmented.svelte';
+  import Segmented, { type SegmentedControlOption } from './Segmented.svelte';
 
   type Props = {
     label: string;
-    choices: readonly Choice<Value>[];
+    choices: readonly SegmentedControlOption<Value>[];
     value: Value;
     onchange: (value: Value) => void;
     meaning?: string | undefined;

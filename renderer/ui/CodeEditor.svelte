@@ -1,11 +1,11 @@
 <!-- An editor for JSON, YAML or plain text. CodeMirror is loaded on demand. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Editor, Language, EditorDiagnostic } from './code-editor.ts';
+  import type { CodeEditorHandle, EditorLanguage, EditorDiagnostic } from './code-editor.ts';
 
   type Props = {
     text: string;
-    language: Language;
+    language: EditorLanguage;
     label: string;
     hint?: string;
     height?: number | 'fill';
@@ -24,7 +24,7 @@
     check,
   }: Props = $props();
   let host = $state<HTMLElement>();
-  let editor: Editor | null = null;
+  let editor: CodeEditorHandle | null = null;
 
   $effect(() => {
     const element = host;

@@ -1,6 +1,6 @@
 <!-- Text with JSON syntax colors and highlighted matches. It renders only text nodes, so data never becomes markup. -->
 <script lang="ts">
-  import { startsLikeJson, textSpans } from './text-spans.ts';
+  import { startsLikeJson, splitIntoHighlightSpans } from './text-spans.ts';
 
   type Props = {
     text: string;
@@ -11,7 +11,7 @@
     countMax?: number;
   };
   const { text, search = '', isJson, countMax = 32 }: Props = $props();
-  const spans = $derived(textSpans(text, { isJson: isJson ?? startsLikeJson(text), search, countMax }));
+  const spans = $derived(splitIntoHighlightSpans(text, { isJson: isJson ?? startsLikeJson(text), search, countMax }));
 </script>
 
 {#each spans as span, index (index)}{#if span.kind === 'plain'}{span.text}{:else if span.kind === 'match'}<mark

@@ -31,7 +31,7 @@
     /** Makes the column sortable. Null values sort last. */
     readonly sortBy?: (row: Row) => number | string | null;
   };
-  export type Sort = { readonly column: string; readonly descending: boolean };
+  export type TableSortOrder = { readonly column: string; readonly descending: boolean };
 </script>
 
 <script lang="ts" generics="Row">
@@ -50,7 +50,7 @@
     columns: readonly Column<Row>[];
     keyOf: (row: Row) => string | number;
     label: string;
-    sort?: Sort | null;
+    sort?: TableSortOrder | null;
     selectedKey?: string | number | null;
     /** Called when a click or the keyboard changes the active row. */
     onselect?: (row: Row) => void;

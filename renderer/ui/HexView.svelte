@@ -3,7 +3,7 @@
   byte under the pointer or the keyboard cursor.
 -->
 <script lang="ts">
-  import { bytesPerRow, type ByteRange, hexRow, hexRowCount, rangeContains } from './hex-rows.ts';
+  import { bytesPerRow, type ByteRange, formatHexRow, hexRowCount, rangeContains } from './hex-rows.ts';
   import { scrollToRow, visibleRowWindow } from './window-of-rows.ts';
   import { observeSize } from './observe-size.ts';
 
@@ -46,7 +46,7 @@
   const rows = $derived(
     Array.from({ length: visible.end - visible.first }, (_, index) => ({
       row: visible.first + index,
-      cells: hexRow(bytes, visible.first + index),
+      cells: formatHexRow(bytes, visible.first + index),
     })),
   );
   const addressDigits = $derived(Math.max(4, (base + bytes.length).toString(16).length));

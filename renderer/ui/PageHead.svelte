@@ -1,12 +1,12 @@
 <!-- A page header with breadcrumbs, a title, a summary line and actions. -->
 <script lang="ts" module>
-  export type Crumb = { readonly label: string; readonly href: string };
+  export type Breadcrumb = { readonly label: string; readonly href: string };
 </script>
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  type Props = { title: string; crumbs?: readonly Crumb[]; facts?: Snippet; actions?: Snippet; mono?: boolean };
+  type Props = { title: string; crumbs?: readonly Breadcrumb[]; facts?: Snippet; actions?: Snippet; mono?: boolean };
   const { title, crumbs = [], facts, actions, mono = false }: Props = $props();
   /** The length from which a title may be truncated. Shorter titles fit on every screen. */
   const longFrom = 40;

@@ -1,6 +1,6 @@
 <!-- A segmented control for choosing one of a few options. -->
 <script lang="ts" module>
-  export type Choice<Value extends string> = {
+  export type SegmentedControlOption<Value extends string> = {
     readonly value: Value;
     readonly label: string;
     readonly count?: string | undefined;
@@ -11,7 +11,7 @@
 
 <script lang="ts" generics="Value extends string">
   type Props = {
-    choices: readonly Choice<Value>[];
+    choices: readonly SegmentedControlOption<Value>[];
     value: Value;
     label: string;
     onchange: (value: Value) => void;

@@ -1,6 +1,6 @@
 <!-- The row of key metrics at the top of a page. Each tile shows a label above a value. -->
 <script lang="ts" module>
-  export type Tile = {
+  export type MetricTile = {
     readonly label: string;
     readonly value: string;
     readonly tip?: string | undefined;
@@ -10,7 +10,7 @@
 </script>
 
 <script lang="ts">
-  const { tiles, label }: { tiles: readonly Tile[]; label: string } = $props();
+  const { tiles, label }: { tiles: readonly MetricTile[]; label: string } = $props();
 </script>
 
 <dl class="tiles" aria-label={label}>

@@ -3,7 +3,7 @@
   value, as text that screen readers and tests can read.
 -->
 <script lang="ts" module>
-  export type Series = {
+  export type ChartSeries = {
     readonly label: string;
     /** Name of a theme color, such as `accent`, `ok` or `epoch-2`. */
     readonly colour: string;
@@ -18,9 +18,9 @@
   import { untrack } from 'svelte';
   import uPlot from 'uplot';
   import { formatClock } from '../text/format.ts';
-  import { isolatedPoints } from './isolated-points.ts';
+  import { findIsolatedPointIndexes } from './isolated-points.ts';
   import { observeSize } from './observe-size.ts';
-  import { type Gap, mergeGaps, timeGaps } from './time-gaps.ts';
+  import { type TimeGap, mergeGaps, findTimeGaps } from './time-gaps.ts';
 
   /**
    * Pixels reserved left of the plot for the y axis, and right of it. A time label that would be clipped is omitted.
@@ -32,7 +32,7 @@
   type Props = {
     /** Timestamp of each value, in milliseconds. */
     times: readonly number[];
-    series: readonly Series[];
+    series: readonly ChartSeries[];
     label: string;
     format: (value: number) => string;
     /** Restricts y-axis ticks to whole numbers, for counts. */
@@ -111,10 +111,10 @@
 
   /** Break the line only after this many intervals without data, because a single value may be late or missing. */
   const missesMost = 3;
-  function refineGaps(plot: uPlot, _: number, __: number, ___: number, ofNulls: Gap[]): Gap[] {
+  function refineGaps(plot: uPlot, _: number, __: number, ___: number, ofNulls: TimeGap[]): TimeGap[] {
     const place = (time: number): number => plot.valToPos(time, 'x', true);
-    const ofTime = timeGaps([...plot.data[0]], (missesMost * (everyMs ?? 0)) / 1000);
-    return mergeGaps([...ofNulls, ...ofTime.map(([from, to]): Gap => [place(from), place(to)])]);
+    const ofTime = findTimeGaps([...plot.data[0]], (missesMost * (everyMs ?? 0)) / 1000);
+    return mergeGaps([...ofNulls, ...ofTime.map(([from, to]): TimeGap => [place(from), place(to)])]);
   }
 
   function options(): uPlot.Options {
@@ -182,7 +182,7 @@
             show: false,
             size: 4,
             fill: colourOf(one.colour),
-            filter: (plot: uPlot, index: number) => isolatedPoints([...(plot.data[index] ?? [])]),
+            filter: (plot: uPlot, index: number) => findIsolatedPointIndexes([...(plot.data[index] ?? [])]),
           },
           ...(one.fill ? { fill: `color-mix(in srgb, ${colourOf(one.colour)} 14%, transparent)` } : {}),
           ...(one.dashed ? { dash: [4, 3] } : {}),

@@ -10,13 +10,13 @@ import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers, placeholder } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
-export type Language = 'json' | 'yaml' | 'text';
+export type EditorLanguage = 'json' | 'yaml' | 'text';
 /** A diagnostic for a range of the text. */
 export type EditorDiagnostic = { readonly from: number; readonly to: number; readonly message: string };
 
 export type EditorOptions = {
   readonly text: string;
-  readonly language: Language;
+  readonly language: EditorLanguage;
   readonly label: string;
   readonly hint: string;
   readonly numbered: boolean;
@@ -25,7 +25,7 @@ export type EditorOptions = {
   readonly onchange: (text: string) => void;
 };
 
-export type Editor = { setText(text: string): void; focus(): void; destroy(): void };
+export type CodeEditorHandle = { setText(text: string): void; focus(): void; destroy(): void };
 
 const colours = HighlightStyle.define([
   { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: 'var(--epoch-0)' },
@@ -54,7 +54,7 @@ const look = EditorView.theme({
   '.cm-diagnostic-error': { borderLeft: '3px solid var(--lost)' },
 });
 
-export function createEditor(host: HTMLElement, options: EditorOptions): Editor {
+export function createEditor(host: HTMLElement, options: EditorOptions): CodeEditorHandle {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   const check = options.check;
   const extensions: Extension[] = [

@@ -7,7 +7,7 @@ export type ByteRange = { readonly from: number; readonly to: number };
 
 export type HexByte = { readonly at: number; readonly hex: string; readonly text: string };
 
-export function hexRow(bytes: Uint8Array, row: number): readonly HexByte[] {
+export function formatHexRow(bytes: Uint8Array, row: number): readonly HexByte[] {
   const start = row * bytesPerRow;
   return Array.from(bytes.subarray(start, start + bytesPerRow), (byte, index) => ({
     at: start + index,

@@ -4,7 +4,7 @@ type Value = number | null | undefined;
 
 const isThere = (value: Value): boolean => typeof value === 'number';
 
-export function isolatedPoints(values: readonly Value[]): number[] {
+export function findIsolatedPointIndexes(values: readonly Value[]): number[] {
   return values.flatMap((value, index) =>
     isThere(value) && !isThere(values[index - 1]) && !isThere(values[index + 1]) ? [index] : [],
   );

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { startsLikeJson, textSpans } from './text-spans.ts';
+import { startsLikeJson, splitIntoHighlightSpans } from './text-spans.ts';
 
 const colored = (text: string, search = '', isJson = true): string[] =>
-  textSpans(text, { isJson, search, countMax: 100 }).flatMap((span) =>
+  splitIntoHighlightSpans(text, { isJson, search, countMax: 100 }).flatMap((span) =>
     span.kind === 'plain' ? [] : [`${span.kind} ${span.text}`],
   );
 
@@ -26,14 +26,18 @@ test('the spans concatenate to the text for every search', () => {
   const text = '{"k":["<b>",12,true],"kk":"\\\\"}';
   for (let start = 0; start < text.length; start++) {
     for (let end = start; end <= text.length; end++) {
-      const spans = textSpans(text, { isJson: true, search: text.slice(start, end), countMax: 5 });
+      const spans = splitIntoHighlightSpans(text, { isJson: true, search: text.slice(start, end), countMax: 5 });
       expect(spans.map((span) => span.text).join('')).toBe(text);
     }
   }
 });
 
 test('a large value yields few spans, and matches beyond the colored part are still highlighted', () => {
-  const spans = textSpans(`[${'1,'.repeat(100_000)}"needle"]`, { isJson: true, search: 'needle', countMax: 10 });
+  const spans = splitIntoHighlightSpans(`[${'1,'.repeat(100_000)}"needle"]`, {
+    isJson: true,
+    search: 'needle',
+    countMax: 10,
+  });
   expect(spans.length).toBeLessThan(25);
   expect(spans.at(-2)).toEqual({ text: 'needle', kind: 'match' });
 });

@@ -21,7 +21,7 @@ export function startsLikeJson(text: string): boolean {
   return /^\s*(?:\{\s*["}]|\[\s*[[\]{"\d-])/.test(text);
 }
 
-export function textSpans(text: string, { isJson, search, countMax }: SpanOptions): readonly TextSpan[] {
+export function splitIntoHighlightSpans(text: string, { isJson, search, countMax }: SpanOptions): readonly TextSpan[] {
   const tokens = isJson ? jsonTokens(text, countMax) : [];
   const spans: TextSpan[] = [];
   let position = 0;

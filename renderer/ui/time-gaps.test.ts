@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { mergeGaps, timeGaps } from './time-gaps.ts';
+import { mergeGaps, findTimeGaps } from './time-gaps.ts';
 
 test('finds a gap between samples that are too far apart', () => {
-  expect(timeGaps([0, 1000, 2050, 9000, 10_000], 3000)).toEqual([[2050, 9000]]);
-  expect(timeGaps([], 3000)).toEqual([]);
+  expect(findTimeGaps([0, 1000, 2050, 9000, 10_000], 3000)).toEqual([[2050, 9000]]);
+  expect(findTimeGaps([], 3000)).toEqual([]);
 });
 
 test('merges gaps that touch or overlap', () => {

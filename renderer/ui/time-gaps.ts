@@ -2,19 +2,19 @@
 // measured.
 
 /** An interval, in time or in chart coordinates. */
-export type Gap = [from: number, to: number];
+export type TimeGap = [from: number, to: number];
 
 /** Returns the intervals between consecutive times that are more than `mostApart` apart. */
-export function timeGaps(times: readonly number[], mostApart: number): Gap[] {
-  return times.flatMap((time, index): Gap[] => {
+export function findTimeGaps(times: readonly number[], mostApart: number): TimeGap[] {
+  return times.flatMap((time, index): TimeGap[] => {
     const before = times[index - 1];
     return before !== undefined && time - before > mostApart ? [[before, time]] : [];
   });
 }
 
 /** Sorts gaps and merges those that touch or overlap. */
-export function mergeGaps(gaps: readonly Gap[]): Gap[] {
-  const joined: Gap[] = [];
+export function mergeGaps(gaps: readonly TimeGap[]): TimeGap[] {
+  const joined: TimeGap[] = [];
   for (const [from, to] of [...gaps].sort(([one], [other]) => one - other)) {
     const last = joined.at(-1);
     if (last !== undefined && from <= last[1]) last[1] = Math.max(last[1], to);

@@ -7,7 +7,12 @@
   import { eventsMax, type JournalEvent } from '../../main/contract/views.ts';
   import { schemasTopic } from '../../main/core/internal-topics.ts';
   import EventInspector from '../features/events/EventInspector.svelte';
-  import { exportCsv, exportJson, filterEvents, isInternalTopicEvent } from '../features/events/event-filter.ts';
+  import {
+    formatEventsAsCsv,
+    formatEventsAsJson,
+    filterEvents,
+    isInternalTopicEvent,
+  } from '../features/events/event-filter.ts';
   import { LatestFaultTracker, msSinceFault } from '../state/bursts.ts';
   import { getModel, getPage } from '../state/context.ts';
   import { formatTimestamp } from '../text/date-time.ts';
@@ -21,7 +26,7 @@
     type EventTone,
   } from '../../main/rehearsal/timeline/journal-sentences.ts';
   import Button from '../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../ui/DataTable.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
   import Menu from '../ui/Menu.svelte';
   import PageHead from '../ui/PageHead.svelte';
@@ -61,7 +66,7 @@
     return found.map((event) => ({ event, sinceMs: since.get(event.id) ?? null })).toReversed();
   });
   const selected = $derived(events.find((event) => event.id === chosen) ?? null);
-  let sort = $state<Sort | null>(null);
+  let sort = $state<TableSortOrder | null>(null);
   let size = $state(380);
 
   const toggle = (family: EventFamily): void => {
@@ -84,13 +89,13 @@
       kind: 'action' as const,
       label: 'JSON lines',
       hint: 'complete',
-      run: () => saveFile('highwater-events.jsonl', 'application/x-ndjson', exportJson(found)),
+      run: () => saveFile('highwater-events.jsonl', 'application/x-ndjson', formatEventsAsJson(found)),
     },
     {
       kind: 'action' as const,
       label: 'CSV',
       hint: 'for a spreadsheet',
-      run: () => saveFile('highwater-events.csv', 'text/csv', exportCsv(found)),
+      run: () => saveFile('highwater-events.csv', 'text/csv', formatEventsAsCsv(found)),
     },
   ]);
 

@@ -13,13 +13,13 @@
   import ClientTable from '../features/requests/ClientTable.svelte';
   import HeldMessages from '../features/requests/HeldMessages.svelte';
   import HoldDialog from '../features/requests/HoldDialog.svelte';
-  import { anyErrorFilter, retryChain, filterRequests, isFailed } from '../features/requests/request-filter.ts';
+  import { anyErrorFilter, findRetryChain, filterRequests, isFailed } from '../features/requests/request-filter.ts';
   import RequestBar from '../features/requests/RequestBar.svelte';
   import RequestDetails from '../features/requests/RequestDetails.svelte';
   import { getModel, getPage } from '../state/context.ts';
   import { RequestFeed } from '../features/requests/request-feed.svelte.ts';
   import { formatBytes, formatClock, formatCount, formatDuration, plural, unknown } from '../text/format.ts';
-  import { outcomeText, requestDurationMs } from '../features/requests/request-words.ts';
+  import { describeRequestOutcome, requestDurationMs } from '../features/requests/request-words.ts';
   import Button from '../ui/Button.svelte';
   import DataTable, { type Column } from '../ui/DataTable.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
@@ -80,7 +80,7 @@
   const unlisted = $derived(clients.reduce((sum, client) => sum + client.unlisted, 0));
   const chosenId = $derived(Number(router.query('request')));
   const selected = $derived(feed.requests.find(({ id }) => id === chosenId) ?? null);
-  const attempts = $derived(selected === null ? [] : retryChain(selected, feed.requests));
+  const attempts = $derived(selected === null ? [] : findRetryChain(selected, feed.requests));
   const isNarrowed = $derived(Object.values(filter).some((value) => typeof value === 'string' && value !== ''));
   /** Key of the second client in a comparison, or an empty string. */
   const comparedWith = $derived(router.query('with'));
@@ -176,7 +176,8 @@
       ><Repeat size={12} /></span
     >{/if}
 {/snippet}
-{#snippet outcomeCell(row: RequestView)}<span class="truncate" class:lost={isFailed(row)}>{outcomeText(row)}</span
+{#snippet outcomeCell(row: RequestView)}<span class="truncate" class:lost={isFailed(row)}
+    >{describeRequestOutcome(row)}</span
   >{/snippet}
 {#snippet barCell(row: RequestView)}<RequestBar request={row} {fromMs} {toMs} />{/snippet}
 

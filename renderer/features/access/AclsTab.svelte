@@ -8,7 +8,7 @@
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -47,7 +47,7 @@
   );
   const verdict = $derived(name === '' || operation === null ? null : evaluateAcls(asked));
   const rows = $derived(asked.filter((acl) => keyOf(acl).toLowerCase().includes(text)));
-  let sort = $state<Sort | null>({ column: 'principal', descending: false });
+  let sort = $state<TableSortOrder | null>({ column: 'principal', descending: false });
   let open = $state(false);
 
   async function putBack(acl: AclView): Promise<void> {

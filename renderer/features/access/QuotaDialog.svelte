@@ -8,7 +8,7 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
-  import { quotaEntityText, quotaKeysFor, quotaLabels } from './quota-text.ts';
+  import { quotaEntityText, quotaKeysForEntity, quotaLabels } from './quota-text.ts';
 
   type Props = {
     open: boolean;
@@ -48,7 +48,7 @@
       ...(who === 'user' ? {} : { clientId: named(clientId) }),
     };
   });
-  const keys = $derived(quotaKeysFor(entity));
+  const keys = $derived(quotaKeysForEntity(entity));
 
   const changed = $derived(keys.filter((key) => (values[key] ?? null) !== (quota?.values[key] ?? null)));
 

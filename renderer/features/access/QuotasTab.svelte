@@ -5,19 +5,19 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import QuotaDialog from './QuotaDialog.svelte';
-  import { quotaEntityText, quotaText, quotaLabels } from './quota-text.ts';
+  import { quotaEntityText, formatQuotaValue, quotaLabels } from './quota-text.ts';
 
   const { cluster } = getPage();
   const quotas = new RequestState(cluster.responses.last('access.quotas', {}));
   const ask = (): Promise<void> => quotas.load(cluster.responses.request('access.quotas', {}));
   $effect(() => void ask());
-  let sort = $state<Sort | null>({ column: 'who', descending: false });
+  let sort = $state<TableSortOrder | null>({ column: 'who', descending: false });
   let open = $state(false);
   let edited = $state.raw<QuotaView | null>(null);
   function edit(quota: QuotaView | null): void {
@@ -59,7 +59,7 @@
       width: 116,
       align: 'end',
       tip: quotaLabels[key].tip,
-      text: (row) => quotaText(key, row.values[key]),
+      text: (row) => formatQuotaValue(key, row.values[key]),
       sortBy: (row) => row.values[key] ?? null,
     })),
     { id: 'edit', label: 'Actions', hidesLabel: true, width: 48, cell: editCell },

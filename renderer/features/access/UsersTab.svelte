@@ -7,7 +7,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -23,7 +23,7 @@
   const users = new RequestState(cluster.responses.last('access.users', {}));
   const ask = (): Promise<void> => users.load(cluster.responses.request('access.users', {}));
   $effect(() => void ask());
-  let sort = $state<Sort | null>({ column: 'user', descending: false });
+  let sort = $state<TableSortOrder | null>({ column: 'user', descending: false });
   let open = $state(false);
   /** The user whose password is being set, or null when adding a user. */
   let chosen = $state<string | null>(null);

@@ -3,10 +3,10 @@
 
 import type { AclView } from '../../../main/contract/endpoints/access.ts';
 
-export type Resource = { readonly type: AclView['resourceType']; readonly name: string };
+export type AclResource = { readonly type: AclView['resourceType']; readonly name: string };
 
 /** Whether the entry applies to the resource by exact name, wildcard or prefix. */
-export function matchesResource(acl: AclView, { type, name }: Resource): boolean {
+export function matchesResource(acl: AclView, { type, name }: AclResource): boolean {
   if (acl.resourceType !== type) return false;
   if (acl.patternType === 'prefixed') return name.startsWith(acl.resourceName);
   return acl.resourceName === name || acl.resourceName === '*';
@@ -26,7 +26,7 @@ export function appliesToOperation({ operation, permission }: AclView, wanted: A
   return permission === 'allow' && (implied[wanted] ?? []).includes(operation);
 }
 
-export type AclVerdict = {
+export type AclDecision = {
   /** Principals, formatted as `User:alice` or `User:alice from 10.0.0.7`. */
   readonly allowed: readonly string[];
   readonly denied: readonly string[];
@@ -35,7 +35,7 @@ export type AclVerdict = {
 /**
  * Evaluates the entries that apply to one operation on one resource. Deny entries take precedence over allow entries.
  */
-export function evaluateAcls(acls: readonly AclView[]): AclVerdict {
+export function evaluateAcls(acls: readonly AclView[]): AclDecision {
   const named = ({ principal, host }: AclView): string => (host === '*' ? principal : `${principal} from ${host}`);
   const denials = acls.filter(({ permission }) => permission === 'deny');
   const isDenied = ({ principal, host }: AclView): boolean =>

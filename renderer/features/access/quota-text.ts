@@ -37,7 +37,7 @@ export const quotaLabels: Readonly<
  * Returns the quotas that an entity supports: the connection rate for an IP address, and all others for users and
  * clients.
  */
-export function quotaKeysFor({ ip }: QuotaEntityView): readonly QuotaKey[] {
+export function quotaKeysForEntity({ ip }: QuotaEntityView): readonly QuotaKey[] {
   return ip === undefined
     ? ['producer_byte_rate', 'consumer_byte_rate', 'request_percentage', 'controller_mutation_rate']
     : ['connection_creation_rate'];
@@ -52,7 +52,7 @@ export function quotaEntityText({ user, clientId, ip }: QuotaEntityView): string
 /** Keep all decimals, because a fractional rate such as 0.5 partitions per second is a valid quota. */
 const exact = new Intl.NumberFormat('en-US', { maximumFractionDigits: 20 });
 
-export function quotaText(key: QuotaKey, value: number | undefined): string {
+export function formatQuotaValue(key: QuotaKey, value: number | undefined): string {
   if (value === undefined) return '—';
   if (key.endsWith('byte_rate')) return formatByteRate(value);
   return key === 'request_percentage' ? `${value} %` : `${exact.format(value)}/s`;

@@ -18,9 +18,9 @@
   import Button from '../../ui/Button.svelte';
   import Menu from '../../ui/Menu.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { createFlash } from '../../ui/flash.ts';
+  import { createFlashOnChange } from '../../ui/flash.ts';
   import { isExternalBroker } from '../../state/actions.ts';
-  import { brokerMenu, brokerMenuNotes } from './broker-menu.ts';
+  import { buildBrokerMenu, brokerMenuNotes } from './broker-menu.ts';
 
   /** The shortest event-loop pause that the card shows. Users would not notice shorter ones. */
   const pauseShownFromMs = 50;
@@ -49,7 +49,7 @@
   >
 {/snippet}
 
-<div class="card {standing}" {@attach createFlash(() => standing, 'var(--accent)')}>
+<div class="card {standing}" {@attach createFlashOnChange(() => standing, 'var(--accent)')}>
   <div class="title">
     <StateGlyph shape={look.shape} tone={look.tone} />
     <span class="name">Broker {broker.id}</span>
@@ -61,7 +61,7 @@
     <Menu
       heading="Broker {broker.id}"
       notes={() => brokerMenuNotes(model.current, broker.id)}
-      items={brokerMenu(broker, actions, screen)}
+      items={buildBrokerMenu(broker, actions, screen)}
     >
       {#snippet trigger({ props })}
         <button

@@ -12,7 +12,7 @@
   import { formatCount, plural } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
@@ -51,7 +51,7 @@
       (config) => inScope[scope](config) && `${config.name} ${config.value ?? ''}`.toLowerCase().includes(text),
     ),
   );
-  let sort = $state<Sort | null>(null);
+  let sort = $state<TableSortOrder | null>(null);
 
   let edited = $state.raw<ConfigView | null>(null);
   let editOpen = $state(false);

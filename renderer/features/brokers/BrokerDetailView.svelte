@@ -13,7 +13,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tabs from '../../ui/Tabs.svelte';
   import NeedsLocal from '../shell/NeedsLocal.svelte';
-  import { brokerMenu, brokerMenuNotes } from './broker-menu.ts';
+  import { buildBrokerMenu, brokerMenuNotes } from './broker-menu.ts';
   import BrokerConfigs from './BrokerConfigs.svelte';
   import BrokerLogDirs from './BrokerLogDirs.svelte';
   import BrokerLoggers from './BrokerLoggers.svelte';
@@ -44,7 +44,7 @@
   {/snippet}
   {#snippet actions()}
     <Menu
-      items={brokerMenu(broker, verbs, screen)}
+      items={buildBrokerMenu(broker, verbs, screen)}
       heading="Broker {broker.id}"
       notes={() => brokerMenuNotes(model.current, broker.id)}
     >

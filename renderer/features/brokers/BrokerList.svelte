@@ -15,7 +15,7 @@
   } from '../../text/format.ts';
   import { brokerStatusStyles } from '../../state/status-styles.ts';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -35,7 +35,7 @@
   const misplaced = $derived(partitionsWithoutPreferredLeader(model.current.partitions));
   /** A broker without a process shows its CPU and memory as unknown, not as zero. */
   const isGone = ({ pid }: BrokerView): boolean => pid === null;
-  let sort = $state<Sort | null>(null);
+  let sort = $state<TableSortOrder | null>(null);
   const disk = $derived(diskUsageByBroker(model.current.partitions));
   const fullest = $derived(Math.max(1, ...disk.values()));
   const external = $derived(model.current.facts.external !== null);

@@ -5,7 +5,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatBytes, formatCount, formatPercent, plural } from '../../text/format.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
 
@@ -22,7 +22,7 @@
     return () => clearInterval(timer);
   });
   type Row = LogDirView['replicas'][number];
-  let sort = $state<Sort | null>({ column: 'size', descending: true });
+  let sort = $state<TableSortOrder | null>({ column: 'size', descending: true });
 </script>
 
 {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}

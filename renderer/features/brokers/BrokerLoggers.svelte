@@ -7,7 +7,7 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
@@ -21,7 +21,7 @@
   const text = $derived(router.query('q').toLowerCase());
   const rows = $derived((loaded.value ?? []).filter(({ name }) => name.toLowerCase().includes(text)));
   const isRoot = ({ name }: LoggerView): boolean => name.toLowerCase() === 'root';
-  let sort = $state<Sort | null>(null);
+  let sort = $state<TableSortOrder | null>(null);
 
   /** Sets a logger's level. A null level resets it to the root logger's level. */
   async function set(logger: LoggerView, level: LogLevel | null): Promise<void> {

@@ -23,7 +23,7 @@ import { predictBrokerLossImpact } from './blast-radius.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { describeBrokerLossImpact } from './blast-sentences.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
-import { faultMenu } from './fault-menu.ts';
+import { buildFaultMenu } from './fault-menu.ts';
 
 const verbIcons: Readonly<Record<BrokerAction, Component<{ size?: number }>>> = {
   kill: Skull,
@@ -40,7 +40,11 @@ export function brokerMenuNotes(model: ClusterModel, brokerId: number): readonly
   return radius === null ? [] : ['Without it:', ...describeBrokerLossImpact(radius)];
 }
 
-export function brokerMenu(broker: BrokerView, actions: ClusterActions, screen: ClusterUiState): readonly MenuItem[] {
+export function buildBrokerMenu(
+  broker: BrokerView,
+  actions: ClusterActions,
+  screen: ClusterUiState,
+): readonly MenuItem[] {
   const verbs = brokerActions.map((verb): MenuItem => ({
     kind: 'action',
     label: brokerActionTexts[verb].label,
@@ -66,5 +70,12 @@ export function brokerMenu(broker: BrokerView, actions: ClusterActions, screen: 
     blocked: broker.replicaCount === 0 ? 'it has none' : null,
     run: () => (screen.move = { offBroker: broker.id }),
   };
-  return [...verbs, { kind: 'separator' }, ...faultMenu(broker, actions), { kind: 'separator' }, emptying, removal];
+  return [
+    ...verbs,
+    { kind: 'separator' },
+    ...buildFaultMenu(broker, actions),
+    { kind: 'separator' },
+    emptying,
+    removal,
+  ];
 }

@@ -32,7 +32,7 @@ const offers: readonly (Offer & { readonly fault: (brokerId: number) => Fault })
   },
 ];
 
-export function faultMenu(broker: BrokerView, actions: ClusterActions): readonly MenuItem[] {
+export function buildFaultMenu(broker: BrokerView, actions: ClusterActions): readonly MenuItem[] {
   // A fault can be added to a broker that is down. It takes effect when the broker starts.
   const given = offers.map(({ label, hint, icon, fault }): MenuItem => ({
     kind: 'action',

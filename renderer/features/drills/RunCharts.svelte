@@ -4,7 +4,7 @@
 <script lang="ts">
   import type { DrillSample } from '../../../main/contract/drill-views.ts';
   import { formatCount } from '../../text/format.ts';
-  import TimeChart, { type Series } from '../../ui/TimeChart.svelte';
+  import TimeChart, { type ChartSeries } from '../../ui/TimeChart.svelte';
   import { alignSamplesToTimes } from './samples-at.ts';
   import { plotMarginLeft, plotMarginRight } from './time-axis.ts';
 
@@ -42,11 +42,11 @@
    * Returns a series for each client of this run, then dashed ones for the other run. A client has the same color in
    * both.
    */
-  function series(client: Client, value: (sample: DrillSample, name: string) => number | null): Series[] {
+  function series(client: Client, value: (sample: DrillSample, name: string) => number | null): ChartSeries[] {
     const names = namesOf(client, samples);
     const theirs = namesOf(client, other ?? []);
     const all = [...new Set([...names, ...theirs])];
-    const line = (name: string, isOther: boolean): Series => ({
+    const line = (name: string, isOther: boolean): ChartSeries => ({
       label: isOther ? `${name}, ${otherName}` : name,
       colour: colours[all.indexOf(name) % colours.length] ?? 'accent',
       dashed: isOther,
@@ -57,7 +57,7 @@
   const topics = $derived([...new Set(samples.flatMap((sample) => Object.keys(sample.topics ?? {})))]);
   /** Plot both offsets, because records between the high watermark and the log end are uncommitted and may be lost. */
   const offsets = $derived(
-    topics.flatMap((topic, index): Series[] => {
+    topics.flatMap((topic, index): ChartSeries[] => {
       const colour = colours[index % colours.length] ?? 'accent';
       const values = (of: 'highWatermark' | 'logEndOffset') =>
         own.map((sample) => sample?.topics?.[topic]?.[of] ?? null);
@@ -73,7 +73,7 @@
   const rounded = (value: number): string => formatCount(Math.round(value));
 </script>
 
-{#snippet chart(title: string, label: string, lines: readonly Series[], format: (value: number) => string)}
+{#snippet chart(title: string, label: string, lines: readonly ChartSeries[], format: (value: number) => string)}
   <section>
     <h2>{title}</h2>
     <TimeChart

@@ -30,7 +30,7 @@
   import RunMatrix from './RunMatrix.svelte';
   import StepList from './StepList.svelte';
   import RunMoment from './RunMoment.svelte';
-  import { panWindow, type TimeWindow, parseTimeWindow, zoomWindow } from './time-axis.ts';
+  import { panTimeWindow, type TimeWindow, parseTimeWindow, zoomTimeWindow } from './time-axis.ts';
   import VerdictHead from './VerdictHead.svelte';
   import Waterfall from './Waterfall.svelte';
   import ZoomArea from './ZoomArea.svelte';
@@ -91,11 +91,11 @@
   /** Zooms around the cursor if it is visible, otherwise around the center. */
   function zoom(factor: number): void {
     const isSeen = atMs >= shown.fromMs && atMs <= shown.toMs;
-    look(zoomWindow(shown, factor, isSeen ? atMs : (shown.fromMs + shown.toMs) / 2, lengthMs));
+    look(zoomTimeWindow(shown, factor, isSeen ? atMs : (shown.fromMs + shown.toMs) / 2, lengthMs));
   }
   function seek(time: number): void {
     const moment = Math.max(0, Math.round(time));
-    router.setQuery({ at: String(moment), ...queryOf(panWindow(shown, moment, lengthMs)) });
+    router.setQuery({ at: String(moment), ...queryOf(panTimeWindow(shown, moment, lengthMs)) });
   }
   const next = (among = stops): void => seek(among.find((each) => each > atMs) ?? run?.elapsedMs ?? 0);
   const previous = (among = stops): void => seek(among.findLast((each) => each < atMs) ?? 0);

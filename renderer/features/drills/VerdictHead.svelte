@@ -8,13 +8,13 @@
   import { shortenedTimeoutsText } from '../../../main/rehearsal/timeline/measure-words.ts';
   import Outcome from '../../ui/Outcome.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import Tiles, { type Tile } from '../../ui/Tiles.svelte';
-  import { longestOutage } from './election-phases.ts';
+  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
+  import { findLongestElectionOutage } from './election-phases.ts';
 
   const { verdict }: { verdict: DrillVerdict } = $props();
 
   const measure = (name: string): number | null => verdict.measures[name] ?? null;
-  const count = (name: string, label: string, tip: string): Tile => {
+  const count = (name: string, label: string, tip: string): MetricTile => {
     const value = measure(name);
     return { label, value: formatCount(value), tip, tone: value !== null && value > 0 ? 'lost' : undefined };
   };
@@ -22,7 +22,7 @@
     const value = measure(name);
     return value === null ? unknown : formatDuration(value);
   };
-  const ofProducers = (): readonly Tile[] => [
+  const ofProducers = (): readonly MetricTile[] => [
     {
       label: 'Acknowledged',
       value: formatCount(measure('acknowledged')),
@@ -38,7 +38,7 @@
       tip: 'Longest time in which records of a producer were not acknowledged, after the fault',
     },
   ];
-  const ofPrograms = (): readonly Tile[] => [
+  const ofPrograms = (): readonly MetricTile[] => [
     {
       label: 'Handled',
       value: formatCount(measure('handled')),
@@ -49,7 +49,7 @@
     count('standstills', 'Stalled', 'Times that the program stopped processing until it was restarted'),
   ];
   const hasPrograms = $derived(verdict.measures['handled'] !== undefined);
-  const tiles = $derived<readonly Tile[]>([
+  const tiles = $derived<readonly MetricTile[]>([
     ...(hasPrograms ? ofPrograms() : []),
     ...(hasPrograms && verdict.producers.length === 0 ? [] : ofProducers()),
     ...(verdict.groups.length === 0
@@ -76,7 +76,7 @@
           },
         ]),
   ]);
-  const outage = $derived(longestOutage(verdict));
+  const outage = $derived(findLongestElectionOutage(verdict));
   /** Show the drill's lesson only if the drill passed. An incident has its own report instead. */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
   const timeouts = $derived(shortenedTimeoutsText(verdict.shortTimeouts));

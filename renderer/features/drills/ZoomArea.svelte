@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { plotMarginLeft, plotMarginRight, type TimeWindow, zoomWindow } from './time-axis.ts';
+  import { plotMarginLeft, plotMarginRight, type TimeWindow, zoomTimeWindow } from './time-axis.ts';
 
   type Props = {
     window: TimeWindow;
@@ -52,7 +52,7 @@
     const turn = (event: WheelEvent): void => {
       if (!event.ctrlKey && !event.metaKey) return;
       event.preventDefault();
-      onzoom(zoomWindow(shown, Math.exp(event.deltaY * wheelStep), timeAt(placeOf(event)), lengthMs));
+      onzoom(zoomTimeWindow(shown, Math.exp(event.deltaY * wheelStep), timeAt(placeOf(event)), lengthMs));
     };
     // The listener must not be passive, so that it can prevent the browser's own zoom.
     node.addEventListener('wheel', turn, { passive: false });

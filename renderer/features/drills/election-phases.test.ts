@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ElectionRecord, ClientOutage } from '../../../main/contract/drill-views.ts';
-import { longestOutage } from './election-phases.ts';
+import { findLongestElectionOutage } from './election-phases.ts';
 
 const quorum: ElectionRecord = {
   of: 'quorum',
@@ -34,7 +34,7 @@ const partition: ElectionRecord = {
 const wait: ClientOutage = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1142, toMs: 4788 };
 
 it('the election phases add up to the longest producer wait, including a controller election', () => {
-  const outage = longestOutage({ elections: [quorum, partition], gaps: [{ ...wait, toMs: 1500 }, wait] });
+  const outage = findLongestElectionOutage({ elections: [quorum, partition], gaps: [{ ...wait, toMs: 1500 }, wait] });
   expect(outage?.title).toBe('The longest wait, for writes to payments-0');
   expect(outage?.phases.map(({ name, ms, setting }) => [name, ms, setting])).toEqual([
     ['noticed', 505, 'controller.quorum.fetch.timeout.ms'],
@@ -48,20 +48,20 @@ it('the election phases add up to the longest producer wait, including a control
 });
 
 it('shows the time that a record waited before the fault as a separate phase', () => {
-  const outage = longestOutage({ elections: [partition], gaps: [{ ...wait, fromMs: 941 }] });
+  const outage = findLongestElectionOutage({ elections: [partition], gaps: [{ ...wait, fromMs: 941 }] });
   expect(outage?.phases[0]).toMatchObject({ name: 'earlier', ms: 200 });
   expect(outage?.ms).toBe(wait.toMs - 941);
 });
 
 it('falls back to the longest election if the longest producer wait was not ended by an election', () => {
   const elsewhere = { ...wait, partition: 'payments-1' };
-  expect(longestOutage({ elections: [partition], gaps: [elsewhere] })).toMatchObject({
+  expect(findLongestElectionOutage({ elections: [partition], gaps: [elsewhere] })).toMatchObject({
     title: 'From the fault to the first write at the new leader of payments-0',
     ms: 2647,
   });
-  expect(longestOutage({ elections: [quorum], gaps: [] })).toMatchObject({
+  expect(findLongestElectionOutage({ elections: [quorum], gaps: [] })).toMatchObject({
     title: 'From the fault to a new active controller',
     ms: 673,
   });
-  expect(longestOutage({ elections: [], gaps: [wait] })).toBeNull();
+  expect(findLongestElectionOutage({ elections: [], gaps: [wait] })).toBeNull();
 });

@@ -51,7 +51,7 @@ const caughtUp: Words = {
 };
 
 /** An outage that was ended by an election, with its phases. */
-export type Outage = { readonly title: string; readonly ms: number; readonly phases: readonly ElectionPhase[] };
+export type ElectionOutage = { readonly title: string; readonly ms: number; readonly phases: readonly ElectionPhase[] };
 
 type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
 
@@ -69,7 +69,7 @@ const earlierFromMs = 50;
 /**
  * Returns the longest producer wait if an election ended it, otherwise the longest election, or null if there is none.
  */
-export function longestOutage(verdict: Judged): Outage | null {
+export function findLongestElectionOutage(verdict: Judged): ElectionOutage | null {
   const { elections, gaps } = verdict;
   const waits = gaps.filter(({ kind }) => kind === 'writes');
   const wait = waits.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))[0];
@@ -100,7 +100,7 @@ export function longestOutage(verdict: Judged): Outage | null {
   return outageOf(`From the fault to ${end}`, phasesOf(longest, verdict));
 }
 
-function outageOf(title: string, phases: readonly ElectionPhase[]): Outage | null {
+function outageOf(title: string, phases: readonly ElectionPhase[]): ElectionOutage | null {
   return phases.length === 0 ? null : { title, ms: phases.reduce((sum, { ms }) => sum + ms, 0), phases };
 }
 

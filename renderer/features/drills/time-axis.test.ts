@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { panWindow, parseTimeWindow, zoomWindow } from './time-axis.ts';
+import { panTimeWindow, parseTimeWindow, zoomTimeWindow } from './time-axis.ts';
 
 const whole = { fromMs: 0, toMs: 10_000 };
 
@@ -16,21 +16,21 @@ test('parses the time window from the URL, and falls back to the whole run if it
 });
 
 test('keeps the anchor point in place when zooming', () => {
-  const closer = zoomWindow(whole, 0.5, 2000, 10_000);
+  const closer = zoomTimeWindow(whole, 0.5, 2000, 10_000);
   expect(closer).toEqual({ fromMs: 1000, toMs: 6000 });
-  expect(zoomWindow(closer, 2, 2000, 10_000)).toEqual(whole);
+  expect(zoomTimeWindow(closer, 2, 2000, 10_000)).toEqual(whole);
 });
 
 test('limits zooming to the minimum width and to the length of the run', () => {
-  const closest = zoomWindow(whole, 0.000_01, 10_000, 10_000);
+  const closest = zoomTimeWindow(whole, 0.000_01, 10_000, 10_000);
   expect(closest.toMs - closest.fromMs).toBe(20);
   expect(closest.toMs).toBe(10_000);
-  expect(zoomWindow(closest, 1_000_000, 5000, 10_000)).toEqual(whole);
+  expect(zoomTimeWindow(closest, 1_000_000, 5000, 10_000)).toEqual(whole);
 });
 
 test('pans the window to reveal a time outside it', () => {
   const part = { fromMs: 2000, toMs: 2800 };
-  expect(panWindow(part, 2500, 10_000)).toEqual(part);
-  expect(panWindow(part, 3000, 10_000)).toEqual({ fromMs: 2300, toMs: 3100 });
-  expect(panWindow(part, 50, 10_000)).toEqual({ fromMs: 0, toMs: 800 });
+  expect(panTimeWindow(part, 2500, 10_000)).toEqual(part);
+  expect(panTimeWindow(part, 3000, 10_000)).toEqual({ fromMs: 2300, toMs: 3100 });
+  expect(panTimeWindow(part, 50, 10_000)).toEqual({ fromMs: 0, toMs: 800 });
 });

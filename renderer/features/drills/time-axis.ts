@@ -19,7 +19,7 @@ export function parseTimeWindow(from: string, to: string, lengthMs: number): Tim
 }
 
 /** Scales the window by `factor`; a factor below 1 zooms in. The time `aroundMs` keeps its position on the page. */
-export function zoomWindow(
+export function zoomTimeWindow(
   { fromMs, toMs }: TimeWindow,
   factor: number,
   aroundMs: number,
@@ -31,7 +31,7 @@ export function zoomWindow(
 }
 
 /** Pans the window just far enough to show `atMs` with a small margin. */
-export function panWindow({ fromMs, toMs }: TimeWindow, atMs: number, lengthMs: number): TimeWindow {
+export function panTimeWindow({ fromMs, toMs }: TimeWindow, atMs: number, lengthMs: number): TimeWindow {
   const widthMs = toMs - fromMs;
   if (atMs >= fromMs && atMs <= toMs) return { fromMs, toMs };
   const margin = widthMs / 8;

@@ -9,7 +9,7 @@
   import CloseButton from '../../ui/CloseButton.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import KeyValueList from '../../ui/KeyValueList.svelte';
-  import { causeChain } from './event-filter.ts';
+  import { traceEventCauses } from './event-filter.ts';
 
   type Props = {
     event: JournalEvent;
@@ -20,7 +20,7 @@
   const { event, events, onjump, onclose }: Props = $props();
 
   const effectsMax = 50;
-  const chain = $derived(causeChain(event, events));
+  const chain = $derived(traceEventCauses(event, events));
   const first = $derived(chain.at(-1) ?? event);
   const effects = $derived(events.filter((other) => other.cause === event.id));
   const fields = $derived(

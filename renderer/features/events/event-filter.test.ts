@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { eventFamilies } from '../../../main/rehearsal/timeline/journal-sentences.ts';
-import { causeChain, exportCsv, filterEvents } from './event-filter.ts';
+import { traceEventCauses, formatEventsAsCsv, filterEvents } from './event-filter.ts';
 
 const event = (sequence: number, entry: JournalEvent['entry'], cause: string | null = null): JournalEvent => ({
   id: `broker-1:${sequence}`,
@@ -39,14 +39,14 @@ describe('filterEvents', () => {
 });
 
 it('causeChain follows causes to the first event and stops at a cycle', () => {
-  expect(causeChain(shrunk, [killed, shrunk])).toEqual([shrunk, killed]);
+  expect(traceEventCauses(shrunk, [killed, shrunk])).toEqual([shrunk, killed]);
   const circle = { ...killed, cause: shrunk.id };
-  expect(causeChain(shrunk, [circle, shrunk])).toEqual([shrunk, circle]);
+  expect(traceEventCauses(shrunk, [circle, shrunk])).toEqual([shrunk, circle]);
 });
 
 it('exportCsv escapes quotes and text that a spreadsheet would treat as a formula', () => {
   const hostile = event(3, { kind: 'client.error', client: 'producer', error: '=cmd', detail: 'a "quoted", text' });
-  const cells = exportCsv([hostile, { ...hostile, cause: '=1+1' }]).split('\n');
+  const cells = formatEventsAsCsv([hostile, { ...hostile, cause: '=1+1' }]).split('\n');
   expect(cells[1]).toContain('""quoted""');
   expect(cells[2]).toContain("'=1+1");
 });

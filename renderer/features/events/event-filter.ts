@@ -43,7 +43,7 @@ export function eventPartitionName(event: JournalEvent): string {
 }
 
 /** Returns the event followed by its chain of causes. The chain ends at a cause that is not in `events`. */
-export function causeChain(event: JournalEvent, events: readonly JournalEvent[]): readonly JournalEvent[] {
+export function traceEventCauses(event: JournalEvent, events: readonly JournalEvent[]): readonly JournalEvent[] {
   const byId = new Map(events.map((each) => [each.id, each]));
   const chain = [event];
   for (let cause = event.cause; cause !== null;) {
@@ -56,11 +56,11 @@ export function causeChain(event: JournalEvent, events: readonly JournalEvent[])
   return chain;
 }
 
-export function exportJson(events: readonly JournalEvent[]): string {
+export function formatEventsAsJson(events: readonly JournalEvent[]): string {
   return events.map((event) => JSON.stringify(event)).join('\n');
 }
 
-export function exportCsv(events: readonly JournalEvent[]): string {
+export function formatEventsAsCsv(events: readonly JournalEvent[]): string {
   const rows = events.map((event) =>
     [
       new Date(event.wallMs).toISOString(),

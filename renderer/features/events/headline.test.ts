@@ -3,7 +3,7 @@ import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import { clusterStatus } from '../../state/cluster-status.ts';
 import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
-import { clusterHeadline } from './headline.ts';
+import { buildClusterHeadline } from './headline.ts';
 
 const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
   id,
@@ -31,7 +31,7 @@ const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
 });
 const brokers = [broker(1), broker(2), broker(3)];
 const said = (changes: Partial<ClusterView> = {}, extrapolatedMs = 0) =>
-  clusterHeadline(buildClusterModel(testClusterView({ brokers, ...changes })), extrapolatedMs);
+  buildClusterHeadline(buildClusterModel(testClusterView({ brokers, ...changes })), extrapolatedMs);
 
 test('describes the current state of the brokers and partitions', () => {
   expect(said()).toEqual({ sentence: 'All 3 brokers are up, and every replica is in sync.', tone: 'good' });

@@ -6,10 +6,10 @@ import type { EventTone } from '../../../main/rehearsal/timeline/journal-sentenc
 import { formatDuration, formatList, plural } from '../../text/format.ts';
 import { isUnreachable, lacksController } from '../../state/cluster-status.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { moveProgress, moveProgressText } from '../topics/partition-moves.ts';
+import { computeReassignmentProgress, describeReassignmentProgress } from '../topics/partition-moves.ts';
 import { type BrokerStatus, brokerStatus, summarizePartitions, type TopicSummary } from '../../state/matrix-rows.ts';
 
-export type Headline = {
+export type ClusterHeadline = {
   readonly sentence: string;
   readonly tone: EventTone;
   /**
@@ -35,7 +35,7 @@ const standings: Readonly<Record<BrokerStatus, string>> = {
 };
 
 /** `extrapolatedMs` is the time since the engine's last report. */
-export function clusterHeadline(model: ClusterModel, extrapolatedMs: number): Headline {
+export function buildClusterHeadline(model: ClusterModel, extrapolatedMs: number): ClusterHeadline {
   const { facts, brokers } = model;
   if (isUnreachable(model)) return bad('No broker answers. The page shows the last known state.');
   if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
@@ -62,22 +62,22 @@ export function clusterHeadline(model: ClusterModel, extrapolatedMs: number): He
   const short = `${plural(underReplicated, 'partition')} ${underReplicated === 1 ? 'has' : 'have'} fewer in-sync replicas than configured.`;
   if (down.length > 0) return warn(`${brokersText(down)}${underReplicated > 0 ? ` ${short}` : ''}`);
   if (underReplicated > 0) return warn(short);
-  const moves = moveProgress(
+  const moves = computeReassignmentProgress(
     [...model.partitions.values()].filter((list) => summarizePartitions(list).moving > 0).flat(),
   );
   if (moves.partitions > 0) {
     const spoken = 'All brokers are up. Partitions are moving.';
-    return { sentence: `All brokers are up. ${moveProgressText(moves)}.`, tone: 'good', spoken };
+    return { sentence: `All brokers are up. ${describeReassignmentProgress(moves)}.`, tone: 'good', spoken };
   }
   const all = brokers.length === 1 ? 'The broker is' : `All ${brokers.length} brokers are`;
   return { sentence: `${all} up, and every replica is in sync.`, tone: 'good' };
 }
 
-function bad(sentence: string): Headline {
+function bad(sentence: string): ClusterHeadline {
   return { sentence, tone: 'bad' };
 }
 
-function warn(sentence: string): Headline {
+function warn(sentence: string): ClusterHeadline {
   return { sentence, tone: 'warn' };
 }
 

@@ -16,9 +16,9 @@ import { type EventBurst, LatestFaultTracker, msSinceFault, groupIntoBursts } fr
 const narratedEventsMax = 400;
 const everyFamily: ReadonlySet<EventFamily> = new Set(eventFamilies);
 
-export type Narration = { readonly sentence: string; readonly event: JournalEvent; readonly tone: EventTone };
+export type EventDescription = { readonly sentence: string; readonly event: JournalEvent; readonly tone: EventTone };
 
-export function describeLatestEvent(events: readonly JournalEvent[]): Narration | null {
+export function describeLatestEvent(events: readonly JournalEvent[]): EventDescription | null {
   const recent = events.slice(-narratedEventsMax);
   const bursts = groupIntoBursts(recent, everyFamily);
   const weighs = (weight: number) => (burst: EventBurst) => eventStyleOf(burst.events[0].entry).weight === weight;

@@ -1,16 +1,16 @@
 <!-- A connectivity grid with one cell per link direction. One or more cells can be selected by pointer or keyboard. -->
 <script lang="ts">
   import type { LinkCondition, LinkEnd } from '../../../main/core/link-conditions.ts';
-  import type { Link } from './network-plan.ts';
+  import type { NetworkLink } from './network-plan.ts';
   import { linkConditionText, linkEndpointName } from './network-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = {
     ends: readonly LinkEnd[];
-    conditionOf: (link: Link) => LinkCondition;
+    conditionOf: (link: NetworkLink) => LinkCondition;
     /** Whether the link has a change that has not been applied yet. */
-    isChanged: (link: Link) => boolean;
-    onchoose: (links: readonly Link[]) => void;
+    isChanged: (link: NetworkLink) => boolean;
+    onchoose: (links: readonly NetworkLink[]) => void;
     /** Called on Space, Enter or a double click. */
     ontoggle: () => void;
     onmend: () => void;
@@ -64,7 +64,7 @@
     chosenAct();
   }
 
-  function spoken(link: Link): string {
+  function spoken(link: NetworkLink): string {
     const text = linkConditionText(conditionOf(link)) || 'no fault';
     return `From ${linkEndpointName(link.from)} to ${linkEndpointName(link.to)}: ${text}${isChanged(link) ? ', not applied yet' : ''}`;
   }

@@ -6,17 +6,17 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { predictNetworkEffects } from './network-prediction.ts';
   import {
-    changedLinks,
+    findChangedLinks,
     draftedLinkCondition,
-    type Link,
-    type LinkDraft,
+    type NetworkLink,
+    type DraftLinkConditions,
     linkKey,
     allNetworkLinks,
     planFaults,
   } from './network-plan.ts';
-  import { networkPresets } from './network-presets.ts';
+  import { buildNetworkPresets } from './network-presets.ts';
   import { plural } from '../../text/format.ts';
-  import { predictionSentences } from './network-words.ts';
+  import { describeNetworkPrediction } from './network-words.ts';
   import Button from '../../ui/Button.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -31,13 +31,13 @@
   const faults = $derived(model.current.facts.faults);
   const ids = $derived(model.current.brokers.map(({ id }) => id));
   const links = $derived(allNetworkLinks(ids));
-  let draft = $state.raw<LinkDraft>(new Map());
-  let chosen = $state.raw<readonly Link[]>([]);
+  let draft = $state.raw<DraftLinkConditions>(new Map());
+  let chosen = $state.raw<readonly NetworkLink[]>([]);
   let bothWays = $state(true);
-  const changed = $derived(changedLinks(faults, draft, links));
+  const changed = $derived(findChangedLinks(faults, draft, links));
   const changedKeys = $derived(new Set(changed.map(linkKey)));
   const networkFaults = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
-  const conditionAt = $derived((link: Link) => draftedLinkCondition(faults, draft, link));
+  const conditionAt = $derived((link: NetworkLink) => draftedLinkCondition(faults, draft, link));
 
   /**
    * The cluster's min.insync.replicas. Assume the default of local clusters until a broker reports the actual value.
@@ -57,10 +57,10 @@
   let minInSyncAsked = false;
 
   const outlook = $derived(
-    predictionSentences(predictNetworkEffects(model.current, conditionAt, minInSync), minInSync),
+    describeNetworkPrediction(predictNetworkEffects(model.current, conditionAt, minInSync), minInSync),
   );
   const presetItems = $derived(
-    networkPresets(model.current).map(({ label, hint, draft: wanted }) => ({
+    buildNetworkPresets(model.current).map(({ label, hint, draft: wanted }) => ({
       kind: 'action' as const,
       label,
       hint,

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { faultFreeLink, linkCondition, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
-import { draftedLinkCondition, type Link, linkKey, allNetworkLinks, planFaults } from './network-plan.ts';
+import { draftedLinkCondition, type NetworkLink, linkKey, allNetworkLinks, planFaults } from './network-plan.ts';
 
 const ids = [1, 2, 3];
 const cut: LinkCondition = { ...faultFreeLink, isCut: true };
 const active = (...faults: Fault[]): ActiveFault[] =>
   faults.map((fault, index) => ({ id: `fault-${index + 1}`, fault, sinceWallMs: 0, sinceMonotonicMs: 0 }));
-const draft = (...links: readonly (readonly [Link['from'], Link['to'], LinkCondition])[]) =>
+const draft = (...links: readonly (readonly [NetworkLink['from'], NetworkLink['to'], LinkCondition])[]) =>
   new Map(links.map(([from, to, condition]) => [linkKey({ from, to }), condition]));
 
 /** Returns the condition of every link after applying the plan. */

@@ -14,24 +14,28 @@ import {
   type NetworkFault,
 } from '../../../main/core/link-conditions.ts';
 
-export type Link = { readonly from: LinkEnd; readonly to: LinkEnd };
+export type NetworkLink = { readonly from: LinkEnd; readonly to: LinkEnd };
 
 /** Desired conditions, keyed by `linkKey`. Links that are absent stay unchanged. */
-export type LinkDraft = ReadonlyMap<string, LinkCondition>;
+export type DraftLinkConditions = ReadonlyMap<string, LinkCondition>;
 
-export type FaultChange = { readonly clear: string[]; readonly add: Fault[] };
+export type FaultsToClearAndAdd = { readonly clear: string[]; readonly add: Fault[] };
 
-export function linkKey({ from, to }: Link): string {
+export function linkKey({ from, to }: NetworkLink): string {
   return `${from} ${to}`;
 }
 
 /** Returns all directed links between the brokers and the clients, which count as a single endpoint. */
-export function allNetworkLinks(brokerIds: readonly number[]): readonly Link[] {
+export function allNetworkLinks(brokerIds: readonly number[]): readonly NetworkLink[] {
   const ends: readonly LinkEnd[] = [...brokerIds, 'clients'];
   return ends.flatMap((from) => ends.filter((to) => to !== from).map((to) => ({ from, to })));
 }
 
-export function draftedLinkCondition(faults: readonly ActiveFault[], draft: LinkDraft, link: Link): LinkCondition {
+export function draftedLinkCondition(
+  faults: readonly ActiveFault[],
+  draft: DraftLinkConditions,
+  link: NetworkLink,
+): LinkCondition {
   return draft.get(linkKey(link)) ?? linkCondition(faults, link.from, link.to);
 }
 
@@ -44,11 +48,11 @@ export function isSameCondition(one: LinkCondition, other: LinkCondition): boole
 }
 
 /** Returns the links whose drafted condition differs from their current one. */
-export function changedLinks(
+export function findChangedLinks(
   faults: readonly ActiveFault[],
-  draft: LinkDraft,
-  links: readonly Link[],
-): readonly Link[] {
+  draft: DraftLinkConditions,
+  links: readonly NetworkLink[],
+): readonly NetworkLink[] {
   return links.filter((link) => {
     const wanted = draft.get(linkKey(link));
     return wanted !== undefined && !isSameCondition(wanted, linkCondition(faults, link.from, link.to));
@@ -57,15 +61,15 @@ export function changedLinks(
 
 export function planFaults(
   faults: readonly ActiveFault[],
-  draft: LinkDraft,
+  draft: DraftLinkConditions,
   brokerIds: readonly number[],
-): FaultChange {
+): FaultsToClearAndAdd {
   const links = allNetworkLinks(brokerIds);
-  const changed = changedLinks(faults, draft, links);
+  const changed = findChangedLinks(faults, draft, links);
   const touched = faults.flatMap(({ id, fault }) =>
     isNetworkFault(fault) && changed.some(({ from, to }) => affectsLink(fault, from, to)) ? [{ id, fault }] : [],
   );
-  const wanted: { readonly link: Link; readonly what: LinkFaultParameters }[] = [];
+  const wanted: { readonly link: NetworkLink; readonly what: LinkFaultParameters }[] = [];
   for (const link of links) {
     if (changed.includes(link)) {
       wanted.push(...linkFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
@@ -82,7 +86,7 @@ export function planFaults(
 }
 
 /** Merges identical impairments in both directions of a link into one fault, to keep the fault list short. */
-function bothWays(wanted: readonly { readonly link: Link; readonly what: LinkFaultParameters }[]): Fault[] {
+function bothWays(wanted: readonly { readonly link: NetworkLink; readonly what: LinkFaultParameters }[]): Fault[] {
   const left = new Map(
     wanted.map((each, index) => [`${linkKey(each.link)} ${JSON.stringify(each.what)} ${index}`, each]),
   );
@@ -99,7 +103,7 @@ function bothWays(wanted: readonly { readonly link: Link; readonly what: LinkFau
   return faults;
 }
 
-function placeOf({ from, to }: Link, isBoth: boolean): Pick<NetworkFault, 'brokerId' | 'peer' | 'direction'> {
+function placeOf({ from, to }: NetworkLink, isBoth: boolean): Pick<NetworkFault, 'brokerId' | 'peer' | 'direction'> {
   if (from !== 'clients') return { brokerId: from, peer: to, direction: isBoth ? 'both' : 'out' };
   // Faults are always attached to a broker, so a link from the clients becomes an inbound fault of that broker.
   return { brokerId: Number(to), peer: 'clients', direction: isBoth ? 'both' : 'in' };

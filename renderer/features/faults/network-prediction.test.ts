@@ -4,8 +4,8 @@ import type { BrokerView } from '../../../main/contract/views.ts';
 import { buildClusterModel } from '../../state/cluster-model.ts';
 import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
 import { predictNetworkEffects } from './network-prediction.ts';
-import { linkKey, type LinkDraft } from './network-plan.ts';
-import { networkPresets } from './network-presets.ts';
+import { linkKey, type DraftLinkConditions } from './network-plan.ts';
+import { buildNetworkPresets } from './network-presets.ts';
 
 const broker = (id: number) => ({ id, process: 'running', registration: 'active', leaderCount: 4 - id }) as BrokerView;
 const node = (id: number) => ({ id, role: 'follower', epoch: 1, votedFor: null, logEndOffset: 1, deadlineInMs: null });
@@ -20,10 +20,10 @@ const model = buildClusterModel(
     ],
   }),
 );
-const outlook = (draft: LinkDraft) =>
+const outlook = (draft: DraftLinkConditions) =>
   predictNetworkEffects(model, (link) => draft.get(linkKey(link)) ?? faultFreeLink, 2);
-function preset(label: string): LinkDraft {
-  const found = networkPresets(model).find((each) => each.label === label);
+function preset(label: string): DraftLinkConditions {
+  const found = buildNetworkPresets(model).find((each) => each.label === label);
   if (found === undefined) throw new Error(`no preset ${label}`);
   return found.draft;
 }
@@ -45,9 +45,9 @@ test('the quorum size includes a dead voter but not an added broker', () => {
   const added = { ...broker(6), isAdded: true };
   const nodes = [...[1, 2, 3].map(node), { ...node(6), role: 'observer' }];
   const quorum = { leaderId: 1, epoch: 1, highWatermark: 1, nodes };
-  const cut = (...ends: number[]): LinkDraft =>
+  const cut = (...ends: number[]): DraftLinkConditions =>
     new Map(ends.map((to) => [linkKey({ from: 1, to }), { ...faultFreeLink, isCut: true }] as const));
-  const look = (brokers: readonly BrokerView[], draft: LinkDraft) =>
+  const look = (brokers: readonly BrokerView[], draft: DraftLinkConditions) =>
     predictNetworkEffects(
       buildClusterModel(testClusterView({ brokers, quorum })),
       (link) => draft.get(linkKey(link)) ?? faultFreeLink,

@@ -4,7 +4,7 @@
 import type { LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { brokerStatus } from '../../state/matrix-rows.ts';
-import type { Link } from './network-plan.ts';
+import type { NetworkLink } from './network-plan.ts';
 import { quorumVoterIds } from '../../state/quorum-voters.ts';
 
 export type NetworkPrediction = {
@@ -30,13 +30,13 @@ export type NetworkPrediction = {
 
 export function predictNetworkEffects(
   model: ClusterModel,
-  conditionOf: (link: Link) => LinkCondition,
+  conditionOf: (link: NetworkLink) => LinkCondition,
   minInSync: number,
 ): NetworkPrediction {
   const up = model.brokers.filter((broker) => ['active', 'fenced', 'starting'].includes(brokerStatus(broker)));
   const ids = up.map(({ id }) => id);
   // A request and its response need both directions of a link.
-  const isOpen = (one: Link['from'], other: Link['to']): boolean =>
+  const isOpen = (one: NetworkLink['from'], other: NetworkLink['to']): boolean =>
     one === other || (!conditionOf({ from: one, to: other }).isCut && !conditionOf({ from: other, to: one }).isCut);
   const { leaderId } = model.facts.quorum;
   const voters = quorumVoterIds(model);

@@ -2,12 +2,12 @@
 
 import { faultFreeLink, type LinkCondition, type LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { linkKey, type LinkDraft } from './network-plan.ts';
+import { linkKey, type DraftLinkConditions } from './network-plan.ts';
 
 export type NetworkPreset = {
   readonly label: string;
   readonly hint: string;
-  readonly draft: LinkDraft;
+  readonly draft: DraftLinkConditions;
 };
 
 const cut: LinkCondition = { ...faultFreeLink, isCut: true };
@@ -17,7 +17,7 @@ const lossShare = 0.05;
 
 type Sides = readonly [from: readonly LinkEnd[], to: readonly LinkEnd[]];
 
-export function networkPresets(model: ClusterModel): readonly NetworkPreset[] {
+export function buildNetworkPresets(model: ClusterModel): readonly NetworkPreset[] {
   const ids = model.brokers.map(({ id }) => id);
   const [first] = ids;
   if (first === undefined || ids.length < 2) return [];
@@ -90,7 +90,7 @@ export function networkPresets(model: ClusterModel): readonly NetworkPreset[] {
   ];
 }
 
-function both(some: readonly LinkEnd[], others: readonly LinkEnd[], condition: LinkCondition): LinkDraft {
+function both(some: readonly LinkEnd[], others: readonly LinkEnd[], condition: LinkCondition): DraftLinkConditions {
   return draftOf(
     [
       [some, others],
@@ -100,7 +100,7 @@ function both(some: readonly LinkEnd[], others: readonly LinkEnd[], condition: L
   );
 }
 
-function draftOf(sides: readonly Sides[], condition: LinkCondition): LinkDraft {
+function draftOf(sides: readonly Sides[], condition: LinkCondition): DraftLinkConditions {
   return new Map(
     sides.flatMap(([from, to]) =>
       from.flatMap((one) => to.map((other) => [linkKey({ from: one, to: other }), condition] as const)),

@@ -3,10 +3,10 @@
 import { networkMatrixLabel } from '../../../main/core/fault-text.ts';
 import { linkFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { NetworkPrediction } from './network-prediction.ts';
-import type { Link } from './network-plan.ts';
+import type { NetworkLink } from './network-plan.ts';
 import { formatDuration, formatList, plural } from '../../text/format.ts';
 
-export function linkEndpointName(end: Link['from']): string {
+export function linkEndpointName(end: NetworkLink['from']): string {
   return end === 'clients' ? 'clients' : `broker ${end}`;
 }
 
@@ -16,7 +16,7 @@ export function linkConditionText(link: LinkCondition): string {
   return faults.map(networkMatrixLabel).join(' ');
 }
 
-export function predictionSentences(outlook: NetworkPrediction, minInSync: number): readonly string[] {
+export function describeNetworkPrediction(outlook: NetworkPrediction, minInSync: number): readonly string[] {
   const { controllers, keepsController, fenced, moved, leaderless, belowMinInSync, stuck, unreachable, addedMs } =
     outlook;
   const lines = [

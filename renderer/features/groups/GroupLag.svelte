@@ -7,10 +7,10 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { MetricSamples } from '../../state/samples.svelte.ts';
   import { formatCount, formatRate, formatCompactNumber, unknown } from '../../text/format.ts';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import Sparkline from '../../ui/Sparkline.svelte';
   import TimeChart from '../../ui/TimeChart.svelte';
-  import { partitionRows, type PartitionRow } from './group-rows.ts';
+  import { buildGroupPartitionRows, type GroupPartitionRow } from './group-rows.ts';
 
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
@@ -33,9 +33,9 @@
   /** The expected interval between samples. An external cluster is sampled once per poll. */
   const everyMs = $derived(Math.max(sampleIntervalMs, model.current.facts.external?.everyMs ?? 0));
   const times = $derived(samples.list.map((sample) => sample.wallMs));
-  const rows = $derived(partitionRows(group));
+  const rows = $derived(buildGroupPartitionRows(group));
   const most = $derived(Math.max(1, ...rows.map((row) => row.lag ?? 0)));
-  let sort = $state<Sort | null>(null);
+  let sort = $state<TableSortOrder | null>(null);
   /** Each partition's maximum lag in the retained samples. */
   const peaks = $derived.by(() => {
     const peak = new Map<string, number>();
@@ -48,17 +48,17 @@
   const trailLeast = 60;
   const mostPeak = $derived(Math.max(1, ...peaks.values()));
   /** Include the current lag, because the samples may be a second old. */
-  const peakOf = (row: PartitionRow): number | null =>
+  const peakOf = (row: GroupPartitionRow): number | null =>
     row.lag === null ? (peaks.get(row.key) ?? null) : Math.max(peaks.get(row.key) ?? 0, row.lag);
 </script>
 
-{#snippet lagCell(row: PartitionRow)}
+{#snippet lagCell(row: GroupPartitionRow)}
   {#if row.lag !== null && row.lag > 0}<span class="bar" aria-hidden="true"
       ><i style:width="{(row.lag / most) * 100}%"></i></span
     >{/if}
   <span>{formatCount(row.lag)}</span>
 {/snippet}
-{#snippet trailCell(row: PartitionRow)}
+{#snippet trailCell(row: GroupPartitionRow)}
   <Sparkline
     values={samples.list.map(({ partitionLags }) => partitionLags[row.key] ?? null)}
     steps={Math.max(trailLeast, samples.list.length)}
@@ -148,7 +148,7 @@
       text: (row) => formatCount(peakOf(row)),
       sortBy: peakOf,
     },
-  ] satisfies Column<PartitionRow>[]}
+  ] satisfies Column<GroupPartitionRow>[]}
 />
 
 <style>

@@ -6,13 +6,13 @@
   import { formatCount, formatRate, plural, unknown } from '../../text/format.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { timeToDrainText, groupTypeBadge, groupStatusStyle, knownLag, lagText } from './group-rows.ts';
+  import { timeToDrainText, groupTypeBadge, groupStatusStyle, sumKnownLag, lagText } from './group-rows.ts';
   import StartWorkload from '../workload/StartWorkload.svelte';
 
   const { cluster, router } = getPage();
@@ -22,7 +22,7 @@
 
   const text = $derived(router.query('q').toLowerCase());
   const rows = $derived(model.current.groups.filter((group) => group.groupId.toLowerCase().includes(text)));
-  let sort = $state<Sort | null>(null);
+  let sort = $state<TableSortOrder | null>(null);
   const sampleOf = (group: GroupView): GroupSample | undefined => samples[group.groupId];
   const perSecond = (value: number | null | undefined): string =>
     typeof value === 'number' ? formatRate(value) : unknown;
@@ -77,7 +77,7 @@
       align: 'end',
       tip: 'Records between the committed offsets and the log ends; exact, from coordinator and leaders',
       text: lagText,
-      sortBy: knownLag,
+      sortBy: sumKnownLag,
     },
     {
       id: 'consumed',

@@ -4,7 +4,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import RebalanceLanes from './RebalanceLanes.svelte';
@@ -28,7 +28,7 @@
   const longest = $derived(longestUnownedMs(rebalance));
   const nameOf = (memberId: string | null): string =>
     memberId === null ? 'unassigned' : (names.get(memberId) ?? memberId);
-  let sort = $state<Sort | null>({ column: 'partition', descending: false });
+  let sort = $state<TableSortOrder | null>({ column: 'partition', descending: false });
   const gapOf = ({ lostMs, gainedMs }: PartitionMove): number | null =>
     lostMs === null || gainedMs === null ? null : gainedMs - lostMs;
   function gapText(move: PartitionMove): string {

@@ -48,14 +48,14 @@ export function groupTypeBadge(protocolType: string): { readonly word: string; r
 }
 
 /** Returns the total lag of the partitions whose lag is known, or null if there are none. */
-export function knownLag({ totalLag, partitions }: Pick<GroupView, 'totalLag' | 'partitions'>): number | null {
+export function sumKnownLag({ totalLag, partitions }: Pick<GroupView, 'totalLag' | 'partitions'>): number | null {
   const lags = partitions.map(({ lag }) => lag).filter((lag) => lag !== null);
   return totalLag ?? (lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag, 0));
 }
 
 /** Formats a group's lag, as a lower bound such as `≥ 1,200` if the lag of some partitions is unknown. */
 export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions'>): string {
-  const lag = knownLag(group);
+  const lag = sumKnownLag(group);
   if (group.totalLag !== null) return formatCount(lag);
   return (lag ?? 0) === 0 ? unknown : `≥ ${formatCount(lag)}`;
 }
@@ -69,9 +69,12 @@ export function timeToDrainText(sample: GroupSample | undefined, members: number
   return sample.timeToDrainMs === null ? 'falling further behind' : `≈ ${formatDuration(sample.timeToDrainMs)}`;
 }
 
-export type PartitionRow = GroupView['partitions'][number] & { readonly key: string; readonly owner: string | null };
+export type GroupPartitionRow = GroupView['partitions'][number] & {
+  readonly key: string;
+  readonly owner: string | null;
+};
 
-export function partitionRows(group: GroupView): readonly PartitionRow[] {
+export function buildGroupPartitionRows(group: GroupView): readonly GroupPartitionRow[] {
   const owners = memberNames(group.members);
   return group.partitions.map((partition) => ({
     ...partition,

@@ -12,7 +12,7 @@
   import { incidentLessonText } from '../../../main/rehearsal/timeline/incident-lesson.ts';
   import { timeSinceFailureText } from './incident-words.ts';
   import Outcome from '../../ui/Outcome.svelte';
-  import Tiles, { type Tile } from '../../ui/Tiles.svelte';
+  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
 
   type Props = { report: IncidentReport; onseek: (atMs: number) => void };
   const { report, onseek }: Props = $props();
@@ -22,7 +22,7 @@
   const isWell = $derived(areClientsHealthy(report) && (onCall === null || onCall.diagnosedAtMs !== null));
   const lesson = $derived(incidentLessonText(report));
   const after = (atMs: number | null | undefined): string | null => timeSinceFailureText(report, atMs ?? null);
-  const tiles = $derived<readonly Tile[]>([
+  const tiles = $derived<readonly MetricTile[]>([
     {
       label: 'First symptom',
       value: after(report.feltAtMs) ?? 'never',

@@ -7,15 +7,15 @@
   import { formatByteRate, formatCount, formatPercent, formatRate, plural } from '../../text/format.ts';
   import {
     bandViewBoxWidth,
-    type FlowLoad,
+    type FlowDiagramData,
     type ConsumerFlowBlock,
     type PartitionFlowRow,
-    layoutFlow,
+    layOutFlowDiagram,
   } from './flow-picture.ts';
 
   type Props = {
     label: string;
-    load: FlowLoad;
+    load: FlowDiagramData;
     skew: SkewMetrics;
     recordBytes: number;
     /** The largest partition share across all diagrams shown side by side, so that they use the same scale. */
@@ -28,7 +28,7 @@
   };
   const { label, load, skew, recordBytes, most, room = 0, marked = new Set(), onkey }: Props = $props();
 
-  const picture = $derived(layoutFlow(load.flows, load.rows.length, most, room));
+  const picture = $derived(layOutFlowDiagram(load.flows, load.rows.length, most, room));
   const isLive = $derived(load.rows.some(({ lag }) => lag !== null));
   const colours = $derived(
     new Map(load.flows.map(({ key }, index) => [key, key === null ? 'var(--text-3)' : `var(--epoch-${index})`])),

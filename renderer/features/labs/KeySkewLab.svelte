@@ -10,10 +10,10 @@
   } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { getPage } from '../../state/context.ts';
-  import { moreConsumersSentence, describeDrawbacks } from './lab-sentences.ts';
+  import { suggestMoreConsumers, describeLayoutDrawbacks } from './lab-sentences.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KeyLookup from './KeyLookup.svelte';
-  import { parameterRanges, readFixLayout, readKeyLabSetup } from './key-setup.ts';
+  import { parameterRanges, readProposedKeyLabLayout, readKeyLabSetup } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
   import LoadPane from './LoadPane.svelte';
   import NumberField from './NumberField.svelte';
@@ -27,7 +27,7 @@
   const streamText = $derived(JSON.stringify(setup.stream));
   // Depend on the stream's settings as a JSON string, so that keys are rehashed only when a setting changes.
   const keys = $derived(expandKeyStream(JSON.parse(streamText) as typeof setup.stream));
-  const cured = $derived(readFixLayout(query, setup.layout));
+  const cured = $derived(readProposedKeyLabLayout(query, setup.layout));
   const before = $derived(computeKeyLoad(setup, keys));
   const after = $derived(computeKeyLoad(setup, keys, cured));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
@@ -42,7 +42,7 @@
         : null;
     if (cure === null) return null;
     const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${cure.members}` });
-    return { sentence: moreConsumersSentence(cure), use };
+    return { sentence: suggestMoreConsumers(cure), use };
   });
   /** Height in pixels reserved for the header, the tiles and up to four lines of text. */
   const besides = $derived(cheaper === null ? 208 : 256);
@@ -84,7 +84,7 @@
       {most}
       {room}
       marked={markedIn(cured)}
-      price={describeDrawbacks(setup, keys, cured)}
+      price={describeLayoutDrawbacks(setup, keys, cured)}
       {cheaper}
       {onkey}
     >

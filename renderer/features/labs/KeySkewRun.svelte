@@ -5,15 +5,15 @@
   import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount, formatDuration, formatPercent, formatRate, plural, unknown } from '../../text/format.ts';
-  import { describeDrawbacks, describeKeyLabRun } from './lab-sentences.ts';
+  import { describeLayoutDrawbacks, describeKeyLabRun } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
-  import Tiles, { type Tile } from '../../ui/Tiles.svelte';
+  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import TimeChart from '../../ui/TimeChart.svelte';
   import Narrator from '../drills/Narrator.svelte';
-  import { measuredLoad } from './flow-picture.ts';
+  import { buildMeasuredFlowData } from './flow-picture.ts';
   import KeyFlow from './KeyFlow.svelte';
-  import { readFixLayout } from './key-setup.ts';
+  import { readProposedKeyLabLayout } from './key-setup.ts';
   import LayoutFields from './LayoutFields.svelte';
   import { observeSize } from '../../ui/observe-size.ts';
 
@@ -26,7 +26,7 @@
   const keys = $derived(expandKeyStream(setup.stream));
   const layoutText = $derived(JSON.stringify(run.layout));
   const load = $derived(computeKeyLoad(setup, keys, JSON.parse(layoutText) as typeof run.layout));
-  const measured = $derived(measuredLoad(run, load));
+  const measured = $derived(buildMeasuredFlowData(run, load));
   const skew = $derived(computeSkew(run.partitions.map(({ perSecond }) => perSecond)));
   /** Scale to the computed loads before and after the fix, so that the scale does not change with every sample. */
   const most = $derived(
@@ -35,7 +35,7 @@
       ...load.partitions.map(({ share }) => share),
     ),
   );
-  const wanted = $derived(readFixLayout((name) => router.query(name), run.setup.layout));
+  const wanted = $derived(readProposedKeyLabLayout((name) => router.query(name), run.setup.layout));
   const isNew = $derived(!layoutsEqual(wanted, run.layout));
   let applying = $state(false);
   /** Height in pixels reserved for the header and padding. */
@@ -45,7 +45,7 @@
   const lag = $derived(run.samples.at(-1)?.lag ?? 0);
   const last = $derived(run.changes.at(-1));
   const formatDurationOf = (ms: number | null): string => (ms === null ? unknown : formatDuration(ms));
-  const tiles = $derived<readonly Tile[]>([
+  const tiles = $derived<readonly MetricTile[]>([
     {
       label: 'Records',
       value: formatCount(run.acknowledged),
@@ -111,7 +111,9 @@
       {/snippet}
     </PanelHead>
     <div class="fields"><LayoutFields layout={wanted} /></div>
-    {#if describeDrawbacks(setup, keys, wanted)}<p class="price">{describeDrawbacks(setup, keys, wanted)}</p>{/if}
+    {#if describeLayoutDrawbacks(setup, keys, wanted)}<p class="price">
+        {describeLayoutDrawbacks(setup, keys, wanted)}
+      </p>{/if}
     <div class="chart">
       <TimeChart
         label="Lag by consumer"

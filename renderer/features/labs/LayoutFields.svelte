@@ -2,12 +2,12 @@
 <script lang="ts">
   import type { KeyLabLayout } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
-  import { keyingKinds } from './key-setup.ts';
+  import { keyingStrategyKinds } from './key-setup.ts';
   import NumberField from './NumberField.svelte';
 
   const { layout }: { layout: KeyLabLayout } = $props();
   const { router } = getPage();
-  const words: Readonly<Record<(typeof keyingKinds)[number], string>> = {
+  const words: Readonly<Record<(typeof keyingStrategyKinds)[number], string>> = {
     composite: 'hot keys split',
     plain: 'plain key',
     none: 'no key',
@@ -21,6 +21,6 @@
   value={layout.keying.kind}
   onchange={(event) => router.setQuery({ keying: event.currentTarget.value })}
 >
-  {#each keyingKinds as kind (kind)}<option value={kind}>{words[kind]}</option>{/each}
+  {#each keyingStrategyKinds as kind (kind)}<option value={kind}>{words[kind]}</option>{/each}
 </select>
 {#if layout.keying.kind === 'composite'}<NumberField label="into" name="suffixes" width={48} />{/if}

@@ -8,8 +8,8 @@
   import { describeConsumerLoad } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
-  import Tiles, { type Tile } from '../../ui/Tiles.svelte';
-  import { computedLoad } from './flow-picture.ts';
+  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
+  import { buildPredictedFlowData } from './flow-picture.ts';
   import KeyFlow from './KeyFlow.svelte';
   import LoadCurve from './LoadCurve.svelte';
 
@@ -32,7 +32,7 @@
   const id = $props.id();
 
   const busiest = $derived(Math.max(...load.members.map(({ utilisation }) => utilisation)));
-  const tiles = $derived<readonly Tile[]>([
+  const tiles = $derived<readonly MetricTile[]>([
     {
       label: 'Busiest consumer',
       value: formatPercent(busiest),
@@ -65,7 +65,7 @@
   {:else}
     <KeyFlow
       label="{title}: keys, partitions, consumers"
-      load={computedLoad(setup, load)}
+      load={buildPredictedFlowData(setup, load)}
       skew={load.skew}
       recordBytes={setup.recordBytes}
       {most}

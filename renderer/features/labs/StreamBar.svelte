@@ -6,19 +6,19 @@
   import Field from '../../ui/Field.svelte';
   import Segmented from '../../ui/Segmented.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import { listKeysMax, parseHotKeys, parseKeyList } from './key-list.ts';
+  import { keyListLengthMax, parseHotKeys, parseKeyList } from './key-list.ts';
   import {
     blackFridayHotKeys,
-    readStreamKind,
+    readKeyDistributionKind,
     readNumericParameter,
     parameterRanges,
-    type StreamKind,
+    type KeyDistributionKind,
   } from './key-setup.ts';
   import NumberField from './NumberField.svelte';
 
   const { kept, router } = getPage();
   const query = (name: string): string => router.query(name);
-  const kind = $derived(readStreamKind(query));
+  const kind = $derived(readKeyDistributionKind(query));
   const hot = $derived(query('hot') || blackFridayHotKeys);
   const exponent = $derived(readNumericParameter(query, 'exponent'));
   const list = $derived(parseKeyList(kept.keyList));
@@ -41,7 +41,7 @@
       { value: 'uniform', label: 'Uniform', tip: 'All keys alike' },
       { value: 'list', label: 'Own list', tip: 'Paste keys or CSV' },
     ]}
-    onchange={(next: StreamKind) => router.setQuery({ stream: next === 'hot' ? null : next })}
+    onchange={(next: KeyDistributionKind) => router.setQuery({ stream: next === 'hot' ? null : next })}
   />
   {#if kind === 'hot'}
     <div class="hot">
@@ -81,7 +81,7 @@
       label="Keys"
       hint="one per line, or CSV with a count; you can drop a file here"
       error={list.leftOut > 0
-        ? `only the first ${formatCount(listKeysMax)} different keys count; ${formatCount(list.leftOut)} are left out`
+        ? `only the first ${formatCount(keyListLengthMax)} different keys count; ${formatCount(list.leftOut)} are left out`
         : list.uncounted > 0
           ? `${plural(list.uncounted, 'line')} without a readable number: counted as 1`
           : null}

@@ -2,7 +2,7 @@ import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-view
 import { expect, test } from 'vitest';
 import { computeKeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
 import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { computedLoad, measuredLoad, layoutFlow } from './flow-picture.ts';
+import { buildPredictedFlowData, buildMeasuredFlowData, layOutFlowDiagram } from './flow-picture.ts';
 
 const setup: KeyLabSetup = {
   stream: { kind: 'hot', keys: 100, hot: [{ key: 'shoes', share: 0.5 }] },
@@ -15,7 +15,7 @@ const load = computeKeyLoad(setup, expandKeyStream(setup.stream));
 
 test("stacks the keys vertically, and scales the bands to fill the busiest partition's row", () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));
-  const { keys, bands, height, rowHeight } = layoutFlow(load.flows, 4, most);
+  const { keys, bands, height, rowHeight } = layOutFlowDiagram(load.flows, 4, most);
   expect(keys.map(({ key }) => key)).toEqual(['shoes', null]);
   expect(keys[1]?.top).toBeGreaterThan((keys[0]?.top ?? 0) + (keys[0]?.height ?? 0));
   expect((keys[1]?.top ?? 0) + (keys[1]?.height ?? 0)).toBeCloseTo(height, 5);
@@ -29,7 +29,7 @@ test("stacks the keys vertically, and scales the bands to fill the busiest parti
 });
 
 test('calculated and measured loads produce the same diagram structure', () => {
-  const computed = computedLoad(setup, load);
+  const computed = buildPredictedFlowData(setup, load);
   expect(computed.members.map(({ name, row, rows }) => [name, row, rows])).toEqual([
     ['worker-1', 0, 2],
     ['worker-2', 2, 2],
@@ -49,7 +49,7 @@ test('calculated and measured loads produce the same diagram structure', () => {
     samples: [],
     problem: null,
   };
-  const measured = measuredLoad(run, load);
+  const measured = buildMeasuredFlowData(run, load);
   expect(measured.rows.map(({ share }) => share)).toEqual([0.25, 0.25, 0.25, 0.25]);
   expect(measured.members.map(({ row, rows }) => [row, rows])).toEqual([
     [0, 2],

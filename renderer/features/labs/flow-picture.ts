@@ -25,7 +25,7 @@ export type ConsumerFlowBlock = {
   readonly rows: number;
 };
 
-export type FlowLoad = {
+export type FlowDiagramData = {
   readonly flows: KeyLoad['flows'];
   readonly rows: readonly PartitionFlowRow[];
   readonly members: readonly ConsumerFlowBlock[];
@@ -33,7 +33,7 @@ export type FlowLoad = {
 
 export const memberName = (member: number): string => `worker-${member + 1}`;
 
-export function computedLoad({ perSecond }: KeyLabSetup, load: KeyLoad): FlowLoad {
+export function buildPredictedFlowData({ perSecond }: KeyLabSetup, load: KeyLoad): FlowDiagramData {
   const rows = load.partitions.map(({ partition, share }) => {
     return { partition, share, perSecond: share * perSecond, leader: null, lag: null };
   });
@@ -49,7 +49,7 @@ export function computedLoad({ perSecond }: KeyLabSetup, load: KeyLoad): FlowLoa
 }
 
 /** Combines a run's measured partition and consumer loads with the computed key flows of its current layout. */
-export function measuredLoad(run: KeyLabRunView, load: KeyLoad): FlowLoad {
+export function buildMeasuredFlowData(run: KeyLabRunView, load: KeyLoad): FlowDiagramData {
   const total = run.partitions.reduce((sum, { perSecond }) => sum + perSecond, 0);
   const rows = run.partitions.map(({ partition, perSecond, leader, lag }) => {
     return { partition, perSecond, leader, lag, share: total === 0 ? 0 : perSecond / total };
@@ -71,17 +71,17 @@ function blocksOf(partitions: readonly number[]): readonly { readonly row: numbe
   return blocks;
 }
 
-export type KeyNode = {
+export type FlowDiagramKeyNode = {
   readonly key: string | null;
   readonly share: number;
   readonly top: number;
   readonly height: number;
 };
 export type KeyFlowBand = { readonly key: string | null; readonly partition: number; readonly path: string };
-export type FlowLayout = {
+export type FlowDiagramLayout = {
   readonly height: number;
   readonly rowHeight: number;
-  readonly keys: readonly KeyNode[];
+  readonly keys: readonly FlowDiagramKeyNode[];
   readonly bands: readonly KeyFlowBand[];
 };
 
@@ -95,7 +95,12 @@ const keyHeightLeast = 18;
 export const bandViewBoxWidth = 100;
 
 /** Lays out the diagram. `most` is the share at which a partition's bands fill its whole row. */
-export function layoutFlow(flows: KeyLoad['flows'], rowCount: number, most: number, room = 0): FlowLayout {
+export function layOutFlowDiagram(
+  flows: KeyLoad['flows'],
+  rowCount: number,
+  most: number,
+  room = 0,
+): FlowDiagramLayout {
   const rowHeight = Math.max(rowHeightLeast, Math.min(rowHeightMost, Math.max(heightLeast, room) / rowCount));
   const height = rowHeight * rowCount;
   const free = Math.max(0, height - flows.length * (keyHeightLeast + keyGap) + keyGap);
@@ -107,7 +112,7 @@ export function layoutFlow(flows: KeyLoad['flows'], rowCount: number, most: numb
   const used = new Map<number, number>();
   const bands: KeyFlowBand[] = [];
   let top = 0;
-  const keys = flows.map(({ key, share, to }): KeyNode => {
+  const keys = flows.map(({ key, share, to }): FlowDiagramKeyNode => {
     const node = { key, share, top, height: keyHeightLeast + share * free };
     top += node.height + keyGap;
     let from = node.top;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseHotKeys, parseKeyList } from './key-list.ts';
-import { readFixLayout, readKeyLabSetup } from './key-setup.ts';
+import { readProposedKeyLabLayout, readKeyLabSetup } from './key-setup.ts';
 
 test('parses hot keys with their percentages', () => {
   expect(parseHotKeys('shoes 20, running shoes 7.5 %,')).toEqual({
@@ -81,7 +81,7 @@ test('defaults to the Black Friday scenario, and proposes a composite key to fix
   const setup = readKeyLabSetup(() => '', '');
   expect(setup).toMatchObject({ perSecond: 400, layout: { partitions: 12, members: 4, keying: { kind: 'plain' } } });
   expect(setup.stream).toMatchObject({ kind: 'hot', keys: 2000, hot: [{ key: 'shoes' }, {}, {}] });
-  expect(readFixLayout(() => '', setup.layout)).toEqual({
+  expect(readProposedKeyLabLayout(() => '', setup.layout)).toEqual({
     partitions: 12,
     members: 4,
     keying: { kind: 'composite', suffixes: 12 },
@@ -98,7 +98,7 @@ test('clamps out-of-range URL parameters and ignores invalid ones', () => {
   };
   const setup = readKeyLabSetup((name) => query[name] ?? '', '');
   expect([setup.layout.partitions, setup.workMs, setup.stream.kind]).toEqual([100, 5, 'hot']);
-  expect(readFixLayout((name) => query[name] ?? '', setup.layout)).toMatchObject({
+  expect(readProposedKeyLabLayout((name) => query[name] ?? '', setup.layout)).toMatchObject({
     partitions: 24,
     keying: { kind: 'plain' },
   });

@@ -2,12 +2,12 @@
 
 import type { KeyShare } from '../../../main/contract/lab-views.ts';
 
-export const listKeysMax = 5000;
+export const keyListLengthMax = 5000;
 const hotKeysMax = 20;
 
-export type HotKeys = { readonly keys: readonly KeyShare[]; readonly problem: string | null };
+export type ParsedHotKeys = { readonly keys: readonly KeyShare[]; readonly problem: string | null };
 
-export function parseHotKeys(text: string): HotKeys {
+export function parseHotKeys(text: string): ParsedHotKeys {
   const keys: KeyShare[] = [];
   let problem: string | null = null;
   for (const part of text.split(',').map((each) => each.trim())) {
@@ -27,10 +27,10 @@ export function parseHotKeys(text: string): HotKeys {
   return { keys: keys.slice(0, hotKeysMax).map(({ key, share }) => ({ key, share: share / scale })), problem };
 }
 
-export type KeyList = {
+export type ParsedKeyList = {
   readonly keys: readonly { readonly key: string; readonly weight: number }[];
   readonly lines: number;
-  /** Number of distinct keys dropped after the first `listKeysMax`. */
+  /** Number of distinct keys dropped after the first `keyListLengthMax`. */
   readonly leftOut: number;
   /** Number of lines without a readable count in a list that has counts. Each is counted as one record. */
   readonly uncounted: number;
@@ -40,7 +40,7 @@ export type KeyList = {
  * Parses a key list. Each line holds a key, which may repeat, or a key and its record count. Counts can be in a CSV
  * column before or after the key, quoted or not, or precede the key as in `uniq -c` output.
  */
-export function parseKeyList(text: string): KeyList {
+export function parseKeyList(text: string): ParsedKeyList {
   // Skip blank lines, code fences, and the borders and footer of a table printed by a database client.
   const all = text
     .split(/\r\n|\r|\n/)
@@ -58,7 +58,7 @@ export function parseKeyList(text: string): KeyList {
     if (key === '' || (index === 0 && weight === null && rows.length > 1 && isHead.test(row))) continue;
     lines += 1;
     if (weight === null) uncounted += 1;
-    if (weights.has(key) || weights.size < listKeysMax) weights.set(key, (weights.get(key) ?? 0) + (weight ?? 1));
+    if (weights.has(key) || weights.size < keyListLengthMax) weights.set(key, (weights.get(key) ?? 0) + (weight ?? 1));
     else leftOut.add(key);
   }
   return { keys: [...weights].map(([key, weight]) => ({ key, weight })), lines, leftOut: leftOut.size, uncounted };

@@ -4,8 +4,8 @@
 import type { KeyLabSetup, KeyStream, KeyingStrategy, KeyLabLayout } from '../../../main/contract/lab-views.ts';
 import { parseHotKeys, parseKeyList } from './key-list.ts';
 
-export const streamKinds = ['hot', 'zipf', 'uniform', 'list'] as const;
-export type StreamKind = KeyStream['kind'];
+export const keyDistributionKinds = ['hot', 'zipf', 'uniform', 'list'] as const;
+export type KeyDistributionKind = KeyStream['kind'];
 
 export const blackFridayHotKeys = 'shoes 20, games 20, phones 20';
 
@@ -33,8 +33,8 @@ export function readNumericParameter(query: Query, name: NumericParameterName, a
   return text === '' || !Number.isFinite(value) ? first : Math.max(least, Math.min(most, value));
 }
 
-export function readStreamKind(query: Query): StreamKind {
-  return streamKinds.find((kind) => kind === query('stream')) ?? 'hot';
+export function readKeyDistributionKind(query: Query): KeyDistributionKind {
+  return keyDistributionKinds.find((kind) => kind === query('stream')) ?? 'hot';
 }
 
 /**
@@ -56,7 +56,7 @@ export function readKeyLabSetup(query: Query, list: string): KeyLabSetup {
 }
 
 function readStream(query: Query, list: string): KeyStream {
-  const kind = readStreamKind(query);
+  const kind = readKeyDistributionKind(query);
   const keys = readNumericParameter(query, 'keys');
   switch (kind) {
     case 'uniform':
@@ -70,14 +70,14 @@ function readStream(query: Query, list: string): KeyStream {
   }
 }
 
-export const keyingKinds = ['composite', 'plain', 'none'] as const;
+export const keyingStrategyKinds = ['composite', 'plain', 'none'] as const;
 
 /**
  * Reads the proposed fix from the URL parameters. By default, it keeps the current partition and consumer counts and
  * uses a composite key.
  */
-export function readFixLayout(query: Query, { partitions, members }: KeyLabLayout): KeyLabLayout {
-  const kind = keyingKinds.find((each) => each === query('keying')) ?? 'composite';
+export function readProposedKeyLabLayout(query: Query, { partitions, members }: KeyLabLayout): KeyLabLayout {
+  const kind = keyingStrategyKinds.find((each) => each === query('keying')) ?? 'composite';
   const keying: KeyingStrategy =
     kind === 'composite' ? { kind, suffixes: readNumericParameter(query, 'suffixes') } : { kind };
   return {

@@ -2,7 +2,12 @@ import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-view
 import { expect, test } from 'vitest';
 import { computeKeyLoad, findRequiredConsumerCount } from '../../../main/rehearsal/labs/models/key-load.ts';
 import { expandKeyStream } from '../../../main/rehearsal/labs/models/key-stream.ts';
-import { describeConsumerLoad, moreConsumersSentence, describeDrawbacks, describeKeyLabRun } from './lab-sentences.ts';
+import {
+  describeConsumerLoad,
+  suggestMoreConsumers,
+  describeLayoutDrawbacks,
+  describeKeyLabRun,
+} from './lab-sentences.ts';
 
 const setup: KeyLabSetup = {
   stream: { kind: 'list', list: [{ key: 'shoes', weight: 1 }] },
@@ -26,14 +31,14 @@ test('describeConsumerLoad reports how fast an overloaded consumer falls behind'
 
 test('describeDrawbacks explains the cost of each fix for key skew', () => {
   const { layout } = setup;
-  expect(describeDrawbacks(setup, keys, layout)).toBeNull();
-  expect(describeDrawbacks(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
+  expect(describeLayoutDrawbacks(setup, keys, layout)).toBeNull();
+  expect(describeLayoutDrawbacks(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
     'Records without a key have no order',
   );
-  expect(describeDrawbacks(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
+  expect(describeLayoutDrawbacks(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
     /^Records of shoes keep their order by composite key only\. At the switch new records are read before the backlog\./,
   );
-  expect(describeDrawbacks(setup, keys, { ...layout, members: 3 })).toBe(
+  expect(describeLayoutDrawbacks(setup, keys, { ...layout, members: 3 })).toBe(
     '1 consumer will idle: in a consumer group a partition has one consumer.',
   );
 });
@@ -43,7 +48,7 @@ test('suggests more consumers instead of split keys if one consumer can handle t
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
   const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
   const cure = findRequiredConsumerCount(blackFriday, expandKeyStream(blackFriday.stream), layout, 12);
-  expect(cure && moreConsumersSentence(cure)).toBe(
+  expect(cure && suggestMoreConsumers(cure)).toBe(
     'Or keep the keys whole, with their order: with 12 consumers the busiest needs 47 % of its time.',
   );
   // A single key that needs two seconds of work per second overloads any consumer.

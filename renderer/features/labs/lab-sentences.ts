@@ -29,7 +29,11 @@ export function describeConsumerLoad({ perSecond }: KeyLabSetup, { members }: Ke
 }
 
 /** Describes the drawbacks of `layout` compared with the current setup, or returns null if there are none. */
-export function describeDrawbacks(setup: KeyLabSetup, keys: readonly HashedKey[], layout: KeyLabLayout): string | null {
+export function describeLayoutDrawbacks(
+  setup: KeyLabSetup,
+  keys: readonly HashedKey[],
+  layout: KeyLabLayout,
+): string | null {
   const before = setup.layout;
   const sentences: string[] = [];
   if (layout.keying.kind === 'none')
@@ -54,7 +58,7 @@ export function describeDrawbacks(setup: KeyLabSetup, keys: readonly HashedKey[]
 }
 
 /** Suggests adding consumers, which preserves per-key ordering, as an alternative to splitting keys. */
-export function moreConsumersSentence({ members, busiest }: RequiredConsumerCount): string {
+export function suggestMoreConsumers({ members, busiest }: RequiredConsumerCount): string {
   return `Or keep the keys whole, with their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
 }
 

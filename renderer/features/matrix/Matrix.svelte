@@ -5,8 +5,8 @@
   import { getModel, getPage } from '../../state/context.ts';
   import {
     parseHealthFilter,
-    matrixRows,
-    type MatrixRow,
+    buildReplicaMatrixRows,
+    type ReplicaMatrixRow,
     matrixStructureKey,
     preferredLeader,
   } from '../../state/matrix-rows.ts';
@@ -15,7 +15,7 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import { overscanRows, scrollToRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
   import BrokerCard from '../brokers/BrokerCard.svelte';
-  import { brokerMenu, brokerMenuNotes } from '../brokers/broker-menu.ts';
+  import { buildBrokerMenu, brokerMenuNotes } from '../brokers/broker-menu.ts';
   import QuorumCell from '../quorum/QuorumCell.svelte';
   import MatrixEmpty from './MatrixEmpty.svelte';
   import PartitionRow from './PartitionRow.svelte';
@@ -39,7 +39,7 @@
     // only on `shape` avoids rebuilding 10,000 rows on every cluster update.
     void shape;
     const source = filtered ? model.current : untrack(() => model.current);
-    return matrixRows(source.topics, source.partitions, {
+    return buildReplicaMatrixRows(source.topics, source.partitions, {
       filter,
       condition,
       showInternal: preferences.showInternal,
@@ -121,7 +121,11 @@
     if (row?.kind === 'partition' && broker && element) openMenu(row, broker.id, element);
   }
 
-  function openMenu(row: Extract<MatrixRow, { kind: 'partition' }>, brokerId: number, element: HTMLElement): void {
+  function openMenu(
+    row: Extract<ReplicaMatrixRow, { kind: 'partition' }>,
+    brokerId: number,
+    element: HTMLElement,
+  ): void {
     menuFor = { topic: row.topic, partition: row.partition, brokerId };
     menuAnchor = element;
     menuOpen = true;
@@ -136,7 +140,7 @@
     if (!broker || !partition) return [];
     const preferred = preferredLeader(partition);
     return [
-      ...brokerMenu(broker, actions, screen).map((item) =>
+      ...buildBrokerMenu(broker, actions, screen).map((item) =>
         item.kind === 'action' ? { ...item, label: `${item.label} broker ${brokerId}` } : item,
       ),
       { kind: 'separator' },

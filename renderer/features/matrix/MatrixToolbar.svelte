@@ -9,14 +9,14 @@
   import { formatCount } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
-  import Segmented, { type Choice } from '../../ui/Segmented.svelte';
+  import Segmented, { type SegmentedControlOption } from '../../ui/Segmented.svelte';
   import Switch from '../../ui/Switch.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
 
   const { screen, preferences, router } = getPage();
   const model = getModel();
 
-  const choices = $derived.by((): readonly Choice<HealthFilter>[] => {
+  const choices = $derived.by((): readonly SegmentedControlOption<HealthFilter>[] => {
     let shown = 0;
     let all = 0;
     let underReplicated = 0;

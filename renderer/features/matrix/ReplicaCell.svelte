@@ -14,7 +14,7 @@
     type StatusStyle,
     replicaStatusStyles,
   } from '../../state/status-styles.ts';
-  import { createFlash } from '../../ui/flash.ts';
+  import { createFlashOnChange } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = {
@@ -85,7 +85,7 @@
   class:active
   data-tip={tip}
   onclick={(event) => onopen(event.currentTarget)}
-  {@attach createFlash(() => look.word, 'var(--accent)')}
+  {@attach createFlashOnChange(() => look.word, 'var(--accent)')}
 >
   <StateGlyph shape={look.shape} tone={look.tone} />
   <span class="word"><span>{look.word}</span></span>

@@ -8,7 +8,7 @@
   import type { PartitionView, TopicView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { summarizePartitions } from '../../state/matrix-rows.ts';
-  import { rateText } from '../../state/rate-sum.ts';
+  import { formatRateSum } from '../../state/rate-sum.ts';
   import { plural } from '../../text/format.ts';
   import Menu from '../../ui/Menu.svelte';
 
@@ -53,7 +53,7 @@
     {#if summary.underReplicated > 0}<span class="badge degraded">{summary.underReplicated} under-replicated</span>{/if}
     <span class="space"></span>
     <span class="caption rate" data-tip="Messages in per second, all partitions (sampled)"
-      >{rateText(summary.messagesIn)} msg/s</span
+      >{formatRateSum(summary.messagesIn)} msg/s</span
     >
     {#if !topic.internal}
       <!-- svelte-ignore a11y_no_static_element_interactions -->

@@ -3,11 +3,11 @@
   import { Command, computeCommandScore, Dialog } from 'bits-ui';
   import { untrack } from 'svelte';
   import { getPage } from '../../state/context.ts';
-  import type { Command as PageCommand } from './command.ts';
+  import type { PaletteCommand as PageCommand } from './command.ts';
   import { buildPaletteCommands, topicCommandsMax } from './commands.ts';
   import { filterModelByName } from './narrow-model.ts';
   import { rankCommands } from './rank-commands.ts';
-  import { searchCommands } from './search-commands.ts';
+  import { buildMessageSearchCommands } from './search-commands.ts';
 
   const page = getPage();
   // Take a snapshot of the cluster model when the palette opens. If the list changed under the pointer, the wrong
@@ -19,7 +19,7 @@
     const [all, some] = [model, named];
     return page.screen.paletteOpen ? untrack(() => buildPaletteCommands(page, all, some)) : [];
   });
-  const searches = $derived(model === null ? [] : searchCommands(page, model, typed));
+  const searches = $derived(model === null ? [] : buildMessageSearchCommands(page, model, typed));
   const groups = $derived(rankCommands([...commands, ...searches], typed, computeCommandScore));
   $effect(() => {
     if (!page.screen.paletteOpen) typed = '';

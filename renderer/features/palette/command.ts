@@ -15,7 +15,7 @@ export const commandGroups = [
   'Search',
 ] as const;
 
-export type Command = {
+export type PaletteCommand = {
   readonly id: string;
   readonly group: (typeof commandGroups)[number];
   readonly label: string;

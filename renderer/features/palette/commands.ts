@@ -27,10 +27,10 @@ import type { Page } from '../../state/context.ts';
 import { preferredLeader } from '../../state/matrix-rows.ts';
 import { plural } from '../../text/format.ts';
 import { screenIcons, screens } from '../shell/screens.ts';
-import { brokerMenu } from '../brokers/broker-menu.ts';
-import type { Command } from './command.ts';
-import { screenButtonCommands } from './screen-buttons.ts';
-import { workspaceCommands } from './workspace-commands.ts';
+import { buildBrokerMenu } from '../brokers/broker-menu.ts';
+import type { PaletteCommand } from './command.ts';
+import { buildCommandsForScreenButtons } from './screen-buttons.ts';
+import { buildWorkspaceCommands } from './workspace-commands.ts';
 
 /** Maximum number of commands of each per-topic, per-group or per-partition kind. Typing a name narrows them down. */
 export const topicCommandsMax = 250;
@@ -39,11 +39,11 @@ export const topicCommandsMax = 250;
  * Returns all commands. Cluster commands are omitted if `model` is null, as for a stopped cluster. `named` is the model
  * narrowed to the topics and groups that match the typed text.
  */
-export function buildPaletteCommands(page: Page, model: ClusterModel | null, named = model): readonly Command[] {
+export function buildPaletteCommands(page: Page, model: ClusterModel | null, named = model): readonly PaletteCommand[] {
   const everywhere = [
-    ...screenButtonCommands(),
+    ...buildCommandsForScreenButtons(),
     ...screenCommands(page),
-    ...workspaceCommands(page),
+    ...buildWorkspaceCommands(page),
     keysCommand(page),
   ];
   if (model === null || named === null) return everywhere;
@@ -60,8 +60,8 @@ export function buildPaletteCommands(page: Page, model: ClusterModel | null, nam
   ];
 }
 
-function screenCommands({ router }: Page): Command[] {
-  return screens.map((entry): Command => ({
+function screenCommands({ router }: Page): PaletteCommand[] {
+  return screens.map((entry): PaletteCommand => ({
     id: `screen-${entry.name}`,
     group: 'Screens',
     label: entry.label,
@@ -73,9 +73,9 @@ function screenCommands({ router }: Page): Command[] {
   }));
 }
 
-function partCommands({ router }: Page): Command[] {
+function partCommands({ router }: Page): PaletteCommand[] {
   return screens.flatMap(({ name, icon, parts = [] }) =>
-    parts.map(({ label, hint, words = '', path = [], query = {} }): Command => ({
+    parts.map(({ label, hint, words = '', path = [], query = {} }): PaletteCommand => ({
       id: `part-${label}`,
       group: 'Screens',
       label,
@@ -87,7 +87,7 @@ function partCommands({ router }: Page): Command[] {
   );
 }
 
-function drillCommands({ cluster, router }: Page): Command[] {
+function drillCommands({ cluster, router }: Page): PaletteCommand[] {
   return (cluster.responses.last('drill.list', {}) ?? []).map(({ name, title, teaches }) => ({
     id: `drill-${name}`,
     group: 'Drills',
@@ -98,7 +98,7 @@ function drillCommands({ cluster, router }: Page): Command[] {
   }));
 }
 
-function keysCommand({ screen }: Page): Command {
+function keysCommand({ screen }: Page): PaletteCommand {
   return {
     id: 'keys',
     group: 'View',
@@ -110,8 +110,8 @@ function keysCommand({ screen }: Page): Command {
 }
 
 /** Commands that open a group, a group's offset reset dialog, or a broker. */
-function placeCommands({ router }: Page, model: ClusterModel): Command[] {
-  const resets = model.groups.slice(0, topicCommandsMax).map((group): Command => ({
+function placeCommands({ router }: Page, model: ClusterModel): PaletteCommand[] {
+  const resets = model.groups.slice(0, topicCommandsMax).map((group): PaletteCommand => ({
     id: `reset-${group.groupId}`,
     group: 'Groups',
     label: `Reset offsets of ${group.groupId}…`,
@@ -119,7 +119,7 @@ function placeCommands({ router }: Page, model: ClusterModel): Command[] {
     icon: Users,
     run: () => router.go('groups', [group.groupId], { reset: 'open' }),
   }));
-  const groups = model.groups.slice(0, topicCommandsMax).map((group): Command => ({
+  const groups = model.groups.slice(0, topicCommandsMax).map((group): PaletteCommand => ({
     id: `group-${group.groupId}`,
     group: 'Groups',
     label: `Open group ${group.groupId}`,
@@ -127,7 +127,7 @@ function placeCommands({ router }: Page, model: ClusterModel): Command[] {
     icon: Users,
     run: () => router.go('groups', [group.groupId]),
   }));
-  const brokers = model.brokers.map((broker): Command => ({
+  const brokers = model.brokers.map((broker): PaletteCommand => ({
     id: `broker-${broker.id}`,
     group: 'Brokers',
     label: `Open broker ${broker.id}`,
@@ -139,9 +139,9 @@ function placeCommands({ router }: Page, model: ClusterModel): Command[] {
 }
 
 /** The currently enabled actions of each broker's menu. */
-function brokerCommands({ actions, screen }: Page, model: ClusterModel): Command[] {
+function brokerCommands({ actions, screen }: Page, model: ClusterModel): PaletteCommand[] {
   return model.brokers.flatMap((broker) =>
-    brokerMenu(broker, actions, screen).flatMap((item): Command[] => {
+    buildBrokerMenu(broker, actions, screen).flatMap((item): PaletteCommand[] => {
       if (item.kind !== 'action' || item.blocked) return [];
       const hint = item.hint ?? '';
       return [
@@ -161,10 +161,10 @@ function brokerCommands({ actions, screen }: Page, model: ClusterModel): Command
 }
 
 /** Commands such as "Kill leader of orders-0", for users who know the partition but not its leader's id. */
-function leaderCommands({ actions }: Page, model: ClusterModel): Command[] {
+function leaderCommands({ actions }: Page, model: ClusterModel): PaletteCommand[] {
   if (model.facts.external !== null) return [];
   const led = [...model.partitions.values()].flat().filter(({ leader }) => leader >= 0);
-  return led.slice(0, topicCommandsMax).map(({ topic, partition, leader }): Command => ({
+  return led.slice(0, topicCommandsMax).map(({ topic, partition, leader }): PaletteCommand => ({
     id: `kill-leader-${topic}-${partition}`,
     group: 'Topics',
     label: `Kill leader of ${topic}-${partition}`,
@@ -183,7 +183,7 @@ async function copyBootstrap(notices: Page['notices'], bootstrap: string): Promi
   }
 }
 
-function clusterCommands({ actions, notices, screen, router }: Page, model: ClusterModel): Command[] {
+function clusterCommands({ actions, notices, screen, router }: Page, model: ClusterModel): PaletteCommand[] {
   const { workload, bootstrap } = model.facts;
   return [
     {
@@ -208,7 +208,7 @@ function clusterCommands({ actions, notices, screen, router }: Page, model: Clus
   ];
 }
 
-function addBrokerCommand(screen: Page['screen']): Command {
+function addBrokerCommand(screen: Page['screen']): PaletteCommand {
   return {
     id: 'add-broker',
     group: 'Cluster',
@@ -219,7 +219,7 @@ function addBrokerCommand(screen: Page['screen']): Command {
   };
 }
 
-function workloadCommands(actions: Page['actions'], workload: WorkloadView): Command[] {
+function workloadCommands(actions: Page['actions'], workload: WorkloadView): PaletteCommand[] {
   return [
     workload.running
       ? {
@@ -236,7 +236,7 @@ function workloadCommands(actions: Page['actions'], workload: WorkloadView): Com
           icon: Play,
           run: () => void actions.startWorkload(workload.targetPerSecond || 400),
         },
-    ...[50, 400, 1_000, 5_000].map((rate): Command => ({
+    ...[50, 400, 1_000, 5_000].map((rate): PaletteCommand => ({
       id: `rate-${rate}`,
       group: 'Cluster',
       label: `Run the workload at ${rate.toLocaleString('en-US')} messages/s`,
@@ -246,7 +246,7 @@ function workloadCommands(actions: Page['actions'], workload: WorkloadView): Com
   ];
 }
 
-function breakCommands(router: Page['router']): Command[] {
+function breakCommands(router: Page['router']): PaletteCommand[] {
   return [
     {
       id: 'network',
@@ -267,7 +267,7 @@ function breakCommands(router: Page['router']): Command[] {
   ];
 }
 
-function viewCommands({ cluster, preferences, router, screen }: Page, model: ClusterModel): Command[] {
+function viewCommands({ cluster, preferences, router, screen }: Page, model: ClusterModel): PaletteCommand[] {
   /** Wraps a matrix command so that it first opens the Cluster screen. */
   const inMatrix = (change: () => void) => (): void => {
     if (router.route.screen !== 'cluster') router.go('cluster');
@@ -334,7 +334,7 @@ function viewCommands({ cluster, preferences, router, screen }: Page, model: Clu
       icon: Clock,
       run: () => (preferences.timeZone = preferences.timeZone === 'utc' ? 'local' : 'utc'),
     },
-    ...(['system', 'dark', 'light'] as const).map((theme): Command => ({
+    ...(['system', 'dark', 'light'] as const).map((theme): PaletteCommand => ({
       id: `theme-${theme}`,
       group: 'View',
       label: theme === 'system' ? 'System theme' : `${theme === 'dark' ? 'Dark' : 'Light'} theme`,
@@ -344,8 +344,8 @@ function viewCommands({ cluster, preferences, router, screen }: Page, model: Clu
   ];
 }
 
-function topicCommands({ actions, screen, router }: Page, model: ClusterModel): Command[] {
-  const misplaced: Command[] = [];
+function topicCommands({ actions, screen, router }: Page, model: ClusterModel): PaletteCommand[] {
+  const misplaced: PaletteCommand[] = [];
   for (const partitions of model.partitions.values()) {
     for (const partition of partitions) {
       const preferred = preferredLeader(partition);
@@ -361,7 +361,7 @@ function topicCommands({ actions, screen, router }: Page, model: ClusterModel): 
       });
     }
   }
-  const found = model.topics.slice(0, topicCommandsMax).map((topic): Command => ({
+  const found = model.topics.slice(0, topicCommandsMax).map((topic): PaletteCommand => ({
     id: `topic-${topic.topic}`,
     group: 'Topics',
     label: `Open topic ${topic.topic}`,
@@ -369,7 +369,7 @@ function topicCommands({ actions, screen, router }: Page, model: ClusterModel): 
     icon: Layers,
     run: () => router.go('topics', [topic.topic]),
   }));
-  const read = model.topics.slice(0, topicCommandsMax).map((topic): Command => ({
+  const read = model.topics.slice(0, topicCommandsMax).map((topic): PaletteCommand => ({
     id: `messages-${topic.topic}`,
     group: 'Topics',
     label: `Messages of ${topic.topic}`,
@@ -380,7 +380,7 @@ function topicCommands({ actions, screen, router }: Page, model: ClusterModel): 
   const removable = model.topics
     .filter((topic) => !topic.internal)
     .slice(0, topicCommandsMax)
-    .map((topic): Command => ({
+    .map((topic): PaletteCommand => ({
       id: `delete-${topic.topic}`,
       group: 'Topics',
       label: `Delete topic ${topic.topic}…`,

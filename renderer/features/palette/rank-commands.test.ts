@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Command } from './command.ts';
+import type { PaletteCommand } from './command.ts';
 import { rankCommands } from './rank-commands.ts';
 
-const commands: readonly Pick<Command, 'group' | 'label' | 'hint'>[] = [
+const commands: readonly Pick<PaletteCommand, 'group' | 'label' | 'hint'>[] = [
   { group: 'Search', label: 'Search orders' },
   { group: 'Brokers', label: 'Kill broker 1', hint: 'SIGKILL' },
   { group: 'Brokers', label: 'Kill broker 2', hint: 'SIGKILL · active controller' },

@@ -1,7 +1,7 @@
 // Filters and ranks the palette's commands by the typed text. Enter runs the first one, so text that is not meant as a
 // command, such as a record key, must never select a destructive command.
 
-import { type Command, commandGroups } from './command.ts';
+import { type PaletteCommand, commandGroups } from './command.ts';
 
 /**
  * The first words of the labels of destructive commands. Commands are classified by label, because those generated from
@@ -19,7 +19,7 @@ const wordMatchScore = 1;
 const searchScore = 0.5;
 const fuzzyScoreMax = 0.4;
 
-type Rankable = Pick<Command, 'group' | 'label' | 'hint' | 'words'>;
+type Rankable = Pick<PaletteCommand, 'group' | 'label' | 'hint' | 'words'>;
 /** A fuzzy matcher that returns a score from 0 (no match) to 1 (perfect match). */
 type FuzzyScore = (label: string, typed: string, keywords: string[]) => number;
 
@@ -30,7 +30,7 @@ export function rankCommands<Item extends Rankable>(
   commands: readonly Item[],
   typed: string,
   fuzzyScore: FuzzyScore,
-): readonly (readonly [Command['group'], readonly Item[]])[] {
+): readonly (readonly [PaletteCommand['group'], readonly Item[]])[] {
   const text = typed.trim();
   const ranked = commands
     .map((command) => ({ command, score: text === '' ? 1 : scoreOf(command, text, fuzzyScore) }))

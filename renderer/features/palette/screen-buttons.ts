@@ -1,13 +1,13 @@
 // Turns the current screen's buttons into palette commands, so that screens need not register their actions twice.
 
 import MousePointer from '@lucide/svelte/icons/mouse-pointer-click';
-import type { Command } from './command.ts';
+import type { PaletteCommand } from './command.ts';
 
 /**
  * Returns commands for the visible, enabled buttons in the header and toolbars, excluding switches and segmented
  * controls.
  */
-export function screenButtonCommands(): Command[] {
+export function buildCommandsForScreenButtons(): PaletteCommand[] {
   const buttons = document.querySelectorAll<HTMLButtonElement>(
     'main [data-actions] button:not(:disabled, [role], .segments *)',
   );

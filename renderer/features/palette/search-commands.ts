@@ -4,12 +4,12 @@ import Search from '@lucide/svelte/icons/search';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { Page } from '../../state/context.ts';
 import { topicsByTraffic } from '../messages/topics-by-traffic.ts';
-import type { Command } from './command.ts';
+import type { PaletteCommand } from './command.ts';
 
 const searchedTopicsMax = 8;
 
 /** One command per topic: the topic that is open comes first, then the busiest ones. */
-export function searchCommands({ router }: Page, model: ClusterModel, typed: string): Command[] {
+export function buildMessageSearchCommands({ router }: Page, model: ClusterModel, typed: string): PaletteCommand[] {
   const text = typed.trim();
   if (text === '') return [];
   const { screen, path } = router.route;

@@ -8,15 +8,15 @@ import Square from '@lucide/svelte/icons/square';
 import Upload from '@lucide/svelte/icons/upload';
 import type { Page } from '../../state/context.ts';
 import { workspaceStatusStyle } from '../../state/workspace-words.ts';
-import type { Command } from './command.ts';
+import type { PaletteCommand } from './command.ts';
 
-export function workspaceCommands({ router, workspaces, workspaceActions }: Page): Command[] {
+export function buildWorkspaceCommands({ router, workspaces, workspaceActions }: Page): PaletteCommand[] {
   const current = workspaces.find(router.route.workspace);
   const group = 'Clusters' as const;
-  const each = (workspaces.list?.workspaces ?? []).flatMap((workspace): Command[] => {
+  const each = (workspaces.list?.workspaces ?? []).flatMap((workspace): PaletteCommand[] => {
     const { id, name, state } = workspace;
     const isElsewhere = workspace.settings.kind === 'external';
-    const go: Command = {
+    const go: PaletteCommand = {
       id: `workspace-${id}`,
       group,
       label: `Switch to ${name}`,
@@ -24,14 +24,14 @@ export function workspaceCommands({ router, workspaces, workspaceActions }: Page
       icon: Boxes,
       run: () => router.enter(id),
     };
-    const start: Command = {
+    const start: PaletteCommand = {
       id: `workspace-start-${id}`,
       group,
       label: isElsewhere ? `Connect to ${name}` : `Start cluster ${name}`,
       icon: Play,
       run: () => void workspaceActions.start(workspace),
     };
-    const stop: Command = {
+    const stop: PaletteCommand = {
       id: `workspace-stop-${id}`,
       group,
       label: isElsewhere ? `Disconnect from ${name}` : `Stop cluster ${name}`,
@@ -46,7 +46,7 @@ export function workspaceCommands({ router, workspaces, workspaceActions }: Page
     { kind: 'connect', label: 'Connect to a cluster…', icon: Cable },
     { kind: 'import', label: 'Import a cluster…', icon: Upload },
   ] as const;
-  const makers = dialogs.map(({ kind, label, icon }): Command => ({
+  const makers = dialogs.map(({ kind, label, icon }): PaletteCommand => ({
     id: `workspace-${kind}-dialog`,
     group,
     label,

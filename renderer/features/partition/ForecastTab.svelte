@@ -16,13 +16,13 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import Tiles, { type Tile } from '../../ui/Tiles.svelte';
+  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import {
-    dirtyRatio,
+    computeDirtyRatio,
     forecastDeletions,
-    nextRoll,
-    offsetCount,
+    forecastSegmentRoll,
+    countSegmentOffsets,
     readConfigs,
     type SegmentRetention,
     forecastRetention,
@@ -112,8 +112,8 @@
   const perRecord = $derived(
     endOffset > 0 && bytes > 0 ? bytes / Math.max(1, endOffset - (view.logStartOffset ?? 0)) : 0,
   );
-  const roll = $derived(nextRoll(active, configs, loadedAtMs, perRecord * (view.messagesInPerSecond ?? 0)));
-  const ratio = $derived(dirtyRatio(segments, preview.value?.cleanedTo ?? null));
+  const roll = $derived(forecastSegmentRoll(active, configs, loadedAtMs, perRecord * (view.messagesInPerSecond ?? 0)));
+  const ratio = $derived(computeDirtyRatio(segments, preview.value?.cleanedTo ?? null));
   const compaction = $derived(preview.value);
   const until = (atMs: number): string =>
     atMs <= loadedAtMs ? 'at the next check' : `in ${formatDuration(atMs - loadedAtMs)}`;
@@ -122,7 +122,7 @@
   const isKnown = $derived(configured.value !== null && listed.value !== null);
   /** Whether the topic is compacted. If it is not, the compaction numbers are labeled as hypothetical. */
   const isCompacted = $derived(configured.value === null || configs.compacts);
-  const tiles = $derived<readonly Tile[]>([
+  const tiles = $derived<readonly MetricTile[]>([
     {
       label: `Gone ${horizons.find((one) => one.value === horizon)?.label ?? ''}`,
       value: !isKnown ? unknown : configs.deletes ? plural(deletions.segments, 'segment') : 'nothing',
@@ -182,7 +182,7 @@
       label: 'Offsets',
       width: 78,
       align: 'end',
-      text: ({ segment }) => formatCount(offsetCount(segment, endOffset)),
+      text: ({ segment }) => formatCount(countSegmentOffsets(segment, endOffset)),
     },
     {
       id: 'newest',

@@ -6,13 +6,13 @@
   import { formatDateTime } from '../../text/date-time.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
 
   type Props = { view: PartitionView; answer: SegmentOutputs['partition.replicas'] | null; onreload: () => void };
   const { view, answer, onreload }: Props = $props();
-  let sort = $state<Sort | null>({ column: 'time', descending: true });
+  let sort = $state<TableSortOrder | null>({ column: 'time', descending: true });
 
   const columns: readonly Column<ProducerView>[] = [
     {

@@ -12,7 +12,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import EpochMark from '../quorum/EpochMark.svelte';
-  import { epochRows, leaderEpochSpans } from './lineage.ts';
+  import { buildLeaderEpochRows, leaderEpochSpans } from './lineage.ts';
 
   type Props = {
     view: PartitionView;
@@ -24,7 +24,7 @@
 
   const logs = $derived(answer?.replicas ?? []);
   const logOf = (brokerId: number): ReplicaLog | null => logs.find((log) => log.brokerId === brokerId) ?? null;
-  const rows = $derived(epochRows(logs));
+  const rows = $derived(buildLeaderEpochRows(logs));
   const start = $derived(view.logStartOffset ?? 0);
   const end = $derived(Math.max(start + 1, ...view.replicas.map((replica) => replica.logEndOffset ?? 0)));
   // Give the last tenth of the log half of the width, because that is where replicas differ.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ReplicaLog } from '../../../main/contract/endpoints/segments.ts';
-import { epochRows, leaderEpochSpans } from './lineage.ts';
+import { buildLeaderEpochRows, leaderEpochSpans } from './lineage.ts';
 
 const replica = (brokerId: number, ...epochs: readonly (readonly [number, number])[]): ReplicaLog => ({
   brokerId,
@@ -22,7 +22,7 @@ test('splits a log at leader epoch boundaries, clamped to its start and end offs
 });
 
 test('flags an epoch whose start offset differs between replicas, but not one that a replica lacks', () => {
-  const rows = epochRows([replica(1, [0, 0], [2, 40]), replica(2, [0, 0], [2, 44]), replica(3, [0, 0])]);
+  const rows = buildLeaderEpochRows([replica(1, [0, 0], [2, 40]), replica(2, [0, 0], [2, 44]), replica(3, [0, 0])]);
   expect(rows.map(({ epoch, disagrees }) => [epoch, disagrees])).toEqual([
     [2, true],
     [0, false],

@@ -29,7 +29,7 @@ export function leaderEpochSpans(
   });
 }
 
-export function epochRows(replicas: readonly ReplicaLog[]): readonly EpochRow[] {
+export function buildLeaderEpochRows(replicas: readonly ReplicaLog[]): readonly EpochRow[] {
   const epochs = [...new Set(replicas.flatMap((replica) => replica.epochs.map(({ epoch }) => epoch)))].sort(
     (a, b) => b - a,
   );

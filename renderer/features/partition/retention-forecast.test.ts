@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { SegmentView } from '../../../main/contract/endpoints/segments.ts';
 import {
-  dirtyRatio,
+  computeDirtyRatio,
   forecastDeletions,
-  nextRoll,
-  offsetCount,
+  forecastSegmentRoll,
+  countSegmentOffsets,
   readConfigs,
   forecastRetention,
 } from './retention-forecast.ts';
@@ -61,21 +61,21 @@ test('deletes whole segments as long as the remaining size is at least retention
 });
 
 test('offsetCount returns null for a segment that is newer than the reported log end offset', () => {
-  expect(segments.map((one) => offsetCount(one, 40))).toEqual([10, 20, 10]);
-  expect(segments.map((one) => offsetCount(one, 30))).toEqual([10, 20, null]);
-  expect(segments.map((one) => offsetCount(one, 20))).toEqual([10, 20, null]);
-  expect(offsetCount(segment(30, null, 0, 0), 30)).toBe(0);
+  expect(segments.map((one) => countSegmentOffsets(one, 40))).toEqual([10, 20, 10]);
+  expect(segments.map((one) => countSegmentOffsets(one, 30))).toEqual([10, 20, null]);
+  expect(segments.map((one) => countSegmentOffsets(one, 20))).toEqual([10, 20, null]);
+  expect(countSegmentOffsets(segment(30, null, 0, 0), 30)).toBe(0);
 });
 
 test('the active segment rolls by time or by size, whichever comes first', () => {
   const active = segments[2];
-  expect(nextRoll(active, configs({}), 9 * hour, 0)).toEqual({ atMs: 10 * hour, reason: 'time' });
-  expect(nextRoll(active, configs({}), 9 * hour, 1)).toEqual({ atMs: 9 * hour + 900_000, reason: 'size' });
-  expect(nextRoll(undefined, configs({}), 0, 1)).toBeNull();
+  expect(forecastSegmentRoll(active, configs({}), 9 * hour, 0)).toEqual({ atMs: 10 * hour, reason: 'time' });
+  expect(forecastSegmentRoll(active, configs({}), 9 * hour, 1)).toEqual({ atMs: 9 * hour + 900_000, reason: 'size' });
+  expect(forecastSegmentRoll(undefined, configs({}), 0, 1)).toBeNull();
 });
 
 test('dirtyRatio counts from the cleaner checkpoint and excludes the active segment', () => {
-  expect(dirtyRatio(segments, null)).toBe(1);
-  expect(dirtyRatio(segments, 10)).toBe(0.5);
-  expect(dirtyRatio(segments, 30)).toBeNull();
+  expect(computeDirtyRatio(segments, null)).toBe(1);
+  expect(computeDirtyRatio(segments, 10)).toBe(0.5);
+  expect(computeDirtyRatio(segments, 30)).toBeNull();
 });

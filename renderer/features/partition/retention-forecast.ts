@@ -59,7 +59,10 @@ export function forecastRetention(
 }
 
 /** Returns the number of offsets in a segment, or null if the segment was written after `endOffset` was reported. */
-export function offsetCount({ baseOffset, nextBaseOffset, logBytes }: SegmentView, endOffset: number): number | null {
+export function countSegmentOffsets(
+  { baseOffset, nextBaseOffset, logBytes }: SegmentView,
+  endOffset: number,
+): number | null {
   const count = (nextBaseOffset ?? endOffset) - baseOffset;
   return count < 0 || (count === 0 && logBytes > 0) ? null : count;
 }
@@ -83,17 +86,17 @@ export function forecastDeletions(fates: readonly SegmentRetention[], atMs: numb
   return totals;
 }
 
-export type NextRoll = { readonly atMs: number; readonly reason: 'time' | 'size' } | null;
+export type SegmentRollForecast = { readonly atMs: number; readonly reason: 'time' | 'size' } | null;
 
 /**
  * Predicts when the active segment rolls: segment.ms after its first record, or when it fills up at the current rate.
  */
-export function nextRoll(
+export function forecastSegmentRoll(
   active: SegmentView | undefined,
   configs: RetentionConfigs,
   nowMs: number,
   bytesPerSecond: number,
-): NextRoll {
+): SegmentRollForecast {
   if (active === undefined || active.firstTimestamp === null) return null;
   // A time-based roll only happens when a record is appended, so it cannot be earlier than now.
   const byTime = configs.segmentMs < 0 ? Infinity : Math.max(nowMs, active.firstTimestamp + configs.segmentMs);
@@ -104,7 +107,7 @@ export function nextRoll(
 }
 
 /** Returns the fraction of closed segments' bytes that is not yet compacted, or null if there is nothing to clean. */
-export function dirtyRatio(segments: readonly SegmentView[], cleanedTo: number | null): number | null {
+export function computeDirtyRatio(segments: readonly SegmentView[], cleanedTo: number | null): number | null {
   const closed = segments.filter((segment) => !segment.isActive);
   const from = cleanedTo ?? closed[0]?.baseOffset ?? 0;
   const dirty = closed.filter((segment) => segment.baseOffset >= from).reduce((sum, one) => sum + one.logBytes, 0);

@@ -8,16 +8,16 @@
   import { plural, unknown } from '../../text/format.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import {
-    bestPresets,
+    findBestPresets,
     compressionSizeText,
     leaderKillMetricRows,
     performanceMetricRows,
     type MetricRow,
     rangeAcrossRounds,
-    settingNames,
+    listPresetSettingNames,
     findPresetSetting,
-    settingText,
-    leaderKillVerdict,
+    formatProducerSetting,
+    describeLeaderKillOutcome,
   } from './comparison.ts';
 
   type Props = {
@@ -30,7 +30,7 @@
 
   const results = $derived(measurement?.results ?? []);
   const resultOf = (preset: string): TrialResult | undefined => results.find((result) => result.preset === preset);
-  const settings = $derived(settingNames(presets));
+  const settings = $derived(listPresetSettingNames(presets));
   const topicText = $derived.by(() => {
     const topic = results[0]?.topic;
     if (topic === undefined) return '';
@@ -53,7 +53,7 @@
 </script>
 
 {#snippet measured(row: MetricRow)}
-  {@const best = bestPresets(row, results)}
+  {@const best = findBestPresets(row, results)}
   {@const most = Math.max(0, ...results.map((result) => row.value(result) ?? 0))}
   <tr>
     <th scope="row" data-tip={row.tip}>{row.label}</th>
@@ -126,7 +126,7 @@
           <th scope="row">Verdict</th>
           {#each presets as preset (preset.name)}
             {@const result = resultOf(preset.name)}
-            {@const verdict = result ? leaderKillVerdict(result, preset.isSafe) : null}
+            {@const verdict = result ? describeLeaderKillOutcome(result, preset.isSafe) : null}
             <td class="verdict {verdict?.tone ?? 'none'}">{verdict?.text ?? unknown}</td>
           {/each}
         </tr>
@@ -148,7 +148,7 @@
           </th>
           {#each presets as preset (preset.name)}
             {@const setting = findPresetSetting(preset, name)}
-            <td class="mono" data-tip={setting?.sentence}>{settingText(name, setting?.value ?? '')}</td>
+            <td class="mono" data-tip={setting?.sentence}>{formatProducerSetting(name, setting?.value ?? '')}</td>
           {/each}
         </tr>
         {#if open === name}

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import type { TrialResult } from '../../../main/contract/producer-views.ts';
 import {
-  bestPresets,
+  findBestPresets,
   noisyMachineWarning,
   leaderKillMetricRows,
   performanceMetricRows,
-  settingText,
-  leaderKillVerdict,
+  formatProducerSetting,
+  describeLeaderKillOutcome,
 } from './comparison.ts';
 
 const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult => ({
@@ -42,10 +42,10 @@ const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult
 it('marks a best value only if the presets differ, and never for lost records', () => {
   const [rate, p50] = performanceMetricRows;
   const results = [result('a', 10), result('b', 20)];
-  expect(rate && bestPresets(rate, results)).toEqual(new Set(['b']));
-  expect(p50 && bestPresets(p50, results)).toEqual(new Set());
+  expect(rate && findBestPresets(rate, results)).toEqual(new Set(['b']));
+  expect(p50 && findBestPresets(p50, results)).toEqual(new Set());
   const lost = leaderKillMetricRows.find((row) => row.id === 'lost');
-  expect(lost && bestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
+  expect(lost && findBestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
 it('marks a best preset only if it leads in every round, and warns when rounds vary too much', () => {
@@ -57,27 +57,27 @@ it('marks a best preset only if it leads in every round, and warns when rounds v
     }),
   });
   const quiet = [measured('all', 90_000, 95_000, 99_000), measured('one', 120_000, 125_000, 130_000)];
-  expect(rate && bestPresets(rate, quiet)).toEqual(new Set(['one']));
+  expect(rate && findBestPresets(rate, quiet)).toEqual(new Set(['one']));
   expect(noisyMachineWarning(quiet)).toBeNull();
   const busy = [measured('all', 56_000, 120_000, 190_000), measured('one', 90_000, 125_000, 130_000)];
-  expect(rate && bestPresets(rate, busy)).toEqual(new Set());
+  expect(rate && findBestPresets(rate, busy)).toEqual(new Set());
   expect(noisyMachineWarning(busy)).toMatch(/^The machine was too busy to compare speeds: .* differ by 112 %\./);
 });
 
 it('a single lost record gives the verdict "lost"', () => {
-  expect(leaderKillVerdict(result('a', 1, 1), true)).toEqual({ tone: 'lost', text: '1 lost' });
-  expect(leaderKillVerdict(result('a', 1), true)?.tone).toBe('ok');
+  expect(describeLeaderKillOutcome(result('a', 1, 1), true)).toEqual({ tone: 'lost', text: '1 lost' });
+  expect(describeLeaderKillOutcome(result('a', 1), true)?.tone).toBe('ok');
 });
 
 it('reports that an unsafe preset lost no records only by chance', () => {
-  expect(leaderKillVerdict(result('a', 1), false)).toEqual({
+  expect(describeLeaderKillOutcome(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',
   });
 });
 
 it('formats setting values with readable units', () => {
-  expect(settingText('retries', '2147483647')).toBe('max');
-  expect(settingText('batch.size', '65536')).toBe('64 KiB');
-  expect(settingText('linger.ms', '5')).toBe('5 ms');
+  expect(formatProducerSetting('retries', '2147483647')).toBe('max');
+  expect(formatProducerSetting('batch.size', '65536')).toBe('64 KiB');
+  expect(formatProducerSetting('linger.ms', '5')).toBe('5 ms');
 });

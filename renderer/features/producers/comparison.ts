@@ -135,10 +135,10 @@ export const leaderKillMetricRows: readonly MetricRow[] = [
   },
 ];
 
-export type Range = { readonly least: number; readonly most: number };
+export type MetricRange = { readonly least: number; readonly most: number };
 
 /** Returns the minimum and maximum over a preset's rounds, or null if fewer than two rounds have a value. */
-export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: TrialResult): Range | null {
+export function rangeAcrossRounds({ ofRound }: MetricRow, { rounds }: TrialResult): MetricRange | null {
   const values = rounds.flatMap((round) => ofRound?.(round) ?? []);
   return values.length < 2 ? null : { least: Math.min(...values), most: Math.max(...values) };
 }
@@ -161,7 +161,7 @@ export function noisyMachineWarning(results: readonly TrialResult[]): string | n
 }
 
 /** Returns the presets that clearly win a row, meaning that no round of another preset came close. */
-export function bestPresets(row: MetricRow, results: readonly TrialResult[]): ReadonlySet<string> {
+export function findBestPresets(row: MetricRow, results: readonly TrialResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
   const sign = row.better === 'more' ? 1 : -1;
   const values = results.flatMap((result) => {
@@ -183,7 +183,7 @@ export function bestPresets(row: MetricRow, results: readonly TrialResult[]): Re
 }
 
 /** Returns the setting names, with those that differ between presets first. */
-export function settingNames(presets: readonly PresetView[]): readonly { name: string; differs: boolean }[] {
+export function listPresetSettingNames(presets: readonly PresetView[]): readonly { name: string; differs: boolean }[] {
   const names = presets[0]?.settings.map((setting) => setting.name) ?? [];
   const rows = names.map((name) => ({
     name,
@@ -197,7 +197,7 @@ export function findPresetSetting(preset: PresetView, name: string): PresetView[
 }
 
 /** Formats a setting's value with a readable unit. */
-export function settingText(name: string, value: string): string {
+export function formatProducerSetting(name: string, value: string): string {
   if (name === 'retries' && Number(value) === 2_147_483_647) return 'max';
   if (name === 'batch.size') return `${formatCount(Number(value) / 1024)} KiB`;
   if (name === 'buffer.memory') return `${formatCount(Number(value) / 1_048_576)} MiB`;
@@ -209,7 +209,7 @@ export function settingText(name: string, value: string): string {
  * Summarizes a preset's kill test, or returns null if there was none. One clean run does not prove an unsafe preset
  * safe.
  */
-export function leaderKillVerdict(
+export function describeLeaderKillOutcome(
   result: TrialResult,
   isSafe: boolean,
 ): { readonly tone: 'ok' | 'degraded' | 'lost'; readonly text: string } | null {

@@ -5,7 +5,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
   import { formatCount, plural } from '../../text/format.ts';
-  import { metadataSentence } from './metadata-sentences.ts';
+  import { describeMetadataLogEntry } from './metadata-sentences.ts';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -56,7 +56,7 @@
   });
 
   type Row = MetadataLogEntry & { readonly sentence: string };
-  const all = $derived(entries.map((entry): Row => ({ ...entry, sentence: metadataSentence(entry) })));
+  const all = $derived(entries.map((entry): Row => ({ ...entry, sentence: describeMetadataLogEntry(entry) })));
   const words = $derived(router.query('q').toLowerCase().split(/\s+/).filter(Boolean));
   const rows = $derived(
     all

@@ -4,7 +4,7 @@
   import type { QuorumView } from '../../../main/contract/views.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
   import { quorumRoleStyle } from '../../state/status-styles.ts';
-  import { createFlash } from '../../ui/flash.ts';
+  import { createFlashOnChange } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from './EpochMark.svelte';
   import { observeSize } from '../../ui/observe-size.ts';
@@ -48,7 +48,7 @@
   class="node"
   {@attach observeSize((view) => (width = view.width))}
   data-tip={tip}
-  {@attach createFlash(() => `${node.role}${node.epoch}`, 'var(--accent)')}
+  {@attach createFlashOnChange(() => `${node.role}${node.epoch}`, 'var(--accent)')}
 >
   <StateGlyph shape={look.shape} tone={look.tone} size={10} />
   <span class="role truncate">{look.word}</span>

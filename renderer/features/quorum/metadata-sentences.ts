@@ -7,7 +7,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const noLeaderChange = -2;
 
-export function metadataSentence(entry: MetadataLogEntry): string {
+export function describeMetadataLogEntry(entry: MetadataLogEntry): string {
   const { fields, topic } = entry;
   const name = topic ?? shortId(fields['topicId']);
   switch (entry.type) {

@@ -4,7 +4,7 @@
 <script lang="ts">
   import type { ClientView } from '../../../main/contract/request-views.ts';
   import { formatByteRate, formatCount, formatDuration, formatRate, unknown } from '../../text/format.ts';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
 
   type Props = {
@@ -14,7 +14,7 @@
     onchoose: (key: string) => void;
   };
   const { clients, chosen, bootstrap, onchoose }: Props = $props();
-  let sort = $state<Sort | null>({ column: 'name', descending: false });
+  let sort = $state<TableSortOrder | null>({ column: 'name', descending: false });
 
   const connectionCount = ({ connections }: ClientView): number =>
     connections.reduce((sum, { count }) => sum + count, 0);

@@ -3,7 +3,7 @@
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { MessageField } from '../../../main/contract/request-views.ts';
   import { scrollToRow, visibleRowWindow } from '../../ui/window-of-rows.ts';
-  import { fieldRows, type FieldRow } from './message-rows.ts';
+  import { buildFieldRows, type FieldRow } from './message-rows.ts';
   import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = {
@@ -21,7 +21,7 @@
   let scroller = $state<HTMLElement>();
   let scrollTop = $state(0);
   let viewHeight = $state(300);
-  const rows = $derived(fieldRows(fields, turned));
+  const rows = $derived(buildFieldRows(fields, turned));
   const visible = $derived(visibleRowWindow(scrollTop, viewHeight, rowHeight, rows.length));
 
   function turn({ path, isOpen }: FieldRow): void {

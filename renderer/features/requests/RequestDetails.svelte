@@ -7,7 +7,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { errorAdvice } from './error-advice.ts';
   import { formatBytes, formatClock, formatDuration } from '../../text/format.ts';
-  import { outcomeText, phaseNames, requestPhases, requestDurationMs } from './request-words.ts';
+  import { describeRequestOutcome, phaseNames, requestPhases, requestDurationMs } from './request-words.ts';
   import Button from '../../ui/Button.svelte';
   import HexView from '../../ui/HexView.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
@@ -16,7 +16,7 @@
   import Segmented from '../../ui/Segmented.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
   import Switch from '../../ui/Switch.svelte';
-  import { frameBytes } from './message-rows.ts';
+  import { rebuildFrameBytes } from './message-rows.ts';
   import MessageTree from './MessageTree.svelte';
   import { isFailed } from './request-filter.ts';
 
@@ -45,7 +45,7 @@
   let pointed = $state.raw<MessageField | null>(null);
   let hexHeight = $state(Math.round(innerHeight * 0.16));
   const message = $derived(side === 'request' ? answer.value?.request : answer.value?.answer);
-  const frame = $derived(message && withBytes ? frameBytes(message.frame, hexBytesMax) : null);
+  const frame = $derived(message && withBytes ? rebuildFrameBytes(message.frame, hexBytesMax) : null);
   const holdMs = 30_000;
   function holdNext(): void {
     const { brokerId, clientId, api } = request;
@@ -54,7 +54,7 @@
   }
   const missing = $derived(
     side === 'answer' && request.state !== 'answered'
-      ? `There is no answer: ${outcomeText(request)}.`
+      ? `There is no answer: ${describeRequestOutcome(request)}.`
       : 'Its bytes were not kept: it can contain secrets, or there were too many requests at once.',
   );
 </script>
@@ -119,7 +119,7 @@
             >
               <span>{index === 0 ? 'First' : `+${formatDuration(attempt.wallMs - (attempts[0]?.wallMs ?? 0))}`}</span>
               <span>broker {attempt.brokerId}</span>
-              <span class="truncate" class:lost={isFailed(attempt)}>{outcomeText(attempt)}</span>
+              <span class="truncate" class:lost={isFailed(attempt)}>{describeRequestOutcome(attempt)}</span>
             </button>
           </li>
         {/each}

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RequestView } from '../../../main/contract/request-views.ts';
 import { analyzeClient, type TimeRange, summarizeRequests, findOutage } from './client-behavior.ts';
-import { notLeader, request as answered } from './request.test-kit.ts';
+import { notLeaderError, request as answered } from './request.test-kit.ts';
 
 const request = (id: number, wallMs: number, change: Partial<RequestView> = {}): RequestView =>
   answered(id, { wallMs, handledMs: 10, ...change });
@@ -11,7 +11,7 @@ const throughElection = [
   request(1, 900),
   request(2, 990, { state: 'lost' }),
   request(3, 1010, { api: 'Metadata', brokerId: 2, subject: '' }),
-  request(4, 1100, { retryOf: 2, brokerId: 2, errors: [notLeader] }),
+  request(4, 1100, { retryOf: 2, brokerId: 2, errors: [notLeaderError] }),
   request(5, 1120, { api: 'Metadata', brokerId: 2, subject: '' }),
   request(6, 1130, { api: 'Metadata', brokerId: 2, subject: '' }),
   request(7, 1310, { retryOf: 4, brokerId: 3 }),
@@ -52,7 +52,11 @@ test('lists the steps from the first failure to the first success, merging repea
 });
 
 test('the timeline draws failures on top of successes, and extends an in-flight request to its end', () => {
-  const requests = [request(1, 0, { errors: [notLeader] }), request(2, 0), request(3, 900, { state: 'under way' })];
+  const requests = [
+    request(1, 0, { errors: [notLeaderError] }),
+    request(2, 0),
+    request(3, 900, { state: 'under way' }),
+  ];
   const [work] = conduct(requests, { fromMs: 0, toMs: 1000 }).lanes;
   expect(work?.name).toBe('Produce');
   expect(work?.marks).toEqual([
@@ -76,7 +80,7 @@ test('reports no retries or steps when nothing failed', () => {
 
 test('summarizeRequests merges interleaved requests into one line per API, broker and outcome', () => {
   const turns = [1, 2, 1, 2, 1].map((brokerId, index) => request(index, index * 10, { brokerId }));
-  const asked = summarizeRequests([...turns, request(9, 60, { errors: [notLeader] })]);
+  const asked = summarizeRequests([...turns, request(9, 60, { errors: [notLeaderError] })]);
   expect(asked.map(({ brokerId, outcome, count }) => `${brokerId} ${outcome} ${count}`)).toEqual([
     '1 ok 3',
     '2 ok 2',

@@ -2,7 +2,7 @@
 // clients. It is based on the requests that brokers received, so failed connection attempts are not included.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
-import { outcomeText, requestDurationMs } from './request-words.ts';
+import { describeRequestOutcome, requestDurationMs } from './request-words.ts';
 import { isFailed } from './request-filter.ts';
 
 export type TimeRange = { readonly fromMs: number; readonly toMs: number };
@@ -11,7 +11,7 @@ export type TimeRange = { readonly fromMs: number; readonly toMs: number };
 export type ClientOutage = { readonly fromMs: number; readonly toMs: number | null };
 
 /** A run of consecutive requests with the same API, broker and outcome. */
-export type RequestRun = {
+export type ConsecutiveRequestGroup = {
   readonly atMs: number;
   readonly api: string;
   readonly brokerId: number;
@@ -24,7 +24,7 @@ export type RequestRun = {
 
 /** A bar in a lane. `from` and `to` are fractions of the time range. */
 export type TimelineBar = { readonly from: number; readonly to: number; readonly state: 'ok' | 'failed' | 'open' };
-export type TimelineLane = { readonly name: string; readonly marks: readonly TimelineBar[] };
+export type ClientTimelineRow = { readonly name: string; readonly marks: readonly TimelineBar[] };
 
 export type ClientBehavior = {
   readonly requests: number;
@@ -46,8 +46,8 @@ export type ClientBehavior = {
    */
   readonly gap: { readonly api: string; readonly ms: number } | null;
   /** The client's requests during its outage. */
-  readonly steps: readonly RequestRun[];
-  readonly lanes: readonly TimelineLane[];
+  readonly steps: readonly ConsecutiveRequestGroup[];
+  readonly lanes: readonly ClientTimelineRow[];
 };
 
 /** Candidates for a client's main API, by priority. A client that both writes and reads is judged by its writes. */
@@ -77,7 +77,7 @@ export function analyzeClient(
   return {
     requests: within.length,
     failed: failed.length,
-    errors: countsOf(failed.map(outcomeText)),
+    errors: countsOf(failed.map(describeRequestOutcome)),
     retries: pauses.length,
     attemptsMax: attemptsMaxOf(within),
     pauseMs: pauses.length === 0 ? null : { median: pauses[pauses.length >> 1] ?? 0, max: pauses.at(-1) ?? 0 },
@@ -163,11 +163,11 @@ function longestGapMs(requests: readonly RequestView[], api: string, { fromMs, t
   return times.reduce((longest, time, index) => Math.max(longest, time - (times[index - 1] ?? time)), 0);
 }
 
-function stepsOf(requests: readonly RequestView[]): readonly RequestRun[] {
-  const steps: RequestRun[] = [];
+function stepsOf(requests: readonly RequestView[]): readonly ConsecutiveRequestGroup[] {
+  const steps: ConsecutiveRequestGroup[] = [];
   for (const request of requests) {
     const { wallMs: atMs, api, brokerId } = request;
-    const outcome = outcomeText(request);
+    const outcome = describeRequestOutcome(request);
     const last = steps.at(-1);
     const took = requestDurationMs(request);
     if (last?.api === api && last.brokerId === brokerId && last.outcome === outcome) {
@@ -181,8 +181,8 @@ function stepsOf(requests: readonly RequestView[]): readonly RequestRun[] {
  * Groups requests by API, broker and outcome, even if they are not consecutive, since a client alternates between
  * brokers.
  */
-export function summarizeRequests(requests: readonly RequestView[]): readonly RequestRun[] {
-  const sums = new Map<string, RequestRun>();
+export function summarizeRequests(requests: readonly RequestView[]): readonly ConsecutiveRequestGroup[] {
+  const sums = new Map<string, ConsecutiveRequestGroup>();
   for (const step of requests.flatMap((request) => stepsOf([request]))) {
     const key = `${step.api} ${step.brokerId} ${step.outcome}`;
     const known = sums.get(key);
@@ -191,7 +191,7 @@ export function summarizeRequests(requests: readonly RequestView[]): readonly Re
   return [...sums.values()];
 }
 
-function lanesOf(requests: readonly RequestView[], work: string | null, span: TimeRange): readonly TimelineLane[] {
+function lanesOf(requests: readonly RequestView[], work: string | null, span: TimeRange): readonly ClientTimelineRow[] {
   const own = (name: string): readonly RequestView[] => requests.filter(({ api }) => api === name);
   const others = requests.filter(({ api }) => api !== work && api !== 'Metadata');
   return [

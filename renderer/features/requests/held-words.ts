@@ -2,7 +2,7 @@
 
 import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 
-export type HoldEffect = {
+export type HeldMessageEffect = {
   readonly says: string;
   /** The broker config that limits the sender's wait, or null if no broker config does. */
   readonly limit: string | null;
@@ -70,7 +70,7 @@ const anything = ['It waits for its request timeout, then closes the connection 
 export const holdableBrokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
 export const holdableClientApis = Object.keys(clients).sort();
 
-export function describeHoldEffect({ api, message }: MessageHold, { from, clientId }: HeldMessage): HoldEffect {
+export function describeHoldEffect({ api, message }: MessageHold, { from, clientId }: HeldMessage): HeldMessageEffect {
   const effects = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;
   const [says, limit = null] = effects[api] ?? anything;
   return {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MessageField } from '../../../main/contract/request-views.ts';
-import { fieldRows, frameBytes } from './message-rows.ts';
+import { buildFieldRows, rebuildFrameBytes } from './message-rows.ts';
 
 const field = (name: string, ...fields: MessageField[]): MessageField => ({
   name,
@@ -14,7 +14,7 @@ const field = (name: string, ...fields: MessageField[]): MessageField => ({
 test('expands short lists and collapses long ones by default, and toggles both', () => {
   const many = Array.from({ length: 50 }, (_, index) => field(`${index}`));
   const tree = [field('topics', field('0', field('name'))), field('partitions', ...many)];
-  const paths = (turned: string[]) => fieldRows(tree, new Set(turned)).map(({ path }) => path);
+  const paths = (turned: string[]) => buildFieldRows(tree, new Set(turned)).map(({ path }) => path);
   expect(paths([])).toEqual(['topics', 'topics/0', 'topics/0/name', 'partitions']);
   expect(paths(['topics'])).toEqual(['topics', 'partitions']);
   expect(paths(['partitions'])).toHaveLength(54);
@@ -22,8 +22,8 @@ test('expands short lists and collapses long ones by default, and toggles both',
 
 test('restores captured bytes to their positions in the frame and marks the gaps', () => {
   const frame = { size: 10, bytes: btoa('abcdef'), gaps: [2, 3, 8, 1] };
-  const { bytes, isMissing } = frameBytes(frame, 100);
+  const { bytes, isMissing } = rebuildFrameBytes(frame, 100);
   expect(new TextDecoder().decode(bytes).replaceAll('\0', '·')).toBe('ab···cde·f');
   expect([1, 2, 4, 5, 8, 9].map(isMissing)).toEqual([false, true, true, false, true, false]);
-  expect(frameBytes(frame, 6).bytes).toHaveLength(6);
+  expect(rebuildFrameBytes(frame, 6).bytes).toHaveLength(6);
 });

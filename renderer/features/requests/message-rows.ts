@@ -16,7 +16,7 @@ export type FieldRow = {
 const openAtFirstMax = 12;
 
 /** Returns the visible rows. `toggled` holds the paths that the user toggled from their default state. */
-export function fieldRows(fields: readonly MessageField[], toggled: ReadonlySet<string>): readonly FieldRow[] {
+export function buildFieldRows(fields: readonly MessageField[], toggled: ReadonlySet<string>): readonly FieldRow[] {
   const rows: FieldRow[] = [];
   const add = (list: readonly MessageField[], depth: number, before: string): void => {
     for (const field of list) {
@@ -38,7 +38,7 @@ export type FrameBytes = {
 /**
  * Rebuilds the first `bytesMax` bytes of a frame. Bytes that were not captured are zero, and `isMissing` reports them.
  */
-export function frameBytes({ size, bytes, gaps }: CapturedFrame, bytesMax: number): FrameBytes {
+export function rebuildFrameBytes({ size, bytes, gaps }: CapturedFrame, bytesMax: number): FrameBytes {
   const kept = bytesOfBase64(bytes);
   const whole = new Uint8Array(Math.min(size, bytesMax));
   const missing: { readonly from: number; readonly to: number }[] = [];

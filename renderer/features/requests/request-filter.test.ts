@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { anyErrorFilter, retryChain, filterRequests } from './request-filter.ts';
-import { notLeader, request } from './request.test-kit.ts';
+import { anyErrorFilter, findRetryChain, filterRequests } from './request-filter.ts';
+import { notLeaderError, request } from './request.test-kit.ts';
 
 const all = { client: '', api: '', broker: '', outcome: '', text: '', withBrokers: false, withHighwater: false };
 const requests = [
-  request(1, { errors: [notLeader] }),
+  request(1, { errors: [notLeaderError] }),
   request(2, { api: 'Metadata', subject: 'orders' }),
   request(3, { retryOf: 1, state: 'lost' }),
   request(4, { retryOf: 3, brokerId: 2 }),
@@ -29,6 +29,6 @@ test('filters by outcome, broker and text', () => {
 test('retryChain finds the whole retry chain from any attempt', () => {
   for (const id of [1, 3, 4]) {
     const chosen = requests.find((each) => each.id === id);
-    expect(chosen && retryChain(chosen, requests).map((each) => each.id)).toEqual([1, 3, 4]);
+    expect(chosen && findRetryChain(chosen, requests).map((each) => each.id)).toEqual([1, 3, 4]);
   }
 });

@@ -1,7 +1,7 @@
 // Filters requests by client, API, broker, outcome and text.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
-import { outcomeText } from './request-words.ts';
+import { describeRequestOutcome } from './request-words.ts';
 
 export type RequestFilter = {
   /** A ClientView key, or an empty string for all clients. */
@@ -37,7 +37,8 @@ export function filterRequests(requests: readonly RequestView[], filter: Request
       return false;
     }
     if (words.length === 0) return true;
-    const text = `${request.api} ${request.subject} ${request.clientId ?? ''} ${outcomeText(request)}`.toLowerCase();
+    const text =
+      `${request.api} ${request.subject} ${request.clientId ?? ''} ${describeRequestOutcome(request)}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
 }
@@ -47,7 +48,7 @@ export function isFailed({ errors, state }: RequestView): boolean {
 }
 
 /** Returns the known attempts in a request's retry chain, from first to last. */
-export function retryChain(request: RequestView, requests: readonly RequestView[]): readonly RequestView[] {
+export function findRetryChain(request: RequestView, requests: readonly RequestView[]): readonly RequestView[] {
   const byId = new Map(requests.map((each) => [each.id, each]));
   const retries = new Map(requests.map((each) => [each.retryOf, each]));
   const attempts = [request];

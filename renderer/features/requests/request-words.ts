@@ -36,7 +36,7 @@ export function phaseDurationsText(request: RequestView): string {
     .join('\n');
 }
 
-export function outcomeText({ state, errors, throttleMs }: RequestView): string {
+export function describeRequestOutcome({ state, errors, throttleMs }: RequestView): string {
   if (errors.length > 0) return errors.map(({ name }) => name).join(', ');
   switch (state) {
     case 'under way':

@@ -25,4 +25,4 @@ export const request = (id: number, change: Partial<RequestView> = {}): RequestV
   ...change,
 });
 
-export const notLeader = { name: 'NOT_LEADER_OR_FOLLOWER', isRetriable: true, refreshesMetadata: true };
+export const notLeaderError = { name: 'NOT_LEADER_OR_FOLLOWER', isRetriable: true, refreshesMetadata: true };

@@ -8,7 +8,7 @@
   import { schemaKindLabels, compatibilityLevelText } from '../../text/schema-words.ts';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -33,7 +33,7 @@
   $effect(() => () => details.end());
   const subjects = $derived((list.value?.subjects ?? []).map((row) => details.whole(row)));
   const rows = $derived(subjects.filter(({ subject }) => subject.toLowerCase().includes(text)));
-  let sort = $state<Sort | null>(null);
+  let sort = $state<TableSortOrder | null>(null);
   let isRegistering = $state(false);
 </script>
 

@@ -6,7 +6,7 @@
   import { isBrokerUp } from '../../../main/contract/broker-status.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { brokerStatus, summarizePartitions } from '../../state/matrix-rows.ts';
-  import { addRates, rateSum, rateText } from '../../state/rate-sum.ts';
+  import { combineRateSums, sumKnownRates, formatRateSum } from '../../state/rate-sum.ts';
   import { formatTime } from '../../text/date-time.ts';
   import { formatAge, formatBytes, formatCount, formatDuration } from '../../text/format.ts';
   import { describeQuorum } from '../../text/quorum-words.ts';
@@ -18,10 +18,10 @@
   const brokers = $derived(model.current.brokers);
   const up = $derived(brokers.filter(isBrokerUp).length);
   const quorum = $derived(model.current.facts.quorum);
-  const allMessages = $derived(rateSum(brokers.map(({ messagesInPerSecond }) => messagesInPerSecond)));
+  const allMessages = $derived(sumKnownRates(brokers.map(({ messagesInPerSecond }) => messagesInPerSecond)));
   /** Excludes internal topics, to match the Topics screen. */
   const messages = $derived(
-    addRates(
+    combineRateSums(
       model.current.topics
         .filter(({ internal }) => !internal)
         .map(({ topic }) => summarizePartitions(model.current.partitions.get(topic) ?? []).messagesIn),
@@ -56,8 +56,8 @@
     class="item"
     data-tip="Records written per second, without internal topics{external === null
       ? ', over the last 2 s'
-      : ''}&#10;With internal topics, which hold committed offsets: {rateText(allMessages)}/s"
-    >{rateText(messages)} msg/s</span
+      : ''}&#10;With internal topics, which hold committed offsets: {formatRateSum(allMessages)}/s"
+    >{formatRateSum(messages)} msg/s</span
   >
   {#if external === null}
     <span class="item" data-tip="Resident memory of all broker processes together (sampled; shared pages count in each)"

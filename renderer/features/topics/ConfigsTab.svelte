@@ -6,7 +6,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { readableConfigValue } from './topic-configs.ts';
   import Badge from '../../ui/Badge.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
@@ -24,7 +24,7 @@
 
   let filter = $state('');
   let size = $state(380);
-  let sort = $state<Sort | null>({ column: 'name', descending: false });
+  let sort = $state<TableSortOrder | null>({ column: 'name', descending: false });
   const only = $derived(router.query('configs') === 'overridden' ? 'overridden' : 'all');
   const all = $derived(answer.value?.configs ?? []);
   const overridden = $derived(all.filter((config) => config.source === 'topic'));

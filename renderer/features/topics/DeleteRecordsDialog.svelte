@@ -16,7 +16,12 @@
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import Segmented from '../../ui/Segmented.svelte';
-  import { type DeletionOffset, deletionOffsets, deletionOffsetsAtTime, countRecordsToDelete } from './delete-cuts.ts';
+  import {
+    type DeletionOffset,
+    computeDeletionOffsets,
+    deletionOffsetsAtTime,
+    countRecordsToDelete,
+  } from './delete-cuts.ts';
 
   type Props = { open: boolean; topic: string; partitions: readonly PartitionView[]; only?: number | null };
   let { open = $bindable(), topic, partitions, only = null }: Props = $props();
@@ -48,7 +53,7 @@
   });
   /** The offset to delete up to in each partition, or null while it is unknown. */
   const before = $derived.by((): readonly DeletionOffset[] | null => {
-    if (mode !== 'time') return deletionOffsets(chosen, mode === 'all' ? null : offset);
+    if (mode !== 'time') return computeDeletionOffsets(chosen, mode === 'all' ? null : offset);
     if (Number.isNaN(wallMs)) return null;
     return found.value?.filter((cut) => partition === null || cut.partition === partition) ?? null;
   });

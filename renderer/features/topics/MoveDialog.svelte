@@ -8,7 +8,7 @@
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { moveProgress, moveProgressText } from './partition-moves.ts';
+  import { computeReassignmentProgress, describeReassignmentProgress } from './partition-moves.ts';
   import { formatByteRate, formatBytes, formatPercent, formatList, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
@@ -18,14 +18,14 @@
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import {
     partitionViewName,
-    type MovePlan,
-    planMoves,
-    preferLeader,
+    type ReassignmentPlan,
+    planReassignments,
+    setPreferredLeader,
     replicaBrokerIds,
     toggleReplica,
     targetReplicas,
-    moveCost,
-    type MoveGoal,
+    estimateReassignmentCost,
+    type ReassignmentGoal,
   } from './move-plan.ts';
 
   const { cluster, screen } = getPage();
@@ -47,16 +47,16 @@
   const isOneTopic = $derived(asked !== null && 'topics' in asked && asked.topics.length === 1);
   const brokers = $derived(model.current.brokers.map((broker) => broker.id));
 
-  let plan = $state.raw<MovePlan>(new Map());
+  let plan = $state.raw<ReassignmentPlan>(new Map());
   let stuck = $state.raw<readonly string[]>([]);
   /** The last plan that was submitted. Its moves may still be in progress. */
-  let sent = $state.raw<MovePlan>(new Map());
+  let sent = $state.raw<ReassignmentPlan>(new Map());
   let factor = $state<number | null>(null);
   let throttle = $state(0);
   let refusal = $state.raw<Refusal | null>(null);
   let note = $state('');
 
-  const cost = $derived(moveCost(plan, rows));
+  const cost = $derived(estimateReassignmentCost(plan, rows));
   const moving = $derived(rows.filter(({ move }) => move !== undefined));
   const hasArrived = $derived(
     sent.size > 0 &&
@@ -78,9 +78,9 @@
   });
 
   /** Generates a plan, leaving out partitions that are already being reassigned. */
-  function generatePlan(what: MoveGoal): void {
+  function generatePlan(what: ReassignmentGoal): void {
     const still = rows.filter(({ move }) => move === undefined);
-    ({ plan, stuck } = planMoves(what, still, model.current.brokers));
+    ({ plan, stuck } = planReassignments(what, still, model.current.brokers));
     note = plan.size === 0 && stuck.length === 0 ? 'Nothing has to change for that.' : '';
   }
 
@@ -153,14 +153,14 @@
 {/snippet}
 {#snippet leaderCell(row: PartitionView)}
   {#if row.move !== undefined}
-    {@const { share } = moveProgress([row])}
+    {@const { share } = computeReassignmentProgress([row])}
     <span>{share === null ? 'moving' : `${formatPercent(share)} copied`}</span>
     <Button size="small" onclick={() => void cancel([row])}>Cancel</Button>
   {:else}
     <select
       aria-label="Preferred leader of {isOneTopic ? 'partition' : row.topic} {row.partition}"
       value={targetReplicas(plan, row)[0]}
-      onchange={(event) => (plan = preferLeader(plan, row, Number(event.currentTarget.value)))}
+      onchange={(event) => (plan = setPreferredLeader(plan, row, Number(event.currentTarget.value)))}
     >
       {#each targetReplicas(plan, row) as id (id)}<option value={id}>broker {id}</option>{/each}
     </select>
@@ -238,12 +238,12 @@
     </p>
     {#snippet before()}
       {#if moving.length > 0}
-        {@const progress = moveProgress(moving)}
+        {@const progress = computeReassignmentProgress(moving)}
         <ProgressBar
           label="Replicas copied"
           done={progress.share ?? 0}
           of={1}
-          text={moveProgressText(progress)}
+          text={describeReassignmentProgress(progress)}
           oncancel={() => void cancel(moving)}
         />
       {:else}

@@ -3,20 +3,20 @@
   import type { GroupView, PartitionMove, PartitionView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { isLeaderless, isOffline, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
-  import { moveProgress } from './partition-moves.ts';
+  import { computeReassignmentProgress } from './partition-moves.ts';
   import { formatBytes, formatCount, formatPercent, formatRate, formatList, unknown } from '../../text/format.ts';
   import { copyingReplicaStyle, deadLeaderStyle, replicaStatusStyles } from '../../state/status-styles.ts';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import EpochMark from '../quorum/EpochMark.svelte';
   import PartitionStrip from './PartitionStrip.svelte';
-  import { sizeLabel } from './size-label.ts';
+  import { sizeLabelAndTooltip } from './size-label.ts';
 
   type Props = { topic: string; partitions: readonly PartitionView[]; groups: readonly GroupView[] };
   const { topic, partitions, groups }: Props = $props();
   const { router } = getPage();
   const model = getModel();
-  let sort = $state<Sort | null>({ column: 'partition', descending: false });
+  let sort = $state<TableSortOrder | null>({ column: 'partition', descending: false });
 
   const leaderOf = (partition: PartitionView) =>
     partition.replicas.find((replica) => replica.brokerId === partition.leader) ?? null;
@@ -90,7 +90,7 @@
     },
     {
       id: 'size',
-      ...sizeLabel(model.current.facts, "The size of the leader's log (sampled)"),
+      ...sizeLabelAndTooltip(model.current.facts, "The size of the leader's log (sampled)"),
       width: 96,
       align: 'end',
       quiet: true,
@@ -135,7 +135,7 @@
     >
   {/each}
   {#if row.move !== undefined}
-    {@const { share } = moveProgress([row])}
+    {@const { share } = computeReassignmentProgress([row])}
     <span class="note" data-tip={moveTip(row.move)}>{share === null ? 'moving' : formatPercent(share)}</span>
   {/if}
   {#if isUnderReplicated(row)}<span class="degraded"

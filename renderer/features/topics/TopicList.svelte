@@ -5,28 +5,28 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { nameSortKey } from '../../state/cluster-model.ts';
   import { type HealthFilter, parseHealthFilter, emptyListTitle } from '../../state/matrix-rows.ts';
-  import { moveProgressText } from './partition-moves.ts';
-  import { rateText } from '../../state/rate-sum.ts';
-  import { type TopicRow, TopicRows } from './topic-rows.ts';
+  import { describeReassignmentProgress } from './partition-moves.ts';
+  import { formatRateSum } from '../../state/rate-sum.ts';
+  import { type TopicRow, TopicRowCache } from './topic-rows.ts';
   import { formatCount, formatPercent, formatCompactNumber, plural } from '../../text/format.ts';
   import { formatTopicTotal } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
-  import Segmented, { type Choice } from '../../ui/Segmented.svelte';
+  import Segmented, { type SegmentedControlOption } from '../../ui/Segmented.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Switch from '../../ui/Switch.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
   import StartWorkload from '../workload/StartWorkload.svelte';
-  import { sizeLabel } from './size-label.ts';
+  import { sizeLabelAndTooltip } from './size-label.ts';
 
   const { screen, preferences, router } = getPage();
   const model = getModel();
 
-  const sums = new TopicRows();
+  const sums = new TopicRowCache();
   const rows = $derived(sums.of(model.current.topics, model.current.partitions));
   const filter = $derived(router.query('filter'));
   const condition = $derived(parseHealthFilter(router.query('show')));
@@ -44,9 +44,9 @@
   const total = $derived(rows.length - hiddenInternal);
   const partitionCount = $derived(shown.reduce((sum, row) => sum + row.partitionCount, 0));
 
-  let sort = $state<Sort | null>({ column: 'topic', descending: false });
+  let sort = $state<TableSortOrder | null>({ column: 'topic', descending: false });
 
-  const choices = $derived<readonly Choice<HealthFilter>[]>([
+  const choices = $derived<readonly SegmentedControlOption<HealthFilter>[]>([
     { value: 'all', label: 'All', count: formatCount(named.length) },
     {
       value: 'under-replicated',
@@ -118,7 +118,7 @@
     },
     {
       id: 'size',
-      ...sizeLabel(model.current.facts, "The leaders' logs, without their copies (sampled)"),
+      ...sizeLabelAndTooltip(model.current.facts, "The leaders' logs, without their copies (sampled)"),
       width: 96,
       align: 'end',
       text: (row) => formatTopicTotal(row, 'leaderBytes'),
@@ -139,7 +139,7 @@
       label: 'msg/s',
       width: 84,
       align: 'end',
-      text: (row) => rateText(row.messagesIn),
+      text: (row) => formatRateSum(row.messagesIn),
       sortBy: (row) => row.messagesIn.perSecond,
       tip: 'Records appended per second (sampled)',
     },
@@ -173,7 +173,7 @@
       >{row.underReplicated} of {row.partitionCount} out of sync</span
     >
   {:else if row.moves.partitions > 0}
-    <StateGlyph shape="disc" tone="accent" /><span data-tip={moveProgressText(row.moves)}
+    <StateGlyph shape="disc" tone="accent" /><span data-tip={describeReassignmentProgress(row.moves)}
       >{row.moves.partitions} moving{row.moves.share === null ? '' : `, ${formatPercent(row.moves.share)}`}</span
     >
   {:else}<StateGlyph shape="disc" tone="ok" /><span class="quiet">all in sync</span>{/if}

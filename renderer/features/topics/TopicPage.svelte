@@ -3,8 +3,8 @@
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import { getModel, getPage } from '../../state/context.ts';
   import { isOffline } from '../../state/matrix-rows.ts';
-  import { rateText } from '../../state/rate-sum.ts';
-  import { topicRow } from './topic-rows.ts';
+  import { formatRateSum } from '../../state/rate-sum.ts';
+  import { buildTopicRow } from './topic-rows.ts';
   import { missingTopicText } from '../../text/external-words.ts';
   import { formatCount, formatPercent, plural } from '../../text/format.ts';
   import { formatTopicTotal } from './topic-sums.ts';
@@ -16,7 +16,7 @@
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import Tabs from '../../ui/Tabs.svelte';
-  import Tiles, { type Tile } from '../../ui/Tiles.svelte';
+  import Tiles, { type MetricTile } from '../../ui/Tiles.svelte';
   import AddPartitionsDialog from './AddPartitionsDialog.svelte';
   import ConfigsTab from './ConfigsTab.svelte';
   import DeleteRecordsDialog from './DeleteRecordsDialog.svelte';
@@ -24,7 +24,7 @@
   import TopicGroupsTab from './TopicGroupsTab.svelte';
   import UncleanElectionDialog from './UncleanElectionDialog.svelte';
   import { schemasTopic } from '../../../main/core/internal-topics.ts';
-  import { sizeLabel } from './size-label.ts';
+  import { sizeLabelAndTooltip } from './size-label.ts';
 
   const { topic }: { topic: string } = $props();
   const { router, screen, actions } = getPage();
@@ -32,7 +32,7 @@
 
   const view = $derived(model.current.topics.find((one) => one.topic === topic));
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
-  const row = $derived(view ? topicRow(view, partitions) : null);
+  const row = $derived(view ? buildTopicRow(view, partitions) : null);
   const groups = $derived(
     model.current.groups.filter((group) => group.partitions.some((partition) => partition.topic === topic)),
   );
@@ -41,7 +41,7 @@
   let truncateOpen = $state(false);
   let uncleanOpen = $state(false);
 
-  const tiles = $derived.by((): readonly Tile[] => {
+  const tiles = $derived.by((): readonly MetricTile[] => {
     if (!row) return [];
     return [
       {
@@ -50,13 +50,13 @@
         tip: 'Log end − log start of all partitions: an estimate, since compaction and transaction markers leave holes',
       },
       {
-        ...sizeLabel(model.current.facts, "The leaders' logs, and those of all replicas (sampled)"),
+        ...sizeLabelAndTooltip(model.current.facts, "The leaders' logs, and those of all replicas (sampled)"),
         value: formatTopicTotal(row, 'leaderBytes'),
         note: row.bytes === null ? undefined : `${formatTopicTotal(row, 'bytes')} in all`,
       },
       {
         label: 'In',
-        value: `${rateText(row.messagesIn)} msg/s`,
+        value: `${formatRateSum(row.messagesIn)} msg/s`,
         tip: 'Records appended per second (sampled)',
       },
       {

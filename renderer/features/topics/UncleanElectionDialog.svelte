@@ -3,7 +3,7 @@
   import type { ElectionLoss } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
-  import { recordsAtRisk, lossText, totalLossText } from './election-losses.ts';
+  import { recordsAtRisk, formatElectionLoss, describeTotalElectionLoss } from './election-losses.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -79,7 +79,7 @@
   >
 {/snippet}
 {#snippet lossCell(row: ElectionLoss)}
-  <span class={recordsAtRisk(row) === 0 ? 'quiet' : 'lost'}>{lossText(row)}</span>
+  <span class={recordsAtRisk(row) === 0 ? 'quiet' : 'lost'}>{formatElectionLoss(row)}</span>
 {/snippet}
 
 <Dialog
@@ -108,7 +108,7 @@
     </div>
     <ul class="consequences">
       <li role="status">
-        {#if chosen.length > 0}{totalLossText(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
+        {#if chosen.length > 0}{describeTotalElectionLoss(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
             (each) => recordsAtRisk(each) !== 0,
           )
             ? ', also records that were acknowledged with acks=all'

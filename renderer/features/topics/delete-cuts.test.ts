@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { testPartition } from '../../state/fixtures.test-data.ts';
-import { deletionOffsets, deletionOffsetsAtTime, countRecordsToDelete } from './delete-cuts.ts';
+import { computeDeletionOffsets, deletionOffsetsAtTime, countRecordsToDelete } from './delete-cuts.ts';
 
 const partitions = [
   testPartition('orders', 0, { logStartOffset: 10, highWatermark: 100 }),
@@ -8,11 +8,11 @@ const partitions = [
 ];
 
 test("clamps the offset to each partition's log start offset and high watermark", () => {
-  const cuts = deletionOffsets(partitions, 70);
+  const cuts = computeDeletionOffsets(partitions, 70);
   expect(cuts.map(({ offset }) => offset)).toEqual([70, 50]);
   expect(countRecordsToDelete(cuts, partitions)).toBe(110);
-  expect(countRecordsToDelete(deletionOffsets(partitions, 5), partitions)).toBe(5);
-  expect(countRecordsToDelete(deletionOffsets(partitions, null), partitions)).toBe(140);
+  expect(countRecordsToDelete(computeDeletionOffsets(partitions, 5), partitions)).toBe(5);
+  expect(countRecordsToDelete(computeDeletionOffsets(partitions, null), partitions)).toBe(140);
 });
 
 test('deleting up to a time keeps records that were written after the offsets were looked up', () => {

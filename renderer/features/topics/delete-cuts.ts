@@ -6,7 +6,7 @@ import type { PartitionView } from '../../../main/contract/views.ts';
 export type DeletionOffset = { readonly partition: number; readonly offset: number };
 
 /** Clamps `offset` to each partition's range. A null offset means the high watermark. */
-export function deletionOffsets(
+export function computeDeletionOffsets(
   partitions: readonly PartitionView[],
   offset: number | null,
 ): readonly DeletionOffset[] {

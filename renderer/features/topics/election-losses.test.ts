@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lossText, totalLossText } from './election-losses.ts';
+import { formatElectionLoss, describeTotalElectionLoss } from './election-losses.ts';
 
 const loss = (logEndOffset: number | null, lastEndOffset: number | null) => ({
   partition: 0,
@@ -9,13 +9,13 @@ const loss = (logEndOffset: number | null, lastEndOffset: number | null) => ({
 });
 
 test('an unknown number of lost records is never shown as zero', () => {
-  expect(lossText(loss(1000, 27_000))).toBe('26,000 records');
-  expect(lossText(loss(1000, 1000))).toBe('nothing');
-  expect(lossText(loss(null, 1000))).toBe('not known');
-  expect(lossText(loss(1000, null))).toBe('not known');
-  expect(totalLossText([loss(1000, 27_000), loss(5, 5)])).toBe('Up to 26,000 records may be lost');
-  expect(totalLossText([loss(1000, 27_000), loss(5, null)])).toBe('At least 26,000 records may be lost');
-  expect(lossText(loss(7, 8))).toBe('1 record');
-  expect(totalLossText([loss(5, null)])).toBe('An unknown number of records may be lost');
-  expect(totalLossText([loss(5, 5)])).toBe('No loss is expected');
+  expect(formatElectionLoss(loss(1000, 27_000))).toBe('26,000 records');
+  expect(formatElectionLoss(loss(1000, 1000))).toBe('nothing');
+  expect(formatElectionLoss(loss(null, 1000))).toBe('not known');
+  expect(formatElectionLoss(loss(1000, null))).toBe('not known');
+  expect(describeTotalElectionLoss([loss(1000, 27_000), loss(5, 5)])).toBe('Up to 26,000 records may be lost');
+  expect(describeTotalElectionLoss([loss(1000, 27_000), loss(5, null)])).toBe('At least 26,000 records may be lost');
+  expect(formatElectionLoss(loss(7, 8))).toBe('1 record');
+  expect(describeTotalElectionLoss([loss(5, null)])).toBe('An unknown number of records may be lost');
+  expect(describeTotalElectionLoss([loss(5, 5)])).toBe('No loss is expected');
 });

@@ -8,14 +8,14 @@ export function recordsAtRisk({ logEndOffset, lastEndOffset }: ElectionLoss): nu
   return logEndOffset === null || lastEndOffset === null ? null : Math.max(0, lastEndOffset - logEndOffset);
 }
 
-export function lossText(loss: ElectionLoss): string {
+export function formatElectionLoss(loss: ElectionLoss): string {
   if (loss.brokerId === null) return '';
   const lost = recordsAtRisk(loss);
   return lost === null ? 'not known' : lost === 0 ? 'nothing' : plural(lost, 'record');
 }
 
 /** Summarizes the losses, for example “Up to 26,000 records may be lost”. */
-export function totalLossText(losses: readonly ElectionLoss[]): string {
+export function describeTotalElectionLoss(losses: readonly ElectionLoss[]): string {
   const known = losses.reduce((sum, loss) => sum + (recordsAtRisk(loss) ?? 0), 0);
   const isWhole = losses.every((loss) => recordsAtRisk(loss) !== null);
   if (isWhole) return known === 0 ? 'No loss is expected' : `Up to ${plural(known, 'record')} may be lost`;

@@ -1,7 +1,14 @@
 import { expect, test } from 'vitest';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import { testPartition } from '../../state/fixtures.test-data.ts';
-import { type MovePlan, planMoves, preferLeader, toggleReplica, targetReplicas, moveCost } from './move-plan.ts';
+import {
+  type ReassignmentPlan,
+  planReassignments,
+  setPreferredLeader,
+  toggleReplica,
+  targetReplicas,
+  estimateReassignmentCost,
+} from './move-plan.ts';
 
 const sized = (brokerId: number, sizeBytes: number) => ({
   brokerId,
@@ -11,7 +18,7 @@ const sized = (brokerId: number, sizeBytes: number) => ({
   sizeBytes,
 });
 const partition = testPartition('orders', 0, { replicas: [sized(1, 100), sized(2, 100)], inSyncReplicas: [1, 2] });
-const none: MovePlan = new Map();
+const none: ReassignmentPlan = new Map();
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, rack: null, process, registration: 'active' }) as BrokerView;
 
@@ -22,20 +29,24 @@ test('toggling replicas keeps at least one, and leaves unchanged partitions out 
   const one = toggleReplica(none, partition, 1);
   expect(targetReplicas(one, partition)).toEqual([2]);
   expect(toggleReplica(one, partition, 2)).toBe(one);
-  expect(targetReplicas(preferLeader(none, partition, 2), partition)).toEqual([2, 1]);
+  expect(targetReplicas(setPreferredLeader(none, partition, 2), partition)).toEqual([2, 1]);
 });
 
 test('counts only added replicas as bytes to copy', () => {
   const moved = toggleReplica(toggleReplica(none, partition, 3), partition, 2);
-  expect(moveCost(moved, [partition])).toEqual({ bytes: 100, byBroker: new Map([[3, 100]]), isPartial: false });
-  expect(moveCost(preferLeader(none, partition, 2), [partition]).bytes).toBe(0);
+  expect(estimateReassignmentCost(moved, [partition])).toEqual({
+    bytes: 100,
+    byBroker: new Map([[3, 100]]),
+    isPartial: false,
+  });
+  expect(estimateReassignmentCost(setPreferredLeader(none, partition, 2), [partition]).bytes).toBe(0);
 });
 
 test('a plan to empty a broker covers all topics and lists the partitions that cannot move', () => {
   const other = testPartition('payments', 3, { replicas: [sized(2, 7)], leader: 2, inSyncReplicas: [2] });
   const whole = testPartition('audit', 0, { replicas: [sized(1, 1), sized(2, 1), sized(3, 1)] });
   const brokers = [broker(1), broker(2), broker(3), broker(4, 'unreachable')];
-  const { plan, stuck } = planMoves({ kind: 'empty', brokerId: 2 }, [partition, other, whole], brokers);
+  const { plan, stuck } = planReassignments({ kind: 'empty', brokerId: 2 }, [partition, other, whole], brokers);
   expect(plan.get('orders-0')).toEqual([1, 3]);
   expect(plan.get('payments-3')).not.toContain(4);
   expect(stuck).toEqual(['audit-0']);

@@ -7,10 +7,10 @@ import { planBalancedReplicas, planReplicationFactor } from '../../../main/core/
 import { type PartitionPlacement, planBrokerRemoval, type BrokerWithRack } from '../../../main/core/replica-spread.ts';
 
 /** Target replicas by `topic-partition`, with the preferred leader first. Contains only partitions that change. */
-export type MovePlan = ReadonlyMap<string, readonly number[]>;
+export type ReassignmentPlan = ReadonlyMap<string, readonly number[]>;
 
 /** The goal of a generated plan: spread replicas evenly, change the replication factor, or empty a broker. */
-export type MoveGoal =
+export type ReassignmentGoal =
   | { readonly kind: 'even' }
   | { readonly kind: 'factor'; readonly factor: number }
   | { readonly kind: 'empty'; readonly brokerId: number };
@@ -21,23 +21,27 @@ export function replicaBrokerIds(partition: PartitionView): readonly number[] {
   return partition.replicas.map((replica) => replica.brokerId);
 }
 
-export function targetReplicas(plan: MovePlan, partition: PartitionView): readonly number[] {
+export function targetReplicas(plan: ReassignmentPlan, partition: PartitionView): readonly number[] {
   return plan.get(partitionViewName(partition)) ?? replicaBrokerIds(partition);
 }
 
 /** Adds a broker to the end of the replica list, or removes it. The only remaining replica cannot be removed. */
-export function toggleReplica(plan: MovePlan, partition: PartitionView, brokerId: number): MovePlan {
+export function toggleReplica(plan: ReassignmentPlan, partition: PartitionView, brokerId: number): ReassignmentPlan {
   const wanted = targetReplicas(plan, partition);
   const next = wanted.includes(brokerId) ? wanted.filter((id) => id !== brokerId) : [...wanted, brokerId];
   return next.length === 0 ? plan : withWanted(plan, partition, next);
 }
 
-export function preferLeader(plan: MovePlan, partition: PartitionView, brokerId: number): MovePlan {
+export function setPreferredLeader(
+  plan: ReassignmentPlan,
+  partition: PartitionView,
+  brokerId: number,
+): ReassignmentPlan {
   const rest = targetReplicas(plan, partition).filter((id) => id !== brokerId);
   return withWanted(plan, partition, [brokerId, ...rest]);
 }
 
-function withWanted(plan: MovePlan, partition: PartitionView, wanted: readonly number[]): MovePlan {
+function withWanted(plan: ReassignmentPlan, partition: PartitionView, wanted: readonly number[]): ReassignmentPlan {
   const next = new Map(plan);
   if (wanted.join() === replicaBrokerIds(partition).join()) next.delete(partitionViewName(partition));
   else next.set(partitionViewName(partition), wanted);
@@ -48,18 +52,18 @@ function withWanted(plan: MovePlan, partition: PartitionView, wanted: readonly n
  * Generates a plan for the partitions, using only brokers that are up. `stuck` lists the partitions that cannot leave a
  * broker because all other brokers already hold them.
  */
-export function planMoves(
-  goal: MoveGoal,
+export function planReassignments(
+  goal: ReassignmentGoal,
   partitions: readonly PartitionView[],
   brokers: readonly BrokerView[],
-): { readonly plan: MovePlan; readonly stuck: readonly string[] } {
+): { readonly plan: ReassignmentPlan; readonly stuck: readonly string[] } {
   const placed = partitions.map((each): PartitionPlacement => ({
     topic: each.topic,
     partition: each.partition,
     replicas: replicaBrokerIds(each),
   }));
   const up = brokers.filter(isBrokerUp).map(({ id, rack }): BrokerWithRack => ({ id, rack }));
-  const asPlan = (moves: readonly PartitionPlacement[]): MovePlan =>
+  const asPlan = (moves: readonly PartitionPlacement[]): ReassignmentPlan =>
     new Map(moves.map(({ topic, partition, replicas }) => [partitionName(topic, partition), replicas]));
   switch (goal.kind) {
     case 'even':
@@ -74,7 +78,7 @@ export function planMoves(
   }
 }
 
-export type MoveCost = {
+export type ReassignmentCost = {
   readonly bytes: number;
   /** Bytes to copy, by destination broker. */
   readonly byBroker: ReadonlyMap<number, number>;
@@ -82,7 +86,10 @@ export type MoveCost = {
   readonly isPartial: boolean;
 };
 
-export function moveCost(plan: MovePlan, partitions: readonly PartitionView[]): MoveCost {
+export function estimateReassignmentCost(
+  plan: ReassignmentPlan,
+  partitions: readonly PartitionView[],
+): ReassignmentCost {
   const byBroker = new Map<number, number>();
   let bytes = 0;
   let isPartial = false;

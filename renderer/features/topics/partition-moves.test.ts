@@ -3,7 +3,7 @@ import { buildClusterModel } from '../../state/cluster-model.ts';
 import { clusterStatus } from '../../state/cluster-status.ts';
 import { testPartition, testClusterView } from '../../state/fixtures.test-data.ts';
 import { isUnderReplicated } from '../../state/matrix-rows.ts';
-import { moveProgress, moveProgressText } from './partition-moves.ts';
+import { computeReassignmentProgress, describeReassignmentProgress } from './partition-moves.ts';
 
 const replica = (brokerId: number, sizeBytes: number | null) => ({
   brokerId,
@@ -19,9 +19,12 @@ const moving = testPartition('orders', 0, {
 });
 
 test('reports the fraction of bytes that has been copied', () => {
-  expect(moveProgress([moving, testPartition('orders', 1)])).toEqual({ partitions: 1, share: 0.25 });
-  expect(moveProgressText({ partitions: 3, share: 0.624 })).toBe('3 partitions moving, 62 %');
-  expect(moveProgress([{ ...moving, move: { adding: [], removing: [2] } }])).toEqual({ partitions: 1, share: null });
+  expect(computeReassignmentProgress([moving, testPartition('orders', 1)])).toEqual({ partitions: 1, share: 0.25 });
+  expect(describeReassignmentProgress({ partitions: 3, share: 0.624 })).toBe('3 partitions moving, 62 %');
+  expect(computeReassignmentProgress([{ ...moving, move: { adding: [], removing: [2] } }])).toEqual({
+    partitions: 1,
+    share: null,
+  });
 });
 
 test('a partition being reassigned is not under-replicated while its original replicas are in sync', () => {

@@ -3,14 +3,14 @@
 import type { PartitionView } from '../../../main/contract/views.ts';
 import { formatPercent, plural } from '../../text/format.ts';
 
-export type MoveProgress = {
+export type ReassignmentProgress = {
   readonly partitions: number;
   /** Fraction copied, from 0 to 1. Null if there is nothing to copy or the sizes are unknown. */
   readonly share: number | null;
 };
 
 /** Returns the combined progress of those partitions that are being reassigned. */
-export function moveProgress(partitions: Iterable<PartitionView>): MoveProgress {
+export function computeReassignmentProgress(partitions: Iterable<PartitionView>): ReassignmentProgress {
   let count = 0;
   let done = 0;
   let all = 0;
@@ -28,6 +28,6 @@ export function moveProgress(partitions: Iterable<PartitionView>): MoveProgress 
 }
 
 /** Formats the progress, for example “3 partitions moving, 62 %”. */
-export function moveProgressText({ partitions, share }: MoveProgress): string {
+export function describeReassignmentProgress({ partitions, share }: ReassignmentProgress): string {
   return `${plural(partitions, 'partition')} moving${share === null ? '' : `, ${formatPercent(share)}`}`;
 }

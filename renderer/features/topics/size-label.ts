@@ -3,7 +3,10 @@
 
 import type { ClusterFacts } from '../../state/cluster-model.ts';
 
-export function sizeLabel({ external }: Pick<ClusterFacts, 'external'>, tip: string): { label: string; tip: string } {
+export function sizeLabelAndTooltip(
+  { external }: Pick<ClusterFacts, 'external'>,
+  tip: string,
+): { label: string; tip: string } {
   return external === null
     ? { label: 'Size', tip }
     : { label: 'Local size', tip: `${tip}. Data in tiered storage is not included.` };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PartitionView, TopicView } from '../../../main/contract/views.ts';
 import { formatTopicTotal } from './topic-sums.ts';
-import { topicRow, TopicRows } from './topic-rows.ts';
+import { buildTopicRow, TopicRowCache } from './topic-rows.ts';
 
 const topic: TopicView = { topic: 'orders', topicId: 'x', internal: false, partitionCount: 2, replicationFactor: 2 };
 const partition = (number: number, change: Partial<PartitionView>): PartitionView => ({
@@ -23,7 +23,7 @@ const partition = (number: number, change: Partial<PartitionView>): PartitionVie
 });
 
 test("sums a topic's records and bytes over its partitions, and marks incomplete sums as lower bounds", () => {
-  const rows = new TopicRows();
+  const rows = new TopicRowCache();
   const list = [partition(0, {}), partition(1, { leader: -1, inSyncReplicas: [2], logEndOffset: null })];
   const partitions = new Map([['orders', list]]);
   const [row] = rows.of([topic], partitions);
@@ -34,7 +34,7 @@ test("sums a topic's records and bytes over its partitions, and marks incomplete
     formatTopicTotal(row, 'bytes'),
   ];
   expect(text).toEqual(['≥ 6', '≥ 100 B', '380 B']);
-  expect(formatTopicTotal(topicRow(topic, [partition(0, {})]), 'records')).toBe('≈ 6');
+  expect(formatTopicTotal(buildTopicRow(topic, [partition(0, {})]), 'records')).toBe('≈ 6');
   expect(rows.of([topic], partitions)[0]).toBe(row);
   expect(rows.of([topic], new Map())[0]).toMatchObject({ records: null, bytes: null });
 });

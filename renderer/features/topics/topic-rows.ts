@@ -1,8 +1,8 @@
 // Builds the rows of the topic list. A topic's sums are recomputed only when its partitions change.
 
 import type { PartitionView, TopicView } from '../../../main/contract/views.ts';
-import { type MoveProgress, moveProgress } from './partition-moves.ts';
-import { rateSum, type RateSum } from '../../state/rate-sum.ts';
+import { type ReassignmentProgress, computeReassignmentProgress } from './partition-moves.ts';
+import { sumKnownRates, type RateSum } from '../../state/rate-sum.ts';
 import { isLeaderless, isUnderReplicated, preferredLeader, replicaOnBroker } from '../../state/matrix-rows.ts';
 
 export type TopicTotalName = 'records' | 'leaderBytes' | 'bytes';
@@ -25,12 +25,12 @@ export type TopicRow = {
   readonly underReplicated: number;
   readonly offline: number;
   /** Progress of the topic's reassignments. */
-  readonly moves: MoveProgress;
+  readonly moves: ReassignmentProgress;
   /** Number of partitions that are not led by their preferred leader. */
   readonly misplaced: number;
 };
 
-export class TopicRows {
+export class TopicRowCache {
   /** Rows cached by partition list, which keeps its identity until a partition changes. */
   readonly #known = new WeakMap<readonly PartitionView[], TopicRow>();
 
@@ -39,14 +39,14 @@ export class TopicRows {
       const list = partitions.get(topic.topic) ?? [];
       const known = this.#known.get(list);
       if (known) return known;
-      const row = topicRow(topic, list);
+      const row = buildTopicRow(topic, list);
       this.#known.set(list, row);
       return row;
     });
   }
 }
 
-export function topicRow(topic: TopicView, partitions: readonly PartitionView[]): TopicRow {
+export function buildTopicRow(topic: TopicView, partitions: readonly PartitionView[]): TopicRow {
   const partial = new Set<TopicTotalName>();
   for (const partition of partitions) {
     if (estimatedRecordCount(partition) === null) partial.add('records');
@@ -62,10 +62,10 @@ export function topicRow(topic: TopicView, partitions: readonly PartitionView[])
     records: total(partitions, estimatedRecordCount),
     leaderBytes: total(partitions, leaderBytesOf),
     bytes: total(partitions, (partition) => total(partition.replicas, (replica) => replica.sizeBytes)),
-    messagesIn: rateSum(partitions.map(({ messagesInPerSecond }) => messagesInPerSecond)),
+    messagesIn: sumKnownRates(partitions.map(({ messagesInPerSecond }) => messagesInPerSecond)),
     underReplicated: partitions.filter(isUnderReplicated).length,
     offline: partitions.filter(isLeaderless).length,
-    moves: moveProgress(partitions),
+    moves: computeReassignmentProgress(partitions),
     misplaced: partitions.filter((partition) => partition.leader !== preferredLeader(partition)).length,
   };
 }

@@ -8,7 +8,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration, formatPeriod, formatList, unknown } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import SearchBox from '../../ui/SearchBox.svelte';
@@ -49,7 +49,7 @@
   );
   const selected = $derived(all.find((each) => each.transactionalId === router.query('id')) ?? null);
   // Sort the longest-open transactions first, because they block consumers.
-  let sort = $state<Sort | null>({ column: 'age', descending: true });
+  let sort = $state<TableSortOrder | null>({ column: 'age', descending: true });
   let detailsWidth = $state(420);
   let hangingOpen = $state(false);
 

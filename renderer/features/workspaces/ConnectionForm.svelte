@@ -16,7 +16,7 @@
   import ConnectionTest from './ConnectionTest.svelte';
   import LoginFields from './LoginFields.svelte';
   import PemField from './PemField.svelte';
-  import { sharedRegistries } from './registry-draft.svelte.ts';
+  import { listSharedRegistries } from './registry-draft.svelte.ts';
   import RegistryFields from './RegistryFields.svelte';
 
   /** The connection to edit, or null to create one. */
@@ -178,7 +178,7 @@
         />
       {/if}
     {/if}
-    <RegistryFields {draft} {refusal} shared={sharedRegistries(workspaces.list?.workspaces ?? [], workspace?.id)} />
+    <RegistryFields {draft} {refusal} shared={listSharedRegistries(workspaces.list?.workspaces ?? [], workspace?.id)} />
     <div class="wide">
       <Switch
         label="Read-only: refuse all changes"

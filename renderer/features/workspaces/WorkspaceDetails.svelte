@@ -8,7 +8,7 @@
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatByteRate, formatBytes, plural } from '../../text/format.ts';
-  import { rateText } from '../../state/rate-sum.ts';
+  import { formatRateSum } from '../../state/rate-sum.ts';
   import { profileDescriptions } from '../../state/status-styles.ts';
   import { protocolDescriptions } from '../../text/external-words.ts';
   import {
@@ -24,7 +24,7 @@
   import Menu from '../../ui/Menu.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import { workspaceMenu } from './workspace-menu.ts';
+  import { buildWorkspaceMenu } from './workspace-menu.ts';
 
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { router, workspaceActions } = getPage();
@@ -57,7 +57,7 @@
         : [
             {
               key: 'Messages in',
-              value: `${rateText({ perSecond: messagesInPerSecond, isPartial: figures.isRatePartial === true })}/s`,
+              value: `${formatRateSum({ perSecond: messagesInPerSecond, isPartial: figures.isRatePartial === true })}/s`,
               tip: 'Records written per second, without internal topics (sampled over 2 s)',
             },
             ...(bytesInPerSecond === null
@@ -109,7 +109,7 @@
   <PanelHead title={workspace.name}>
     {#snippet facts()}<Badge tone={environment.tone} tip={environment.meaning}>{environment.word}</Badge>{/snippet}
     {#snippet actions()}
-      <Menu items={workspaceMenu(workspace, workspaceActions)} heading={workspace.name}>
+      <Menu items={buildWorkspaceMenu(workspace, workspaceActions)} heading={workspace.name}>
         {#snippet trigger({ props })}
           <IconButton {...props} label="More for {workspace.name}"><Ellipsis size={16} /></IconButton>
         {/snippet}

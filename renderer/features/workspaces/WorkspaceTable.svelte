@@ -3,18 +3,18 @@
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatBytes, plural, unknown } from '../../text/format.ts';
-  import { rateText } from '../../state/rate-sum.ts';
+  import { formatRateSum } from '../../state/rate-sum.ts';
   import { environmentBadge, workspaceStatusStyle } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
-  import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
+  import DataTable, { type Column, type TableSortOrder } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = { workspaces: readonly WorkspaceView[]; total: number; selected: string | null };
   const { workspaces, total, selected }: Props = $props();
   const { router } = getPage();
-  let sort = $state<Sort | null>(null);
+  let sort = $state<TableSortOrder | null>(null);
 
   const columns: readonly Column<WorkspaceView>[] = [
     { id: 'name', label: 'Cluster', width: 190, grow: true, cell: nameCell, sortBy: (row) => row.name.toLowerCase() },
@@ -49,7 +49,7 @@
       width: 72,
       align: 'end',
       text: ({ figures }) =>
-        rateText({ perSecond: figures?.messagesInPerSecond ?? null, isPartial: figures?.isRatePartial === true }),
+        formatRateSum({ perSecond: figures?.messagesInPerSecond ?? null, isPartial: figures?.isRatePartial === true }),
       sortBy: (row) => row.figures?.messagesInPerSecond ?? null,
       tip: 'Records written per second, without internal topics (sampled over 2 s)',
     },

@@ -18,7 +18,7 @@ import { textOfFile } from '../../../main/serde/file-text.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
 import { formatList } from '../../text/format.ts';
-import { parseExtensions, formatExtensions } from './extension-text.ts';
+import { parseSaslExtensions, formatSaslExtensions } from './extension-text.ts';
 import { RegistryDraft } from './registry-draft.svelte.ts';
 
 /** Read limit, well above the size of any configuration, certificate chain or key store. */
@@ -60,7 +60,11 @@ export class ConnectionDraft {
   storePasswords = $state.raw<ReadonlyMap<string, StoreFile>>(new Map());
 
   readonly settings = $derived.by((): ExternalSettings & { readonly kind: 'external' } => {
-    const token = { url: this.tokenUrl.trim(), scope: this.scope.trim(), extensions: parseExtensions(this.extensions) };
+    const token = {
+      url: this.tokenUrl.trim(),
+      scope: this.scope.trim(),
+      extensions: parseSaslExtensions(this.extensions),
+    };
     return {
       kind: 'external',
       bootstrap: this.bootstrap.trim(),
@@ -139,7 +143,7 @@ export class ConnectionDraft {
     if (loginFrom?.from === 'file') [this.path, this.profile] = [loginFrom.path, loginFrom.profile];
     this.tokenUrl = token?.url ?? '';
     this.scope = token?.scope ?? '';
-    this.extensions = formatExtensions(token?.extensions ?? {});
+    this.extensions = formatSaslExtensions(token?.extensions ?? {});
   }
 
   /** Sets the environment. Choosing production turns on read-only mode, so that changes need an explicit opt-in. */
@@ -205,7 +209,7 @@ export class ConnectionDraft {
     this.sessionToken = config.sessionToken ?? '';
     this.tokenUrl = config.tokenUrl ?? '';
     this.scope = config.scope ?? '';
-    this.extensions = formatExtensions(config.extensions);
+    this.extensions = formatSaslExtensions(config.extensions);
     this.awsRegion = config.region ?? '';
     if (config.mechanism === 'AWS_MSK_IAM' && config.user === null) {
       this.source = 'file';

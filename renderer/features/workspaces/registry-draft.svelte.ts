@@ -10,7 +10,10 @@ import { splitUrlCredentials } from '../../../main/serde/client-config/read-regi
 export type SharedRegistry = { readonly settings: RegistrySettings; readonly usedBy: readonly string[] };
 
 /** Returns the named registries and the connections that use each, excluding the connection with the id `except`. */
-export function sharedRegistries(all: readonly WorkspaceView[], except: string | undefined): readonly SharedRegistry[] {
+export function listSharedRegistries(
+  all: readonly WorkspaceView[],
+  except: string | undefined,
+): readonly SharedRegistry[] {
   const found = new Map<string, SharedRegistry>();
   for (const { id, name: title, settings } of all) {
     const registry = settings.kind === 'external' ? settings.registry : undefined;

@@ -14,7 +14,7 @@ import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
 import { workspaceActionDisabledReason } from '../../state/workspace-words.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 
-export function workspaceMenu(workspace: WorkspaceView, actions: WorkspaceActions): MenuItem[] {
+export function buildWorkspaceMenu(workspace: WorkspaceView, actions: WorkspaceActions): MenuItem[] {
   const isElsewhere = workspace.settings.kind === 'external';
   const blocked = (verb: Parameters<typeof workspaceActionDisabledReason>[0]) =>
     workspaceActionDisabledReason(verb, workspace);
