@@ -10,20 +10,11 @@
 import { parseExactNumber } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
+import { applyArithmetic } from './filter-arithmetic.ts';
 import { parseTimeLiteral, type TimeZone } from './filter-moments.ts';
+import { DateLiteral, EpochMilliseconds, notATime } from './filter-time-values.ts';
 import { FilterError, type Token, tokenizeFilter } from './filter-tokens.ts';
-import {
-  arePresent,
-  comparisons,
-  DateLiteral,
-  equal,
-  functions,
-  isText,
-  memberOf,
-  RecordTime,
-  textOf,
-  toNumber,
-} from './filter-values.ts';
+import { comparisons, equal, functions, isText, memberOf, textOf } from './filter-values.ts';
 
 export type FilterScope = {
   readonly key: unknown;
@@ -99,7 +90,7 @@ class Parser {
   }
 
   /** Consumes the next token if it is one of `texts`. Keywords are case-insensitive. */
-  #take(...texts: readonly string[]): string | null {
+  #take<Text extends string>(...texts: readonly Text[]): Text | null {
     const token = this.#peek();
     if (token.kind !== 'sign' && token.kind !== 'word') return null;
     const found = texts.find((text) => text.toLowerCase() === token.text.toLowerCase());
@@ -185,7 +176,7 @@ class Parser {
     const right = this.#operand();
     const text = this.#single(rightAt);
     if (isTimestamp && text?.kind === 'string' && !parseTimeLiteral(text.text, this.#timeZone)?.instant) {
-      throw new FilterError(`"${text.text}" is not a date; write "2026-01-31" or "2026-01-31 18:30"`, text.at);
+      throw new FilterError(notATime(text.text, 'instant'), text.at);
     }
     const compare = comparisons[operator];
     if (compare === undefined) throw new FilterError(`unknown operator ${operator}`, this.#peek().at);
@@ -217,12 +208,11 @@ class Parser {
     };
   }
 
-  /** Parses one side of a comparison, and marks a lone date literal or `timestamp` as a time. */
+  /** Parses one side of a comparison, and marks a lone date literal as a time. */
   #operand(): Evaluate {
     const from = this.#next;
     const evaluate = this.#sum();
     const token = this.#single(from);
-    if (isWord(token, 'timestamp')) return (scope) => new RecordTime(textOf(scope.timestamp));
     const literal = token?.kind === 'string' ? parseTimeLiteral(token.text, this.#timeZone) : null;
     if (token === null || literal === null) return evaluate;
     const date = new DateLiteral(token.text, literal);
@@ -232,12 +222,8 @@ class Parser {
   #sum(): Evaluate {
     let left = this.#product();
     for (let sign = this.#take('+', '-'); sign !== null; sign = this.#take('+', '-')) {
-      const [one, other, plus] = [left, this.#product(), sign === '+'];
-      left = (scope) => {
-        const [a, b] = [one(scope), other(scope)];
-        if (plus && (isText(a) || isText(b))) return arePresent(a, b) ? textOf(a) + textOf(b) : null;
-        return plus ? toNumber(a) + toNumber(b) : toNumber(a) - toNumber(b);
-      };
+      const [one, other, operator] = [left, this.#product(), sign];
+      left = (scope) => applyArithmetic(operator, one(scope), other(scope));
     }
     return left;
   }
@@ -245,11 +231,8 @@ class Parser {
   #product(): Evaluate {
     let left = this.#unary();
     for (let sign = this.#take('*', '/', '%'); sign !== null; sign = this.#take('*', '/', '%')) {
-      const [one, other, how] = [left, this.#unary(), sign];
-      left = (scope) => {
-        const [a, b] = [toNumber(one(scope)), toNumber(other(scope))];
-        return how === '*' ? a * b : how === '/' ? a / b : a % b;
-      };
+      const [one, other, operator] = [left, this.#unary(), sign];
+      left = (scope) => applyArithmetic(operator, one(scope), other(scope));
     }
     return left;
   }
@@ -262,7 +245,7 @@ class Parser {
       const number = parseExactNumber(`-${digits.text}`);
       return () => number;
     }
-    return (scope) => -toNumber(inner(scope));
+    return (scope) => applyArithmetic('*', -1, inner(scope));
   }
 
   #path(): Evaluate {
@@ -313,6 +296,7 @@ class Parser {
     if (name === undefined) {
       throw new FilterError(`unknown name ${token.text}; there are ${scopeNames.join(', ')}`, token.at);
     }
+    if (name === 'timestamp') return (scope) => new EpochMilliseconds(textOf(scope.timestamp));
     return (scope) => scope[name];
   }
 }
@@ -345,5 +329,5 @@ function compiledPattern(token: Token): TopicRegex {
 }
 
 function truthy(value: unknown): boolean {
-  return Boolean(value);
+  return value instanceof EpochMilliseconds ? value.text !== '0' : Boolean(value);
 }

@@ -2,6 +2,7 @@
 // apart from the machine's time zone.
 
 import { dayNanoseconds, parseDateTime, parseTimeOfDay } from '../../serde/schemas/date-times.ts';
+import { parseDecimal } from '../../serde/schemas/decimals.ts';
 
 /** An IANA time zone name, or undefined for the zone of this machine. */
 export type TimeZone = string | undefined;
@@ -15,7 +16,7 @@ type Span = { readonly from: bigint; readonly to: bigint };
  */
 export type TimeLiteral = Readonly<Partial<Record<TimePoint['kind'], Span>>>;
 
-type TimePoint = { readonly kind: 'instant' | 'wallClock' | 'timeOfDay'; readonly nanoseconds: bigint };
+export type TimePoint = { readonly kind: 'instant' | 'wallClock' | 'timeOfDay'; readonly nanoseconds: bigint };
 
 const perMillisecond = 1_000_000n;
 const dayMs = 86_400_000;
@@ -70,8 +71,12 @@ export function parseTimePoint(text: string): TimePoint | null {
   return nanoseconds === null ? null : { kind: 'timeOfDay', nanoseconds };
 }
 
-export function timePointOfMs(epochMs: number): TimePoint {
-  return { kind: 'instant', nanoseconds: BigInt(epochMs) * perMillisecond };
+/** Converts the digits of epoch milliseconds, which may have a fraction. Returns null if they are not a number. */
+export function timePointOfMs(epochMs: string): TimePoint | null {
+  const decimal = parseDecimal(epochMs);
+  return (
+    decimal && { kind: 'instant', nanoseconds: (decimal.unscaled * perMillisecond) / 10n ** BigInt(decimal.scale) }
+  );
 }
 
 /** Returns −1, 0 or 1 if the point is before, inside or after the literal, and null if they cannot be compared. */

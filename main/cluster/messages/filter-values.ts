@@ -3,32 +3,17 @@
 
 import { compareNumbers } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
-import { DecimalValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
-import { compareWithLiteral, type TimeLiteral, parseTimePoint, timePointOfMs } from './filter-moments.ts';
-
-/** A string literal that spells a date or time. It acts as a time when compared with one, and as text otherwise. */
-export class DateLiteral {
-  readonly text: string;
-  readonly literal: TimeLiteral;
-  readonly hasZone: boolean;
-
-  constructor(text: string, literal: TimeLiteral) {
-    this.text = text;
-    this.literal = literal;
-    this.hasZone = parseTimePoint(text)?.kind === 'instant';
-  }
-}
-
-/** The record's timestamp, as an operand of a comparison. It is a number that can also be compared with times. */
-export class RecordTime extends JsonNumber {}
+import { parseDuration } from '../../serde/schemas/date-times.ts';
+import { DecimalValue, DurationValue, MembersWithDefaults, TimeValue } from '../../serde/schemas/typed-values.ts';
+import { DateLiteral, millisecondsOf, quoted, timeDifference } from './filter-time-values.ts';
 
 export const comparisons: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
   '==': equal,
   '!=': (a, b) => !equal(a, b),
-  '<': (a, b) => ordered(a, b, (sign) => sign < 0),
-  '<=': (a, b) => ordered(a, b, (sign) => sign <= 0),
-  '>': (a, b) => ordered(a, b, (sign) => sign > 0),
-  '>=': (a, b) => ordered(a, b, (sign) => sign >= 0),
+  '<': (a, b) => isBefore(a, b) ?? ordered(a, b, (sign) => sign < 0),
+  '<=': (a, b) => isNotBefore(b, a) ?? ordered(a, b, (sign) => sign <= 0),
+  '>': (a, b) => isBefore(b, a) ?? ordered(a, b, (sign) => sign > 0),
+  '>=': (a, b) => isNotBefore(a, b) ?? ordered(a, b, (sign) => sign >= 0),
   contains: (a, b) =>
     Array.isArray(a) ? a.some((item) => equal(item, b)) : arePresent(a, b) && textOf(a).includes(textOf(b)),
   startsWith: (a, b) => arePresent(a, b) && textOf(a).startsWith(textOf(b)),
@@ -54,10 +39,29 @@ export function equal(a: unknown, b: unknown): boolean {
 function ordered(a: unknown, b: unknown, holds: (sign: number) => boolean): boolean {
   if (!isPresent(a) || !isPresent(b)) return false;
   const sign = timeDifference(a, b) ?? (isText(a) && isText(b) ? compare(textOf(a), textOf(b)) : difference(a, b));
-  return sign !== null && holds(sign);
+  if (sign !== null) return holds(sign);
+  const text = isNumber(a) ? b : isNumber(b) ? a : null;
+  if (text instanceof DateLiteral || (typeof text === 'string' && parseDuration(text) !== null)) {
+    throw new Error(`a number cannot be compared with ${quoted(textOf(text))}, because its unit is unknown`);
+  }
+  return false;
 }
 
-function compare<Value extends string | bigint>(a: Value, b: Value): number {
+/**
+ * Whether a date is before the start of a year or month such as "2026-01". Returns null for other operands. The order
+ * of the texts is correct for this comparison and its negation only.
+ */
+function isBefore(date: unknown, period: unknown): boolean | null {
+  if (!(date instanceof TimeValue) || typeof period !== 'string') return null;
+  return /^\d{4}(?:-(?:0[1-9]|1[0-2]))?$/.test(period) && /^\d{4}-/.test(date.text) ? date.text < period : null;
+}
+
+function isNotBefore(date: unknown, period: unknown): boolean | null {
+  const before = isBefore(date, period);
+  return before === null ? null : !before;
+}
+
+function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
@@ -67,28 +71,8 @@ function difference(a: unknown, b: unknown): number | null {
   return compareNumbers(digitsOf(a), digitsOf(b));
 }
 
-/** Returns a number with the sign of `a - b`, or null unless both values are times of the same kind. */
-function timeDifference(a: unknown, b: unknown): number | null {
-  if (b instanceof DateLiteral) {
-    // Schemaless JSON has no time type. Its strings count as instants if both sides name their zone.
-    const point = typeof a === 'string' && b.hasZone ? parseTimePoint(a) : pointOf(a);
-    return typeof a === 'string' && point?.kind !== 'instant' ? null : compareWithLiteral(point, b.literal);
-  }
-  if (a instanceof DateLiteral) {
-    const sign = timeDifference(b, a);
-    return sign === null ? null : -sign;
-  }
-  if (!(a instanceof TimeValue || b instanceof TimeValue)) return null;
-  const [left, right] = [pointOf(a), pointOf(b)];
-  return left !== null && left.kind === right?.kind ? compare(left.nanoseconds, right.nanoseconds) : null;
-}
-
-function pointOf(value: unknown): ReturnType<typeof parseTimePoint> {
-  if (value instanceof RecordTime) return timePointOfMs(Number(value.text));
-  return value instanceof TimeValue ? parseTimePoint(value.text) : null;
-}
-
 function digitsOf(value: unknown): string {
+  if (value instanceof TimeValue || value instanceof DurationValue) return millisecondsOf(value).text;
   return typeof value === 'boolean' ? String(Number(value)) : textOf(value);
 }
 
@@ -98,14 +82,19 @@ function isNumber(value: unknown): boolean {
 }
 
 export function isText(value: unknown): boolean {
-  return typeof value === 'string' || value instanceof TimeValue || value instanceof DateLiteral;
+  return (
+    typeof value === 'string' ||
+    value instanceof TimeValue ||
+    value instanceof DurationValue ||
+    value instanceof DateLiteral
+  );
 }
 
 function isContainer(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !isNumber(value) && !isText(value);
 }
 
-export function isPresent(value: unknown): boolean {
+function isPresent(value: unknown): boolean {
   return value !== undefined && value !== null;
 }
 
@@ -118,11 +107,6 @@ export function memberOf(value: unknown, name: unknown): unknown {
 }
 
 export const arePresent = (a: unknown, b: unknown): boolean => isPresent(a) && isPresent(b);
-
-/** Converts a value for arithmetic. A missing value becomes NaN, so ordering comparisons on the result are false. */
-export function toNumber(value: unknown): number {
-  return isPresent(value) ? Number(value instanceof JsonNumber ? value.text : value) : Number.NaN;
-}
 
 export function textOf(value: unknown): string {
   if (typeof value === 'string') return value;

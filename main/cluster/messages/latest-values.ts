@@ -76,6 +76,7 @@ export async function readLatestValues(
     scanned: passed.length,
     keyless: passed.filter(({ hasKey }) => !hasKey).length,
     failed: found.failed,
+    failedReason: found.failedReason,
     undecoded: found.undecoded,
     // The next step reports a gap that lies beyond the returned position.
     gaps: mergeGaps(gaps).filter(({ partition, toOffset }) => toOffset <= (reached.get(partition) ?? 0)),

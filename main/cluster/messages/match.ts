@@ -1,11 +1,12 @@
 // Decides whether a record matches a search: it must contain the search text and satisfy the filter expression. Pure.
 
+import { errorMessage } from '../../core/error-message.ts';
 import { compileFilter } from './filter-expression.ts';
 import type { TimeZone } from './filter-moments.ts';
 import type { SearchableRecord } from './record-scope.ts';
 
 export type MatchQuery = { readonly text: string; readonly expression: string; readonly timeZone?: TimeZone };
-export type Verdict = 'yes' | 'no' | 'failed';
+export type Verdict = 'yes' | 'no' | { readonly error: string };
 
 /** Throws FilterError if the expression is invalid. */
 export function compileMatch({ text, expression, timeZone }: MatchQuery): (record: SearchableRecord) => Verdict {
@@ -16,9 +17,9 @@ export function compileMatch({ text, expression, timeZone }: MatchQuery): (recor
     if (filter === null) return 'yes';
     try {
       return filter(record) ? 'yes' : 'no';
-    } catch {
+    } catch (error) {
       // A record on which the expression throws is counted as failed and is not shown.
-      return 'failed';
+      return { error: errorMessage(error) };
     }
   };
 }

@@ -54,7 +54,13 @@ export class MessageSearch {
           },
     );
     const messages = await search.decoded(result.messages);
-    return { ...result, messages, failed: search.failed, undecoded: search.undecoded };
+    return {
+      ...result,
+      messages,
+      failed: search.failed,
+      failedReason: search.failedReason,
+      undecoded: search.undecoded,
+    };
   }
 
   /** Returns one untruncated record, or null if it no longer exists. */
@@ -75,6 +81,7 @@ class Search implements RecordSelector {
   readonly isFiltering: boolean;
   /** The number of records on which the expression threw. */
   failed = 0;
+  failedReason: string | undefined;
   undecoded: readonly UndecodedCount[] = [];
   readonly #query: Query;
   readonly #matcher: RecordMatcher;
@@ -116,7 +123,10 @@ class Search implements RecordSelector {
     if (verdicts === undefined || offset >= verdicts.endOffset) return null;
     const outcome = verdicts.outcomes.get(offset);
     if (outcome === undefined) return false;
-    if (outcome.verdict === 'failed') this.failed += 1;
+    if (typeof outcome.verdict === 'object') {
+      this.failed += 1;
+      this.failedReason ??= outcome.verdict.error;
+    }
     // Count decoding failures only for non-matching records here. Matching records are counted when they are decoded
     // for display.
     if (outcome.verdict !== 'yes') this.#countUndecoded(outcome.failure);
@@ -140,7 +150,7 @@ class Search implements RecordSelector {
       await this.#cache.resolve(topic, this.#table, missing);
     }
     for (const [view, record] of this.#pending) {
-      const decoded = decoder.view(record, previewBytes);
+      const decoded = decoder.view(record, previewBytes, !omitVerbatim);
       const { key, value } = decoded;
       this.#decoded.set(
         view,

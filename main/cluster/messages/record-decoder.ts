@@ -14,6 +14,7 @@ import {
   schemaReferenceOf,
 } from '../../serde/decoders/schema-reference.ts';
 import { type Decoder, resolveDecoderChoice, isPlainDecoder } from '../../serde/decoders/schema-decoders.ts';
+import { jsonWithDefaults } from '../../serde/schemas/value-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { decodeInternalRecord } from './internal-records.ts';
 
@@ -98,8 +99,11 @@ export class RecordDecoder {
    * Decodes for display. If the key or value has more than `previewBytes` bytes, its text is cut to that many
    * characters.
    */
-  view(record: StoredRecord, previewBytes: number): MessageView['decoded'] {
-    const [key, value] = [this.#view('key', record, previewBytes), this.#view('value', record, previewBytes)];
+  view(record: StoredRecord, previewBytes: number, withDefaults = true): MessageView['decoded'] {
+    const [key, value] = [
+      this.#view('key', record, previewBytes, withDefaults),
+      this.#view('value', record, previewBytes, withDefaults),
+    ];
     // Binary keys, such as hashes, are common and are shown in full as hex. A key therefore counts as undecoded only if
     // its decoder reported an error.
     const failure = (value && this.failureOf('value', value)) ?? (key?.problem ? this.failureOf('key', key) : null);
@@ -110,7 +114,7 @@ export class RecordDecoder {
     return { key, value, failure, hasFailedLookup: failure !== null && recordParts.some(hasFailed) };
   }
 
-  #view(part: RecordPart, record: StoredRecord, previewBytes: number): DecodedView | null {
+  #view(part: RecordPart, record: StoredRecord, previewBytes: number, withDefaults: boolean): DecodedView | null {
     const bytes = record[part];
     if (bytes === null) return null;
     const decoder = this.#decoders[part];
@@ -125,6 +129,8 @@ export class RecordDecoder {
     return {
       text: cut(decoded.text),
       labeledText: decoded.typed === undefined ? null : cut(decoded.typed()),
+      textWithDefaults:
+        withDefaults && cut(decoded.text) === decoded.text ? jsonWithDefaults(decoded.value) : undefined,
       kind: decoded.kind,
       format: decoded.format ?? decoded.kind,
       isVerbatim: isBare && isVerbatim(decoded),

@@ -250,6 +250,11 @@ export type DecodedView = {
   readonly text: string;
   /** `text` with union values labeled by their type, if the schema has unions that would otherwise be ambiguous. */
   readonly labeledText: string | null;
+  /**
+   * `text` with the proto3 defaults that it omits, for field columns. It is absent if there are none or if
+   * `omitVerbatim` is set, and null if it would be too large.
+   */
+  readonly textWithDefaults?: string | null | undefined;
   /** The format of `text`, such as `json`, `text`, `int64` or `hex`. */
   readonly kind: string;
   /** The format of the bytes, such as `Avro` or `CBOR`. It equals `kind` unless they were converted to JSON. */
@@ -352,6 +357,8 @@ export type MessageOutputs = {
     readonly scannedBytes: number;
     /** Number of records on which the expression threw an error. */
     readonly failed: number;
+    /** The error of the first such record. */
+    readonly failedReason?: string | undefined;
     /**
      * Counts, by reason, the scanned records whose key or value was needed but could not be decoded. The filter sees
      * such a key or value as hex.
@@ -367,7 +374,7 @@ export type MessageOutputs = {
   };
   'messages.latest': Pick<
     MessageOutputs['messages.read'],
-    'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'undecoded' | 'gaps' | 'throttledMs'
+    'positions' | 'bounds' | 'problems' | 'scanned' | 'failed' | 'failedReason' | 'undecoded' | 'gaps' | 'throttledMs'
   > & {
     /** The ids in `heldKeyIds` whose keys have a newer record. The client removes them before it adds `values`. */
     readonly superseded: readonly string[];

@@ -38,6 +38,9 @@ export class DecimalValue extends TypedText {
  */
 export class TimeValue extends TypedText {}
 
+/** A Protobuf duration such as "1.5s". Filters compare it by its length. */
+export class DurationValue extends TypedText {}
+
 /**
  * A record whose absent fields have default values, as in proto3. Only the fields that were written are displayed, and
  * filters see the defaults too.

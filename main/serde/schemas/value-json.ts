@@ -1,5 +1,7 @@
 // Prints decoded values as JSON, keeping all digits of 64-bit integers and the order of members. Pure.
 
+import { MembersWithDefaults } from './typed-values.ts';
+
 /** Decoded objects are Maps, because a plain object would reorder numeric keys. Large integers are bigints. */
 export type Members = Map<string, unknown>;
 
@@ -12,4 +14,25 @@ export function jsonOfValue(value: unknown): string {
   if (!(value instanceof Map)) return JSON.stringify(value ?? null);
   const members = Array.from(value as Members, ([name, one]) => `${JSON.stringify(name)}:${jsonOfValue(one)}`);
   return `{${members.join(',')}}`;
+}
+
+/** An empty message takes two bytes but can have any number of defaults, so their total is limited. */
+const defaultsMax = 2000;
+
+/** Prints a value with the proto3 defaults that it omits. Returns undefined if it has none, and null if too many. */
+export function jsonWithDefaults(value: unknown): string | null | undefined {
+  let added = 0;
+  const complete = (node: unknown): unknown => {
+    if (added > defaultsMax) return node;
+    if (Array.isArray(node)) return node.map(complete);
+    if (!(node instanceof Map)) return node;
+    const members: Members = new Map(Array.from(node as Members, ([name, one]) => [name, complete(one)]));
+    if (!(node instanceof MembersWithDefaults)) return members;
+    for (const [name, one] of node.defaults) if (!members.has(name)) members.set(name, one);
+    added += members.size - node.size;
+    return members;
+  };
+  const completed = complete(value);
+  if (added === 0) return undefined;
+  return added > defaultsMax ? null : jsonOfValue(completed);
 }

@@ -13,7 +13,7 @@
   import { saveBlob } from '../../ui/save-file.ts';
   import { needsDecodedColumns, exportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
   import { exportBytesMax, exportList, type ExportProgress, type ExportRange, exportRange } from './export-run.ts';
-  import { undecodedText } from './undecoded-text.ts';
+  import { filterFailureText, undecodedText } from './undecoded-text.ts';
 
   type Props = {
     open: boolean;
@@ -146,6 +146,9 @@
         {undecodedText(progress.undecoded)}
         {progress.guessed > 0 ? `The format of ${plural(progress.guessed, 'record')} is a guess.` : ''}
       </p>
+    {/if}
+    {#if progress && progress.failed > 0}
+      <p class="note undecoded" role="status">{filterFailureText(progress.failed, progress.failedReason)}</p>
     {/if}
     {#if obstacles !== ''}<p class="note undecoded" role="status">{obstacles}</p>{/if}
     {#snippet before()}

@@ -34,7 +34,10 @@
       ...feed.unanswered.map((partition) => `Partition ${partition}: its leader does not respond.`),
     ].slice(0, unreadShownMax),
   );
-  const noMatch = $derived(feed.undecoded.length > 0 ? 'No match among the decoded messages' : 'No message matches');
+  const noMatch = $derived.by(() => {
+    if (feed.failed > 0) return 'No match among the evaluated messages';
+    return feed.undecoded.length > 0 ? 'No match among the decoded messages' : 'No message matches';
+  });
 </script>
 
 {#if feed.refusal}

@@ -7,7 +7,7 @@
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
   import type { MessageFeed } from './message-feed.svelte.ts';
-  import { undecodedText } from './undecoded-text.ts';
+  import { filterFailureText, undecodedText } from './undecoded-text.ts';
 
   type Props = { feed: MessageFeed; searching: boolean; onagain: () => void };
   const { feed, searching, onagain }: Props = $props();
@@ -41,6 +41,11 @@
 
 {#if obstacles !== ''}
   <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>{obstacles}</p>
+{/if}
+{#if feed.failed > 0}
+  <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>
+    {filterFailureText(feed.failed, feed.failedReason)}
+  </p>
 {/if}
 {#if feed.undecoded.length > 0}
   <p class="notice" role="status" aria-live={feed.question?.live ? 'off' : 'polite'}>

@@ -28,6 +28,9 @@ export type ExportProgress = {
   readonly scanned: number;
   readonly of: number;
   readonly bytes: number;
+  /** The number of records on which the filter threw an error, and the first such error. */
+  readonly failed: number;
+  readonly failedReason?: string | undefined;
   readonly undecoded: readonly UndecodedCount[];
   /** The number of exported records whose decoded key or value is a guess. */
   readonly guessed: number;
@@ -43,6 +46,8 @@ type Portion = {
   readonly messages: readonly MessageView[];
   readonly scanned: number;
   readonly undecoded: readonly UndecodedCount[];
+  readonly failed: number;
+  readonly failedReason?: string | undefined;
   readonly gaps: readonly ReadGap[];
   readonly throttledMs: number;
 };
@@ -80,12 +85,13 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
     scanned: 0,
     of,
     bytes: 0,
+    failed: 0,
     undecoded: [],
     guessed: 0,
     obstacles: noObstacles,
   };
   let ended: ExportResult['ended'] = 'whole';
-  for await (const { messages, scanned, undecoded, gaps, throttledMs } of portions) {
+  for await (const { messages, scanned, failed, failedReason, undecoded, gaps, throttledMs } of portions) {
     if (messages.length > 0) {
       if (progress.messages > 0 && form.between !== '') parts.push(form.between);
       parts.push(...form.part(messages));
@@ -101,6 +107,8 @@ async function exportAll(portions: AsyncIterable<Portion>, of: number, how: Expo
       messages: progress.messages + messages.length,
       scanned: progress.scanned + scanned,
       bytes: progress.bytes + bytes,
+      failed: progress.failed + failed,
+      failedReason: progress.failedReason ?? failedReason,
       undecoded: addUndecoded(progress.undecoded, undecoded),
       guessed: progress.guessed + messages.filter(exportsGuess).length,
       obstacles: addObstacles(progress.obstacles, { gaps, throttledMs }),
@@ -122,7 +130,7 @@ async function* portionsOfList(
     const undecoded = portion.flatMap(({ decoded: { failure } }) =>
       failure === null ? [] : [{ reason: failure, count: 1 }],
     );
-    yield { messages: portion, scanned: portion.length, undecoded, gaps: [], throttledMs: 0 };
+    yield { messages: portion, scanned: portion.length, failed: 0, undecoded, gaps: [], throttledMs: 0 };
   }
 }
 

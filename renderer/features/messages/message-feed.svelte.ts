@@ -67,6 +67,7 @@ export class MessageFeed {
   scanned = $state(0);
   scannedBytes = $state(0);
   failed = $state(0);
+  failedReason = $state<string | undefined>(undefined);
   obstacles = $state.raw<ReadObstacles>(noObstacles);
   undecoded = $state.raw<readonly UndecodedCount[]>([]);
   /** Whether the user cancelled the read. */
@@ -121,6 +122,7 @@ export class MessageFeed {
     this.scanned = 0;
     this.scannedBytes = 0;
     this.failed = 0;
+    this.failedReason = undefined;
     this.undecoded = [];
     this.obstacles = noObstacles;
     this.dropped = 0;
@@ -177,6 +179,7 @@ export class MessageFeed {
         this.scanned += step.scanned;
         this.failed += step.failed;
         this.obstacles = addObstacles(this.obstacles, step);
+        this.failedReason ??= step.failedReason;
         this.undecoded = addUndecoded(this.undecoded, step.undecoded);
       }
     } catch (error) {
@@ -224,6 +227,7 @@ export class MessageFeed {
         this.scanned = state.scanned;
         this.scannedBytes = state.scannedBytes;
         this.failed = state.failed;
+        this.failedReason = state.failedReason;
         this.undecoded = state.undecoded;
         this.obstacles = state.obstacles;
         this.atEnd = true;
@@ -326,6 +330,7 @@ export class MessageFeed {
       this.scanned += answer.scanned;
       this.scannedBytes += answer.scannedBytes;
       this.failed += answer.failed;
+      this.failedReason ??= answer.failedReason;
       this.obstacles = addObstacles(this.obstacles, answer);
       if (answer.undecoded.length > 0) this.undecoded = addUndecoded(this.undecoded, answer.undecoded);
       this.atEnd = answer.atEnd;

@@ -35,6 +35,7 @@ export type NewestMessagesState = {
   readonly scanned: number;
   readonly scannedBytes: number;
   readonly failed: number;
+  readonly failedReason?: string | undefined;
   readonly undecoded: Read['undecoded'];
   readonly obstacles: ReadObstacles;
   readonly isDone: boolean;
@@ -89,6 +90,7 @@ export async function* newestMessages(
         scanned: state.scanned + answer.scanned,
         scannedBytes: state.scannedBytes + answer.scannedBytes,
         failed: state.failed + answer.failed,
+        failedReason: state.failedReason ?? answer.failedReason,
         undecoded: addUndecoded(state.undecoded, answer.undecoded),
         obstacles: addObstacles(state.obstacles, answer),
       };

@@ -1,4 +1,4 @@
-// Describes the records that could not be decoded. Pure.
+// Describes the records that could not be decoded or evaluated. Pure.
 
 import { type UndecodedCount, undecodedTotal } from '../../../main/contract/undecoded.ts';
 import { formatCount, plural } from '../../text/format.ts';
@@ -10,4 +10,9 @@ export function undecodedText(counts: readonly UndecodedCount[]): string {
     counts.length === 1 ? reason : `${reason} (${formatCount(count)})`,
   );
   return `${plural(undecodedTotal(counts), 'record')} could not be decoded. ${reasons.join('; ')}.`;
+}
+
+/** Returns a sentence about the records on which the filter threw an error. */
+export function filterFailureText(failed: number, reason: string | undefined): string {
+  return `The filter could not be evaluated for ${plural(failed, 'record')}${reason === undefined ? '' : `: ${reason}`}.`;
 }

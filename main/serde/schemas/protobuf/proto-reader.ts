@@ -3,7 +3,7 @@
 import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
 import { protobufBytes } from '../byte-text.ts';
 import { durationText, isoOfNanoseconds } from '../date-times.ts';
-import { MembersWithDefaults, TimeValue } from '../typed-values.ts';
+import { DurationValue, MembersWithDefaults, TimeValue } from '../typed-values.ts';
 import type { Members } from '../value-json.ts';
 import { connectTypeOfMessage } from './connect-types.ts';
 import {
@@ -165,7 +165,7 @@ export class ProtoReader {
         return text === null ? fields : new TimeValue(text);
       }
       case 'google.protobuf.Duration':
-        return durationText(nanoseconds());
+        return new DurationValue(durationText(nanoseconds()));
       case 'google.protobuf.Struct':
         return fields.get('fields') ?? new Map();
       case 'google.protobuf.ListValue':
@@ -191,7 +191,10 @@ export class ProtoReader {
       const value = this.read(bytes, 0, type);
       const members =
         value instanceof Map && !hasSpecialJsonForm(type) ? (value as Members) : new Map([['value', value]]);
-      return new Map([['@type', url], ...members]);
+      const unpacked = new MembersWithDefaults(members instanceof MembersWithDefaults ? members.defaults : new Map());
+      unpacked.set('@type', url);
+      for (const [name, member] of members) unpacked.set(name, member);
+      return unpacked;
     } catch (error) {
       if (!(error instanceof SchemaProblem)) throw error;
       return fields;

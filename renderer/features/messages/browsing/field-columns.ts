@@ -49,7 +49,7 @@ export function fieldValue(message: MessageView, { part, steps }: FieldPath): Fi
   for (const step of steps) {
     node = isObject(node) ? node.get(step) : isArray(node) && /^\d+$/.test(step) ? node[Number(step)] : undefined;
   }
-  if (node === undefined) return { kind: 'absent' };
+  if (node === undefined) return { kind: decoded?.textWithDefaults === null ? 'unknown' : 'absent' };
   return { kind: 'text', text: (typeof node === 'string' ? node : printJson(node)).slice(0, textLengthMax) };
 }
 
@@ -77,7 +77,7 @@ const trees = new WeakMap<DecodedView, Json | undefined>();
 
 function treeOf(decoded: DecodedView | null): Json | undefined {
   if (decoded === null) return undefined;
-  if (!trees.has(decoded)) trees.set(decoded, parseTree(decoded.text));
+  if (!trees.has(decoded)) trees.set(decoded, parseTree(decoded.textWithDefaults ?? decoded.text));
   return trees.get(decoded);
 }
 

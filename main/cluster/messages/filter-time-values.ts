@@ -1,0 +1,120 @@
+// Compares the times and durations in filter expressions. A comparison that has no meaning throws, so that the record is
+// counted as failed instead of being silently left out. Pure.
+
+import { compareNumbers } from '../../serde/json/exact-number.ts';
+import { JsonNumber } from '../../serde/json/json-tree.ts';
+import { parseDuration } from '../../serde/schemas/date-times.ts';
+import { decimalText } from '../../serde/schemas/decimals.ts';
+import { DurationValue, TimeValue } from '../../serde/schemas/typed-values.ts';
+import {
+  compareWithLiteral,
+  type TimeLiteral,
+  type TimePoint,
+  parseTimePoint,
+  timePointOfMs,
+} from './filter-moments.ts';
+
+/** A string literal that spells a date or time. It acts as a time when compared with one, and as text otherwise. */
+export class DateLiteral {
+  readonly text: string;
+  readonly literal: TimeLiteral;
+  readonly hasZone: boolean;
+
+  constructor(text: string, literal: TimeLiteral) {
+    this.text = text;
+    this.literal = literal;
+    this.hasZone = parseTimePoint(text)?.kind === 'instant';
+  }
+}
+
+/** The record's timestamp, or a calculated instant. It is a number that can also be compared with times. */
+export class EpochMilliseconds extends JsonNumber {}
+
+const quotedLengthMax = 60;
+const withoutZone = 'a date or time without a time zone is not an instant or a number; compare it with one in quotes';
+
+export function isTime(value: unknown): value is TimeValue | EpochMilliseconds {
+  return value instanceof TimeValue || value instanceof EpochMilliseconds;
+}
+
+/** Returns a number with the sign of `a - b`, or null if the values are not compared as times or durations. */
+export function timeDifference(a: unknown, b: unknown): number | null {
+  if (a instanceof DurationValue) return durationDifference(a, b);
+  if (b instanceof DurationValue) return negated(durationDifference(b, a));
+  if (isTime(a)) return differenceFromTime(a, b);
+  if (isTime(b)) return negated(differenceFromTime(b, a));
+  if (typeof a === 'string' && b instanceof DateLiteral) return differenceFromText(a, b);
+  return typeof b === 'string' && a instanceof DateLiteral ? negated(differenceFromText(b, a)) : null;
+}
+
+/** Schemaless JSON has no time type. Its strings count as instants if both sides name their zone. */
+function differenceFromText(text: string, date: DateLiteral): number | null {
+  const point = date.hasZone ? parseTimePoint(text) : null;
+  return point?.kind === 'instant' ? compareWithLiteral(point, date.literal) : null;
+}
+
+function differenceFromTime(time: TimeValue | EpochMilliseconds, other: unknown): number | null {
+  const isText = typeof other === 'string' || other instanceof DateLiteral;
+  if ((!isText && !isTime(other)) || other === '') return null;
+  if (time instanceof EpochMilliseconds && isNumeric(other)) return null;
+  const point = pointOf(time);
+  if (point === null) return null;
+  if (other instanceof DateLiteral) {
+    const sign = compareWithLiteral(point, other.literal);
+    if (sign === null) throw new Error(notATime(other.text, point.kind));
+    return sign;
+  }
+  const otherPoint = pointOf(other);
+  if (otherPoint?.kind === point.kind) return Number(point.nanoseconds - otherPoint.nanoseconds);
+  if (otherPoint === null || point.kind === 'timeOfDay' || otherPoint.kind === 'timeOfDay') {
+    throw new Error(notATime(typeof other === 'string' ? other : other.text, point.kind));
+  }
+  if (time instanceof EpochMilliseconds || other instanceof EpochMilliseconds) throw new Error(withoutZone);
+  // One of the two dates has no zone, so they are compared as written.
+  return null;
+}
+
+function durationDifference(duration: DurationValue, other: unknown): number | null {
+  const text = other instanceof DurationValue || other instanceof DateLiteral ? other.text : other;
+  if (typeof text !== 'string' || text === '') return null;
+  return Number(nanosecondsOf(duration.text) - nanosecondsOf(text));
+}
+
+function nanosecondsOf(duration: string): bigint {
+  const nanoseconds = parseDuration(duration);
+  if (nanoseconds === null) throw new Error(`${quoted(duration)} is not a duration; write "90s" or "1.5s"`);
+  return nanoseconds;
+}
+
+/** Parses a time, or a string that spells one. Returns null for other values. */
+export function pointOf(value: unknown): TimePoint | null {
+  if (value instanceof EpochMilliseconds) return timePointOfMs(value.text);
+  if (value instanceof TimeValue) return parseTimePoint(value.text);
+  return typeof value === 'string' ? parseTimePoint(value) : null;
+}
+
+/** Returns the length of a duration, or the time since 1970 of an instant. Throws for a time without a zone. */
+export function millisecondsOf(value: TimeValue | DurationValue): JsonNumber {
+  if (value instanceof DurationValue) return asMilliseconds(nanosecondsOf(value.text));
+  const point = pointOf(value);
+  if (point?.kind !== 'instant') throw new Error(withoutZone);
+  return asMilliseconds(point.nanoseconds);
+}
+
+export function asMilliseconds(nanoseconds: bigint): JsonNumber {
+  return new JsonNumber(decimalText({ unscaled: nanoseconds, scale: 6 }));
+}
+
+export function notATime(text: string, kind: TimePoint['kind']): string {
+  return kind === 'timeOfDay'
+    ? `${quoted(text)} is not a time of day; write "09:30" or "18:30:15"`
+    : `${quoted(text)} is not a date; write "2026-01-31" or "2026-01-31 18:30"`;
+}
+
+export const quoted = (text: string): string => `"${text.slice(0, quotedLengthMax)}"`;
+
+const negated = (sign: number | null): number | null => (sign === null ? null : -sign);
+
+function isNumeric(value: unknown): boolean {
+  return value instanceof EpochMilliseconds || (typeof value === 'string' && compareNumbers(value, '0') !== null);
+}
