@@ -1,7 +1,7 @@
 // Shuts a cluster down when the program that started it ends, so that a killed test runner leaves nothing behind.
 
 import { fstatSync } from 'node:fs';
-import { isRunning, processEntry } from '../../main/runtime/node/process-table.ts';
+import { isRunning, lookUpProcess } from '../../main/runtime/node/process-table.ts';
 import { UsageError } from './usage.ts';
 
 /** Polling is needed because there is no portable notification of a parent's exit. */
@@ -36,7 +36,7 @@ export function watchStdinClose(onClosed: () => void): void {
 
 /** Returns the first ancestor that is not a wrapper. On Windows, where ancestors cannot be inspected, returns `pid`. */
 function starterAbove(pid: number): number {
-  const about = processEntry(pid);
+  const about = lookUpProcess(pid);
   return about !== null && about.parent > 1 && wrapperCommand.test(about.commandLine)
     ? starterAbove(about.parent)
     : pid;

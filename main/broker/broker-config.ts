@@ -4,7 +4,7 @@
 import { errorMessage } from '../core/error-message.ts';
 import { resolveAssignorNames } from './coordinators/group/target-assignment.ts';
 import { toBrokerId } from '../core/ids.ts';
-import { brokerRuleError } from './metadata/configs/broker-rules.ts';
+import { findBrokerSettingsConflict } from './metadata/configs/broker-rules.ts';
 import { BrokerSettings, InvalidSettingsError } from './metadata/configs/broker-settings.ts';
 import type { MetadataImage } from './metadata/metadata-image.ts';
 import { canonicalAddress } from '../wire/net/connection-admission.ts';
@@ -34,7 +34,7 @@ export function readSettings(properties: Readonly<Record<string, string>>): Brok
     checkCordoned(settings);
     checkGroups(settings);
     checkPolicies(settings);
-    const ruleError = brokerRuleError((name) => settings.number(name));
+    const ruleError = findBrokerSettingsConflict((name) => settings.number(name));
     if (ruleError !== null) throw new InvalidSettingsError(ruleError);
     return settings;
   } catch (error) {

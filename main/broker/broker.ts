@@ -8,7 +8,7 @@
 import type { Access } from './access/access.ts';
 import { guardedRoutes } from './access/guarded-routes.ts';
 import { toBrokerId, type BrokerId } from '../core/ids.ts';
-import { controllerRoutes } from './controller/controller-routes.ts';
+import { createControllerRoutes } from './controller/controller-routes.ts';
 import { groupCoordinatorConfig } from './coordinators/group/group-config.ts';
 import type { LogDirectories } from './log/log-directories.ts';
 import type { LogDirectory } from './log/log-directory.ts';
@@ -299,7 +299,7 @@ class BrokerNode implements RunningBroker {
     const quorumRoutes = guardedRoutes(raftRoutes(raft), this.#access, 'controller');
     return [
       ...quorumRoutes,
-      ...this.#services.withLoggerLevels(controllerRoutes(controller, this.#access, quorumRoutes)),
+      ...this.#services.withLoggerLevels(createControllerRoutes(controller, this.#access, quorumRoutes)),
       ...this.#services.controllerListenerRoutes(),
       this.#apiVersionsRoute('controller', () => this.#servers.controller.router.advertised),
     ];

@@ -3,7 +3,7 @@
 // of the broker that outside code may import.
 
 import type { JournalEvent } from '../core/journal.ts';
-import type { BrokerFaults, NeighbourPorts } from '../runtime/faulty/broker-faults.ts';
+import type { BrokerFaults, PeerBrokerPorts } from '../runtime/faulty/broker-faults.ts';
 
 /** The startup configuration of a broker process. Its only command-line argument names a JSON file that holds it. */
 export type BrokerProcessConfig = {
@@ -24,7 +24,7 @@ export type BrokerProcessConfig = {
    */
   readonly privateSockets?: { readonly directory: string; readonly ports: readonly number[] };
   /** The ports of the other brokers, which network faults use to identify the peer of a connection. */
-  readonly neighbours?: NeighbourPorts;
+  readonly neighbours?: PeerBrokerPorts;
   /** Injected faults that are already active when the process starts. */
   readonly faults?: BrokerFaults;
 };
@@ -51,7 +51,7 @@ export type BrokerCommand =
    * Updates the other brokers' ports after brokers were added or removed. Network faults use them to identify the peer
    * of a connection.
    */
-  | { readonly type: 'neighbours'; readonly neighbours: NeighbourPorts }
+  | { readonly type: 'neighbours'; readonly neighbours: PeerBrokerPorts }
   /** Drops the message that this `hold` fault has intercepted, and breaks its connection. */
   | { readonly type: 'drop-message'; readonly faultId: string }
   /** Applies retention to this topic now. Other topics wait for `log.retention.check.interval.ms`. */

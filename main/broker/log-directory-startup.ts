@@ -13,7 +13,7 @@ import type { MetadataImage } from './metadata/metadata-image.ts';
 import { decodeMetadataRecord, encodeMetadataRecord } from '../wire/protocol/metadata-record-frame.ts';
 import type { MetadataRecord } from '../wire/protocol/messages/metadata-records.ts';
 import { randomUuid } from '../wire/protocol/uuid.ts';
-import { encodeSnapshot, readCheckpoint } from './raft/snapshots.ts';
+import { encodeSnapshot, readBootstrapCheckpoint } from './raft/snapshots.ts';
 import { DiskError, type Disk, type Runtime } from '../runtime/runtime.ts';
 import { StartupError } from './startup-error.ts';
 import type { TopicLogConfigs } from './topic-log-configs.ts';
@@ -123,7 +123,7 @@ function rootCause(error: unknown): unknown {
  */
 export function storedBootstrapRecords(disk: Disk, directory: string): readonly MetadataRecord[] {
   const path = `${directory}/${bootstrapCheckpointName}`;
-  return disk.exists(path) ? readCheckpoint(disk, path, { decode: decodeMetadataRecord }) : bootstrapRecords();
+  return disk.exists(path) ? readBootstrapCheckpoint(disk, path, { decode: decodeMetadataRecord }) : bootstrapRecords();
 }
 
 /** Encodes the feature levels of a new cluster as `kafka-storage format` does. */

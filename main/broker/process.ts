@@ -3,8 +3,8 @@
 
 import { readFileSync } from 'node:fs';
 import { errorMessage } from '../core/error-message.ts';
-import { faultyRuntime } from '../runtime/faulty/faulty-runtime.ts';
-import { block } from '../runtime/node/block.ts';
+import { createFaultyRuntime } from '../runtime/faulty/faulty-runtime.ts';
+import { blockProcess } from '../runtime/node/block.ts';
 import { releaseMemoryWhenIdle } from '../runtime/node/idle-memory.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { onLibraryMissing } from '../wire/records/native-library.ts';
@@ -75,10 +75,10 @@ const {
   setNeighbours: setNeighbours,
   dropMessage,
   losePower,
-} = faultyRuntime(nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }), {
+} = createFaultyRuntime(nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }), {
   neighbours: config.neighbours ?? [],
   isFromBroker,
-  block,
+  block: blockProcess,
   messages: {
     senderOf: senderFromClientId,
     onCaught: (message) => channel.send(heldMessageReport(message)),

@@ -3,7 +3,7 @@
 // the file.
 
 import { LogDirectoryError, LogError } from '../../main/broker/log/log-error.ts';
-import { RaftGroup, type Member } from '../../main/broker/raft/raft-group.test-kit.ts';
+import { RaftGroup, type RaftGroupMember } from '../../main/broker/raft/raft-group.test-kit.ts';
 import { RecordsError } from '../../main/wire/records/errors.ts';
 import type { Disk, Random } from '../../main/runtime/runtime.ts';
 import { Finding, isBug, oneOf, type FuzzTarget } from './fuzz-target.ts';
@@ -17,7 +17,7 @@ const waitMs = 20_000;
 type Committed = ReadonlyMap<number, string>;
 type Made = { readonly files: ReadonlyMap<string, Buffer>; readonly committed: Committed };
 
-function snapshot({ node, listener }: Member): void {
+function snapshot({ node, listener }: RaftGroupMember): void {
   node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }
 

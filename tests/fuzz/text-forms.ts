@@ -7,14 +7,18 @@ import { compileFilter, FilterError } from '../../main/cluster/messages/filter-e
 import { compileTopicRegex, InvalidRegex } from '../../main/wire/protocol/topic-regex.ts';
 import { DrillFileError, parseDrillFile } from '../../main/rehearsal/drills/drill-file.ts';
 import {
-  DamagedSnapshot,
+  DamagedProducerSnapshotError,
   decodeProducerSnapshot,
   encodeProducerSnapshot,
 } from '../../main/broker/log/producer-snapshot.ts';
-import { DamagedCheckpoint, readEpochCheckpoint, readOffsetCheckpoint } from '../../main/broker/log/checkpoints.ts';
+import {
+  DamagedCheckpointError,
+  readEpochCheckpoint,
+  readOffsetCheckpoint,
+} from '../../main/broker/log/checkpoints.ts';
 import { LogDirectoryError } from '../../main/broker/log/log-error.ts';
 import { readMetaProperties } from '../../main/broker/log/meta-properties.ts';
-import { configError } from '../../main/broker/metadata/configs/config-definition.ts';
+import { configValueError } from '../../main/broker/metadata/configs/config-definition.ts';
 import {
   brokerConfigs,
   clientMetricsConfigs,
@@ -251,7 +255,7 @@ const configValues: FuzzTarget = {
         definition.name,
         text,
         () => false,
-        () => configError(definition, text),
+        () => configValueError(definition, text),
       );
     }
     return definitions.length;
@@ -310,13 +314,13 @@ const smallFiles: readonly SmallFile[] = [
     name: 'recovery-point-offset-checkpoint',
     text: '0\n2\norders 0 12\npayments 11 9007199254740991\n',
     read: (disk) => readOffsetCheckpoint(disk, '/d/recovery-point-offset-checkpoint'),
-    isRefusal: (error) => error instanceof DamagedCheckpoint,
+    isRefusal: (error) => error instanceof DamagedCheckpointError,
   },
   {
     name: 'leader-epoch-checkpoint',
     text: '0\n2\n0 0\n5 100\n',
     read: (disk) => readEpochCheckpoint(disk, '/d/leader-epoch-checkpoint'),
-    isRefusal: (error) => error instanceof DamagedCheckpoint,
+    isRefusal: (error) => error instanceof DamagedCheckpointError,
   },
   {
     name: 'meta.properties',
@@ -369,7 +373,7 @@ const smallFiles: readonly SmallFile[] = [
       },
     ]),
     read: (disk) => decodeProducerSnapshot(Buffer.from(disk.readFile('/d/00000000000000000007.snapshot'))),
-    isRefusal: (error) => error instanceof DamagedSnapshot,
+    isRefusal: (error) => error instanceof DamagedProducerSnapshotError,
   },
 ];
 

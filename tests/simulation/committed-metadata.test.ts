@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { toBrokerId } from '../../main/core/ids.ts';
-import { votersBatch } from '../../main/broker/raft/control-batches.ts';
+import { buildVotersBatch } from '../../main/broker/raft/control-batches.ts';
 import { toVotersRecord, VoterSet } from '../../main/broker/raft/voter-set.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
@@ -26,7 +26,7 @@ function batch(baseOffset: number, value: string, epoch = 1): Buffer {
 
 function voters(baseOffset: number, ...ids: readonly number[]): Buffer {
   const all = ids.map((id) => ({ id: toBrokerId(id), host: 'h', port: 1, directoryId: 'mBqxs8cdQJCZ9Yk5Gq6f2w' }));
-  return votersBatch({ baseOffset, epoch: 1, timestampMs: 0 }, toVotersRecord(new VoterSet(all)));
+  return buildVotersBatch({ baseOffset, epoch: 1, timestampMs: 0 }, toVotersRecord(new VoterSet(all)));
 }
 
 function breaches(act: (committed: CommittedMetadata) => void): string[] {

@@ -1,7 +1,7 @@
 // Tracks each broker's last heartbeat time and metadata offset on the active controller. This state is kept in memory
 // only, so a newly active controller gives every unfenced broker a full session timeout.
 
-export type BrokerContact = {
+export type BrokerHeartbeatState = {
   /**
    * Monotonic time at which the session was last renewed, or null if the broker has no session with this controller.
    */
@@ -18,7 +18,7 @@ export type BrokerContact = {
 
 export class BrokerHeartbeats {
   readonly #sessionTimeoutMs: number;
-  readonly #brokers = new Map<number, BrokerContact>();
+  readonly #brokers = new Map<number, BrokerHeartbeatState>();
 
   constructor(sessionTimeoutMs: number) {
     this.#sessionTimeoutMs = sessionTimeoutMs;
@@ -28,7 +28,7 @@ export class BrokerHeartbeats {
     return this.#sessionTimeoutMs;
   }
 
-  contact(brokerId: number): BrokerContact | null {
+  contact(brokerId: number): BrokerHeartbeatState | null {
     return this.#brokers.get(brokerId) ?? null;
   }
 

@@ -7,7 +7,7 @@ import type {
   AlterClientQuotasResponse,
 } from '../../wire/protocol/messages/alter-client-quotas.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
-import { quotaKey, type QuotaEntity } from '../metadata/settings-image.ts';
+import { quotaEntityKey, type QuotaEntity } from '../metadata/settings-image.ts';
 import { ApiError, captureItemError, type ControllerView, type Decision, checkRecordLimit } from './decision.ts';
 
 type Entry = AlterClientQuotasRequest['entries'][number];
@@ -35,7 +35,7 @@ export function alterClientQuotas(
   const seen = new Set<string>();
   const entries = request.entries.map((entry) => {
     const error = captureItemError(() => {
-      const key = quotaKey(entry.entity);
+      const key = quotaEntityKey(entry.entity);
       if (seen.has(key)) throw invalid('Duplicate client quota entity in request');
       seen.add(key);
       records.push(...changes(entry, image.clientQuotas.get(key)?.quotas ?? new Map()));

@@ -26,7 +26,7 @@ import { ApiError, type ControllerView, type Decision } from './decision.ts';
 import {
   allPartitions,
   basePartitionChangeOptions,
-  leadershipChanges,
+  generateLeaderAndIsrUpdates,
   filterPartitions,
 } from './leadership-control.ts';
 import { buildPartitionChangeRecord } from './partition-change.ts';
@@ -108,7 +108,9 @@ export function registerBroker(
   if (isNewIncarnation && existing !== null) {
     // A broker can report its previous epoch only after a clean shutdown, so a match proves that it lost no data.
     const wasClean = request.previousBrokerEpoch === existing.epoch;
-    records.push(...leadershipChanges(view, wasClean ? { removed: brokerId } : { uncleanShutdown: brokerId }));
+    records.push(
+      ...generateLeaderAndIsrUpdates(view, wasClean ? { removed: brokerId } : { uncleanShutdown: brokerId }),
+    );
   }
   const epoch = isNewIncarnation || existing === null ? view.nextOffset : existing.epoch;
   const registration: BrokerRegistration = {
@@ -186,7 +188,7 @@ export function unregisterBroker(view: ControllerView, brokerId: number): Decisi
   if (broker === undefined) {
     throw new ApiError(ErrorCode.BROKER_ID_NOT_REGISTERED, `Broker ID ${brokerId} is not currently registered`);
   }
-  const records = leadershipChanges(view, { uncleanShutdown: brokerId });
+  const records = generateLeaderAndIsrUpdates(view, { uncleanShutdown: brokerId });
   records.push({
     name: 'UnregisterBrokerRecord',
     version: 0,
@@ -196,7 +198,7 @@ export function unregisterBroker(view: ControllerView, brokerId: number): Decisi
 }
 
 export function fenceBroker(view: ControllerView, broker: BrokerRegistration): MetadataRecord[] {
-  return [...leadershipChanges(view, { removed: broker.id }), registrationChange(broker, { fenced: fence })];
+  return [...generateLeaderAndIsrUpdates(view, { removed: broker.id }), registrationChange(broker, { fenced: fence })];
 }
 
 /** The normal sequence is fenced → unfenced → controlledShutdown → shutdownNow. A broker can be fenced in any state. */
@@ -239,7 +241,7 @@ function nextState(view: ControllerView, broker: BrokerRegistration, request: Br
 
 export type HeartbeatDecision = Decision<BrokerHeartbeatResponse> & { readonly next: BrokerState };
 
-export function brokerHeartbeat(view: ControllerView, request: BrokerHeartbeatRequest): HeartbeatDecision {
+export function processBrokerHeartbeat(view: ControllerView, request: BrokerHeartbeatRequest): HeartbeatDecision {
   const broker = checkBrokerEpoch(view, request.brokerId, request.brokerEpoch);
   const next = nextState(view, broker, request);
   const records = next === presentState(broker) ? [] : stateChange(view, broker, next);
@@ -261,9 +263,15 @@ function stateChange(view: ControllerView, broker: BrokerRegistration, next: Bro
     case 'shutdownNow':
       return broker.isFenced ? [] : fenceBroker(view, broker);
     case 'unfenced':
-      return [registrationChange(broker, { fenced: unfence }), ...leadershipChanges(view, { added: broker.id })];
+      return [
+        registrationChange(broker, { fenced: unfence }),
+        ...generateLeaderAndIsrUpdates(view, { added: broker.id }),
+      ];
     case 'controlledShutdown':
-      return [registrationChange(broker, { inControlledShutdown }), ...leadershipChanges(view, { removed: broker.id })];
+      return [
+        registrationChange(broker, { inControlledShutdown }),
+        ...generateLeaderAndIsrUpdates(view, { removed: broker.id }),
+      ];
   }
 }
 
@@ -281,7 +289,7 @@ function directoryChanges(
   if (offline.length > 0) {
     const isOffline = (directory: string | null): boolean => directory !== null && offline.includes(directory);
     records.push(
-      ...leadershipChanges(
+      ...generateLeaderAndIsrUpdates(
         view,
         { removed: broker.id },
         filterPartitions(view, (partition) => isOffline(replicaDirectoryId(partition, broker.id))),
@@ -336,7 +344,7 @@ export function assignReplicasToDirs(
   // A replica assigned to a directory that is already offline must not lead or stay in the ISR.
   if (toOffline.size > 0) {
     const offline = filterPartitions(view, (partition) => toOffline.has(partition));
-    records.push(...leadershipChanges(view, { removed: request.brokerId }, offline));
+    records.push(...generateLeaderAndIsrUpdates(view, { removed: request.brokerId }, offline));
   }
   return { records, response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, directories } };
 }

@@ -9,20 +9,25 @@ import type {
   IncrementalAlterConfigsResponse,
 } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
-import { brokerRuleError } from '../metadata/configs/broker-rules.ts';
-import { configError, parseListSetting, type ConfigDefinition } from '../metadata/configs/config-definition.ts';
+import { findBrokerSettingsConflict } from '../metadata/configs/broker-rules.ts';
+import { configValueError, parseListSetting, type ConfigDefinition } from '../metadata/configs/config-definition.ts';
 import {
   findBrokerConfig,
   brokerConfigs,
   brokerConfigValue,
   clientMetricsConfigs,
-  configTable,
+  configDefinitionsForResource,
   effectiveTopicConfig,
-  inheritedValue,
+  resolveInheritedConfigValue,
   topicConfigs,
 } from '../metadata/configs/config-schema.ts';
 import { parseListenerSetting, tlsStoreSettings } from '../metadata/configs/listener-settings.ts';
-import { configKey, ConfigResourceType, configValues, type ConfigResource } from '../metadata/settings-image.ts';
+import {
+  configResourceKey,
+  ConfigResourceType,
+  configValues,
+  type ConfigResource,
+} from '../metadata/settings-image.ts';
 import { isElrEnabled } from './metadata-queries.ts';
 import {
   ApiError,
@@ -141,13 +146,13 @@ function validate(
 }
 
 function validateTable(type: number, values: ReadonlyMap<string, string>, unknown: (name: string) => string): void {
-  const table = configTable(type);
+  const table = configDefinitionsForResource(type);
   for (const name of values.keys()) {
     if (table?.has(name) !== true) throw invalidConfig(unknown(name));
   }
   for (const [name, value] of values) {
     const definition = table?.get(name);
-    const error = definition === undefined ? null : configError(definition, value);
+    const error = definition === undefined ? null : configValueError(definition, value);
     if (error !== null) throw invalidConfig(error);
   }
 }
@@ -220,7 +225,7 @@ function validateClientMetrics(values: ReadonlyMap<string, string>): void {
   for (const [name, value] of values) {
     const definition = clientMetricsConfigs.get(name);
     if (definition === undefined) throw invalidRequest(`Unknown client metrics configuration: ${name}`);
-    const error = configError(definition, value);
+    const error = configValueError(definition, value);
     if (error !== null) throw invalidConfig(error);
     const interval = Number(value);
     const isOutside = interval < clientMetricsIntervalMsMin || interval > clientMetricsIntervalMsMax;
@@ -281,7 +286,7 @@ function validateBroker(
   }
   for (const [name, value] of changes) {
     const definition = findBrokerConfig(name);
-    const error = definition === undefined || value === null ? null : configError(definition, value);
+    const error = definition === undefined || value === null ? null : configValueError(definition, value);
     if (error !== null) refuse(error);
   }
   const perBroker = names.filter((name) => {
@@ -302,7 +307,7 @@ function validateBroker(
   }
   const present = view.settings.layers(view.image);
   const layers = resource.name === '' ? { ...present, clusterWide: after } : { ...present, perBroker: after };
-  const ruleError = brokerRuleError((name) => Number(brokerConfigValue(name, layers)));
+  const ruleError = findBrokerSettingsConflict((name) => Number(brokerConfigValue(name, layers)));
   if (ruleError !== null) refuse(ruleError);
   if (isElrEnabled(view) && changes.has(minInSync)) checkMinInSync(resource, changes.get(minInSync) ?? null);
 }
@@ -373,7 +378,7 @@ function changeResources<Resource extends ChangedResource>(
   change: (resource: Resource) => MetadataRecord[],
 ): { records: MetadataRecord[]; responses: ResourceError[] } {
   const counts = new Map<string, number>();
-  const keyOf = (resource: Resource): string => configKey(resource.resourceType, resource.resourceName);
+  const keyOf = (resource: Resource): string => configResourceKey(resource.resourceType, resource.resourceName);
   for (const resource of resources) counts.set(keyOf(resource), (counts.get(keyOf(resource)) ?? 0) + 1);
   const records: MetadataRecord[] = [];
   const responses = resources.map((resource) => {
@@ -414,7 +419,8 @@ function refuseMalformed({ resourceType, configs }: ChangedResource): void {
   if (withoutValue.length > 0) {
     throw invalidRequest(`Null value not supported for : ${withoutValue.map(({ name }) => name).join(', ')}`);
   }
-  if (configTable(resourceType) === null) throw invalidRequest(`Unknown resource type ${resourceType}`);
+  if (configDefinitionsForResource(resourceType) === null)
+    throw invalidRequest(`Unknown resource type ${resourceType}`);
 }
 
 function applyOperation(
@@ -431,7 +437,7 @@ function applyOperation(
       return null;
     case Operation.APPEND:
     case Operation.SUBTRACT: {
-      const definition = configTable(resource.type)?.get(name);
+      const definition = configDefinitionsForResource(resource.type)?.get(name);
       const verb = operation === Operation.APPEND ? 'APPEND' : 'SUBTRACT';
       if (definition?.type !== 'LIST') {
         throw invalidConfig(`Can't ${verb} to key ${name} because its type is not LIST.`);
@@ -454,7 +460,7 @@ function presentValue(view: ControllerView, resource: ConfigResource, definition
   const set = configValues(view.image.configs, resource.type, resource.name).get(definition.name);
   if (set !== undefined) return set;
   if (!topicConfigs.has(definition.name)) return definition.default ?? '';
-  return inheritedValue(definition, view.settings.layers(view.image)) ?? '';
+  return resolveInheritedConfigValue(definition, view.settings.layers(view.image)) ?? '';
 }
 
 /** Handles the legacy AlterConfigs API, which removes every config that the request does not list. */
@@ -474,7 +480,7 @@ export function alterConfigs(view: ControllerView, request: AlterConfigsRequest)
  * ELR requires a cluster-level min.insync.replicas in the metadata log. If there is none, returns a record that sets it
  * to this node's static value.
  */
-export function clusterMinIsrRecords(view: ControllerView): MetadataRecord[] {
+export function generateClusterMinIsrRecords(view: ControllerView): MetadataRecord[] {
   const resource = { type: ConfigResourceType.BROKER, name: '' };
   if (configValues(view.image.configs, resource.type, resource.name).has(minInSync)) return [];
   const value = view.settings.text(minInSync);

@@ -27,7 +27,7 @@ const principalVersionBytes = 2;
  * routes that may arrive in an Envelope, such as DescribeQuorum, and they must already include their authorization
  * guards.
  */
-export function controllerRoutes(
+export function createControllerRoutes(
   controller: QuorumController,
   access: Access | null = null,
   alsoForwarded: readonly Route[] = [],

@@ -4,7 +4,7 @@
 import { toBrokerId } from '../../core/ids.ts';
 import type { Journal, JournalEntry } from '../../core/journal.ts';
 import { FilePool } from '../log/file-pool.ts';
-import { DeferredWrites } from '../log/deferred-writes.ts';
+import { DeferredWriteQueue } from '../log/deferred-writes.ts';
 import { TailCache } from '../log/tail-cache.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { bootstrapRecords, supportedFeatures } from '../metadata/features.ts';
@@ -58,7 +58,7 @@ export class ControllerWorld {
         jitter: () => 0,
         preallocateIndexes: false,
         tailCache: new TailCache(),
-        deferredWrites: new DeferredWrites(runtime.clock),
+        deferredWrites: new DeferredWriteQueue(runtime.clock),
       },
       config: defaultRaftConfig,
       transport: { send: () => Promise.reject(new Error('a quorum of one sends nothing')) },

@@ -6,7 +6,7 @@ import {
   mayUseTokenApis,
   principalName,
   principalType,
-  tokenSecret,
+  readDelegationTokenSecret,
 } from '../metadata/delegation-tokens.ts';
 import type { Requester } from '../../wire/net/handler.ts';
 import { tokenHmac } from '../../wire/net/sasl/scram-keys.ts';
@@ -152,7 +152,7 @@ function tokenToChange(view: ControllerView, hmac: Buffer, client: Requester): D
 }
 
 function tokenAccess({ settings, image }: ControllerView): { readonly secret: string } | number {
-  const secret = tokenSecret(settings);
+  const secret = readDelegationTokenSecret(settings);
   if (secret === null) return ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED;
   return (image.features.metadataVersion ?? 0) < metadataVersionMin ? ErrorCode.UNSUPPORTED_VERSION : { secret };
 }

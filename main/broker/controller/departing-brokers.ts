@@ -10,7 +10,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { fenceBroker } from './cluster-control.ts';
 import type { ControllerView } from './decision.ts';
-import { leadershipChanges, type TopicPartitionEntry } from './leadership-control.ts';
+import { generateLeaderAndIsrUpdates, type TopicPartitionEntry } from './leadership-control.ts';
 
 const partitionsPerRun = 1000;
 
@@ -68,7 +68,7 @@ export class BrokerFencingQueue {
       const isLastOfLed = led.length > 0 && led.length <= partitionsPerRun;
       const partitions = (led.length > 0 ? led : followed).splice(0, partitionsPerRun);
       const committed = decide((view) =>
-        leadershipChanges(view, { removed: brokerId }, lookUpPartitions(view, partitions)),
+        generateLeaderAndIsrUpdates(view, { removed: brokerId }, lookUpPartitions(view, partitions)),
       );
       if (isLastOfLed) return void committed.then(() => clock.soon(() => this.#step()));
     } else {

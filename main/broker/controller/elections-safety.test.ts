@@ -15,7 +15,7 @@ import { noLeader, type PartitionRegistration } from '../metadata/topics-image.t
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import type { Random } from '../../runtime/runtime.ts';
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
-import { brokerHeartbeat, fenceBroker, registerBroker } from './cluster-control.ts';
+import { processBrokerHeartbeat, fenceBroker, registerBroker } from './cluster-control.ts';
 import type { ControllerView } from './decision.ts';
 import { alterPartition } from './isr-control.ts';
 import { incrementalAlterConfigs } from './configuration-control.ts';
@@ -110,7 +110,7 @@ class History {
       offlineLogDirs: [],
       cordonedLogDirs: [],
     };
-    this.#replay(brokerHeartbeat(this.#view, request).records);
+    this.#replay(processBrokerHeartbeat(this.#view, request).records);
   }
 
   /** Applies one random event. */

@@ -7,7 +7,7 @@ import type { UpdateFeaturesRequest, UpdateFeaturesResponse } from '../../wire/p
 import { supportedFeatures } from '../metadata/features.ts';
 import { elrFeature, featureLevel, featureRecord, metadataVersionFeature } from '../metadata/settings-image.ts';
 import { parseQuorumVoters } from '../raft/voter-set.ts';
-import { clusterMinIsrRecords } from './configuration-control.ts';
+import { generateClusterMinIsrRecords } from './configuration-control.ts';
 import { ApiError, captureItemError, type ControllerView, type Decision } from './decision.ts';
 
 type FeatureUpdate = UpdateFeaturesRequest['featureUpdates'][number];
@@ -90,7 +90,7 @@ function updateFeature(view: ControllerView, update: FeatureUpdate, upgradeType:
     return [{ name: 'NoOpRecord', version: 0, value: {} }];
   }
   const records = [featureRecord(feature, level)];
-  if (feature === elrFeature && level >= 1) records.push(...clusterMinIsrRecords(view));
+  if (feature === elrFeature && level >= 1) records.push(...generateClusterMinIsrRecords(view));
   return records;
 }
 

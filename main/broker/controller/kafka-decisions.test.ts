@@ -10,7 +10,7 @@ import { MetadataDelta } from '../metadata/metadata-delta.ts';
 import { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
-import { brokerHeartbeat, fenceBroker, registerBroker } from './cluster-control.ts';
+import { processBrokerHeartbeat, fenceBroker, registerBroker } from './cluster-control.ts';
 import type { ControllerView } from './decision.ts';
 
 const directory = 'tests/conformance/vectors/datadir';
@@ -45,8 +45,8 @@ function decide(image: MetadataImage, trigger: MetadataRecord): readonly Metadat
   const broker = image.cluster.brokers.get(brokerId);
   if (broker === undefined) return null;
   if (fenced === 1) return fenceBroker(view, broker);
-  if (fenced === -1) return brokerHeartbeat(view, request).records;
-  if (inControlledShutdown === 1) return brokerHeartbeat(view, { ...request, wantShutDown: true }).records;
+  if (fenced === -1) return processBrokerHeartbeat(view, request).records;
+  if (inControlledShutdown === 1) return processBrokerHeartbeat(view, { ...request, wantShutDown: true }).records;
   return null;
 }
 

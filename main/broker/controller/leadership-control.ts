@@ -92,7 +92,7 @@ export function* filterPartitions(
 }
 
 /** Returns the leader and ISR changes for those partitions in `among` that the event affects. */
-export function leadershipChanges(
+export function generateLeaderAndIsrUpdates(
   view: ControllerView,
   event: BrokerAvailabilityChange,
   among: Iterable<TopicPartitionEntry> = allPartitions(view),

@@ -3,7 +3,7 @@
 
 import { expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { quotaKey } from '../metadata/settings-image.ts';
+import { quotaEntityKey } from '../metadata/settings-image.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ApiError } from './decision.ts';
@@ -11,7 +11,7 @@ import { MutationQuotas } from './mutation-quotas.ts';
 
 const client = { principal: 'User:ANONYMOUS', clientId: 'app' };
 const entity = [{ entityType: 'user', entityName: 'ANONYMOUS' }];
-const image = new Map([[quotaKey(entity), { entity, quotas: new Map([['controller_mutation_rate', 2]]) }]]);
+const image = new Map([[quotaEntityKey(entity), { entity, quotas: new Map([['controller_mutation_rate', 2]]) }]]);
 
 it('allows a burst, then throws THROTTLING_QUOTA_EXCEEDED until the token bucket has refilled', async () => {
   const world = new SimulatedWorld({ seed: 1 });

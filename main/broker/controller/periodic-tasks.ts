@@ -4,7 +4,7 @@
 
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { tokenSecret } from '../metadata/delegation-tokens.ts';
+import { readDelegationTokenSecret } from '../metadata/delegation-tokens.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 const noOpLeadMs = 1;
@@ -13,7 +13,7 @@ const noOpLeadMs = 1;
  */
 const nextRunMs = 10;
 
-export type PeriodicActions = {
+export type PeriodicTaskCallbacks = {
   /** `lateMs` is how long after its deadline the timer fired. */
   checkSessions(lateMs: number): void;
   writeNoOp(): void;
@@ -25,7 +25,7 @@ export type PeriodicActions = {
 
 export class PeriodicTasks {
   readonly #clock: Clock;
-  readonly #actions: PeriodicActions;
+  readonly #actions: PeriodicTaskCallbacks;
   readonly #balanceIntervalMs: number | null;
   readonly #uncleanIntervalMs: number;
   /** Null if delegation tokens are disabled. */
@@ -36,13 +36,13 @@ export class PeriodicTasks {
   #session: { readonly timer: Timer; readonly atMs: number } | null = null;
   #isStopped = false;
 
-  constructor(clock: Clock, settings: BrokerSettings, actions: PeriodicActions) {
+  constructor(clock: Clock, settings: BrokerSettings, actions: PeriodicTaskCallbacks) {
     this.#clock = clock;
     this.#actions = actions;
     const balances = settings.boolean('auto.leader.rebalance.enable');
     this.#balanceIntervalMs = balances ? settings.number('leader.imbalance.check.interval.seconds') * 1000 : null;
     this.#uncleanIntervalMs = settings.number('unclean.leader.election.interval.ms');
-    const hasTokens = tokenSecret(settings) !== null;
+    const hasTokens = readDelegationTokenSecret(settings) !== null;
     this.#tokenIntervalMs = hasTokens ? settings.number('delegation.token.expiry.check.interval.ms') : null;
     const idleIntervalMs = settings.number('metadata.max.idle.interval.ms');
     this.#idleIntervalMs = idleIntervalMs > 0 ? idleIntervalMs : null;

@@ -26,8 +26,8 @@ import { elrFeature, metadataVersionFeature } from '../metadata/settings-image.t
 import type { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { BrokerHeartbeats } from './broker-heartbeats.ts';
-import { brokerHeartbeat, registerBroker, type BrokerState } from './cluster-control.ts';
-import { clusterMinIsrRecords } from './configuration-control.ts';
+import { processBrokerHeartbeat, registerBroker, type BrokerState } from './cluster-control.ts';
+import { generateClusterMinIsrRecords } from './configuration-control.ts';
 import { journalChange, type CommittedChange } from './controller-journal.ts';
 import {
   ApiError,
@@ -214,7 +214,7 @@ export class QuorumController {
     let next: BrokerState = 'fenced';
     let isStopping = false;
     const decide = (view: ControllerView): Decision<BrokerHeartbeatResponse> => {
-      const decision = brokerHeartbeat(view, request);
+      const decision = processBrokerHeartbeat(view, request);
       next = decision.next;
       isStopping = view.heartbeats.contact(brokerId)?.controlledShutdownOffset !== null;
       return decision;
@@ -409,7 +409,7 @@ function activationRecords(
           each.name === 'FeatureLevelRecord' && each.value.name === feature ? each.value.featureLevel : level,
         0,
       );
-    const all = [...first, ...(levelOf(elrFeature) > 0 ? clusterMinIsrRecords(view) : [])];
+    const all = [...first, ...(levelOf(elrFeature) > 0 ? generateClusterMinIsrRecords(view) : [])];
     if (levelOf(metadataVersionFeature) < metadataTransactionsLevel) return all;
     return [
       { name: 'BeginTransactionRecord', version: 0, value: { name: 'Bootstrap records' } },

@@ -16,7 +16,7 @@ import { isUncleanElectionEnabled } from './metadata-queries.ts';
 import { ApiError, captureItemError, checkRecordLimit, type ControllerView, type Decision } from './decision.ts';
 import { basePartitionChangeOptions } from './leadership-control.ts';
 import { buildPartitionChangeRecord } from './partition-change.ts';
-import { checkAssignment } from './topic-control.ts';
+import { validateManualReplicaAssignment } from './topic-control.ts';
 
 /**
  * The response to a request without topics. Kafka skips such a request, so every field has the schema's default value.
@@ -72,7 +72,7 @@ function reassign(
     throw new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, `Unable to find partition ${name}:${index}.`);
   }
   if (replicas === null) return cancel(view, topic, index, partition);
-  checkAssignment(view, replicas, null);
+  validateManualReplicaAssignment(view, replicas, null);
   const present = originalReplicas(partition).length;
   if (!allowsOtherFactor && replicas.length !== present) {
     throw new ApiError(

@@ -185,7 +185,7 @@ function newPartition(
 }
 
 /** Validates a manual replica assignment. Throws INVALID_REPLICA_ASSIGNMENT if it is invalid. */
-export function checkAssignment(
+export function validateManualReplicaAssignment(
   view: ControllerView,
   replicas: readonly number[],
   replicationFactor: number | null,
@@ -216,7 +216,7 @@ function manuallyAssignedPartition(
   replicationFactor: number | null,
   index: number,
 ): PartitionRegistration {
-  checkAssignment(view, replicas, replicationFactor);
+  validateManualReplicaAssignment(view, replicas, replicationFactor);
   const isr = replicas.filter((id) => isActiveBroker(view, id));
   if (isr.length === 0) {
     throw new ApiError(

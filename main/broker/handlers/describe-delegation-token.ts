@@ -7,7 +7,7 @@ import {
   mayUseTokenApis,
   principalName,
   principalType,
-  tokenSecret,
+  readDelegationTokenSecret,
 } from '../metadata/delegation-tokens.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -28,7 +28,7 @@ export function createDescribeDelegationTokenHandler({ settings, image }: Depend
     { owners }: DescribeDelegationTokenRequest,
   ): Writable<DescribeDelegationTokenResponse> => {
     if (!mayUseTokenApis(context)) return { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
-    const secret = tokenSecret(settings);
+    const secret = readDelegationTokenSecret(settings);
     if (secret === null) return { errorCode: ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED };
     // Null selects all owners, and an empty list selects none.
     const requested = owners?.map((owner) => `${owner.principalType}:${owner.principalName}`) ?? null;

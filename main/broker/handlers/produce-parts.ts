@@ -10,7 +10,7 @@ import { RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch, recordBatchOverheadBytes, wholeBatchSize } from '../../wire/records/record-batch.ts';
 import { checkProduceRecords, requiredCodec } from '../../wire/records/validation.ts';
 import { isInternalTopic } from '../../core/internal-topics.ts';
-import { failedAppend, type AppendOutcome, type AppendTarget } from '../replication/appends.ts';
+import { failedAppendOutcome, type AppendOutcome, type AppendTarget } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 
@@ -36,7 +36,7 @@ export function splitProduceRequest(
     topics.push({ name, topicId, parts });
     for (const { index, records } of partitionData) {
       if (refusal !== null) {
-        parts.push({ index, target: null, outcome: failedAppend(refusal.errorCode, refusal.errorMessage) });
+        parts.push({ index, target: null, outcome: failedAppendOutcome(refusal.errorCode, refusal.errorMessage) });
         continue;
       }
       const found = findPartition(replicas, context, name, topicId, index);
@@ -45,13 +45,13 @@ export function splitProduceRequest(
           ? found
           : (checkProduceRecords(records, context.apiVersion)?.errorCode ?? acksError(request.acks));
       if (error !== null || typeof found === 'number') {
-        parts.push({ index, target: null, outcome: failedAppend(error ?? ErrorCode.UNKNOWN_SERVER_ERROR) });
+        parts.push({ index, target: null, outcome: failedAppendOutcome(error ?? ErrorCode.UNKNOWN_SERVER_ERROR) });
       } else {
         assert(records !== null, 'records were checked');
         parts.push({
           index,
           target: { partition: found, records },
-          outcome: failedAppend(ErrorCode.UNKNOWN_SERVER_ERROR),
+          outcome: failedAppendOutcome(ErrorCode.UNKNOWN_SERVER_ERROR),
         });
       }
     }

@@ -5,7 +5,7 @@ import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ProduceRequest } from '../../wire/protocol/messages/produce.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
-import { failedAppend } from '../replication/appends.ts';
+import { failedAppendOutcome } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
 import {
   toProduceVerificationError,
@@ -68,5 +68,5 @@ export function verifyTransaction(
 
 function refuse(part: PartitionAppend, errorCode: number, errorMessage: string | null): void {
   part.target = null;
-  part.outcome = failedAppend(errorCode, errorMessage);
+  part.outcome = failedAppendOutcome(errorCode, errorMessage);
 }

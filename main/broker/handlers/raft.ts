@@ -16,7 +16,7 @@ import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-vot
 import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
 import { route, type Route } from '../../wire/net/route.ts';
-import type { RaftRequests } from '../raft/requests.ts';
+import type { RaftRequestHandlers } from '../raft/requests.ts';
 
 const onController = { listeners: ['controller'] } as const;
 
@@ -24,7 +24,7 @@ const onController = { listeners: ['controller'] } as const;
  * Returns the routes for the controller listener. Quorum requests that clients send to a broker are forwarded to the
  * active controller, like other administrative requests.
  */
-export function raftRoutes(node: { readonly requests: RaftRequests }): Route[] {
+export function raftRoutes(node: { readonly requests: RaftRequestHandlers }): Route[] {
   const { requests } = node;
   return [
     route(voteApi, onController, (_context, request) => requests.vote(request)),

@@ -4,7 +4,7 @@ import type { BrokerId } from '../../core/ids.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { MetadataPublisher } from '../metadata/metadata-loader.ts';
-import { configKey, ConfigResourceType, configValues } from '../metadata/settings-image.ts';
+import { configResourceKey, ConfigResourceType, configValues } from '../metadata/settings-image.ts';
 import { ConnectionQuotas } from '../../wire/net/connection-quotas.ts';
 import type { Route } from '../../wire/net/route.ts';
 import type { ConnectionProblem } from '../../wire/net/server-connection.ts';
@@ -101,7 +101,7 @@ export class NodeServers {
     return {
       name: 'TLS stores',
       onUpdate: ({ changedConfigs }, image) => {
-        if (!changedConfigs.has(configKey(own.type, own.name))) return;
+        if (!changedConfigs.has(configResourceKey(own.type, own.name))) return;
         for (const [listener, context] of security.stores.reload(configValues(image.configs, own.type, own.name)))
           this.#serverOf(listener)?.changeTls(context);
       },

@@ -2,7 +2,7 @@
 // metadata (SCRAM). Also resolves the credentials that this node uses for the same listener on other nodes.
 
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { principalName, tokenSecret } from '../metadata/delegation-tokens.ts';
+import { principalName, readDelegationTokenSecret } from '../metadata/delegation-tokens.ts';
 import { scramKey } from '../metadata/settings-image.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { parseListSetting } from '../metadata/configs/config-definition.ts';
@@ -93,7 +93,7 @@ function tokenLogin(
   startup: SaslSetupOptions,
 ): DelegationTokenLogin | null {
   const { settings, runtime, image } = startup;
-  const secret = tokenSecret(settings);
+  const secret = readDelegationTokenSecret(settings);
   const token = secret === null ? undefined : image().delegationTokens.get(tokenId);
   if (secret === null || token === undefined) return null;
   const password = tokenHmac(secret, tokenId).toString('base64');

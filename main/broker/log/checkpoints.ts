@@ -1,5 +1,5 @@
 // Reads and formats the offset checkpoints, leader-epoch-checkpoint and partition.metadata in Kafka's text formats.
-// Parsing is strict. A missing file returns null and a damaged one throws DamagedCheckpoint, so the caller can handle
+// Parsing is strict. A missing file returns null and a damaged one throws DamagedCheckpointError, so the caller can handle
 // the two differently.
 
 import { toLeaderEpoch, toOffset, toTopicId, type TopicId } from '../../core/ids.ts';
@@ -8,8 +8,8 @@ import type { EpochEntry } from './log-types.ts';
 
 const version = '0';
 
-export class DamagedCheckpoint extends Error {
-  override readonly name = 'DamagedCheckpoint';
+export class DamagedCheckpointError extends Error {
+  override readonly name = 'DamagedCheckpointError';
 }
 
 /**
@@ -29,7 +29,7 @@ export function readOffsetCheckpoint(disk: Disk, path: string): Map<string, numb
 
 type OffsetCheckpointLine = { readonly topic: string; readonly partition: number; readonly offset: number };
 
-export function offsetCheckpointText(lines: readonly OffsetCheckpointLine[]): string {
+export function formatOffsetCheckpoint(lines: readonly OffsetCheckpointLine[]): string {
   const rows = lines.map((line) => `${line.topic} ${line.partition} ${line.offset}\n`);
   return `${version}\n${lines.length}\n${rows.join('')}`;
 }
@@ -51,7 +51,7 @@ export function readEpochCheckpoint(disk: Disk, path: string): EpochEntry[] | nu
   });
 }
 
-export function epochCheckpointText(entries: readonly EpochEntry[]): string {
+export function formatEpochCheckpoint(entries: readonly EpochEntry[]): string {
   const rows = entries.map((entry) => `${entry.epoch} ${entry.startOffset}\n`);
   return `${version}\n${entries.length}\n${rows.join('')}`;
 }
@@ -70,12 +70,12 @@ export function readPartitionMetadata(
   const found = /^version: 0\s+topic_id: ([A-Za-z0-9_-]{22})\s*$/.exec(text)?.[1];
   if (found !== undefined) return toTopicId(found);
   if (options.mayBeTorn) return null;
-  throw new DamagedCheckpoint(
+  throw new DamagedCheckpointError(
     `${path} is not a partition.metadata of version 0. Restore it, or remove the partition's directory so that it is copied from the other replicas.`,
   );
 }
 
-export function partitionMetadataText(topicId: TopicId): string {
+export function formatPartitionMetadata(topicId: TopicId): string {
   return `version: 0\ntopic_id: ${topicId}`;
 }
 
@@ -123,11 +123,11 @@ function readLines(disk: Disk, path: string): string[] | null {
   if (text === null) return null;
   if (text.length === 0) return [];
   // A missing final newline means that the file is truncated, possibly inside a number: "73" would read as "7".
-  if (!text.endsWith('\n')) throw new DamagedCheckpoint(`${path} ends inside a line`);
+  if (!text.endsWith('\n')) throw new DamagedCheckpointError(`${path} ends inside a line`);
   const [first, count, ...lines] = text.slice(0, -1).split('\n');
-  if (first !== version) throw new DamagedCheckpoint(`${path} has version ${first ?? ''}, not ${version}`);
+  if (first !== version) throw new DamagedCheckpointError(`${path} has version ${first ?? ''}, not ${version}`);
   if (wholeNumber(count, path, count) !== lines.length) {
-    throw new DamagedCheckpoint(`${path} declares ${count ?? ''} lines and has ${lines.length}`);
+    throw new DamagedCheckpointError(`${path} declares ${count ?? ''} lines and has ${lines.length}`);
   }
   return lines;
 }
@@ -137,6 +137,6 @@ function wholeNumber(text: string | undefined, path: string, line: string | unde
   return Number(text);
 }
 
-function damaged(path: string, line: string | undefined): DamagedCheckpoint {
-  return new DamagedCheckpoint(`${path} has an invalid line: ${line ?? ''}`);
+function damaged(path: string, line: string | undefined): DamagedCheckpointError {
+  return new DamagedCheckpointError(`${path} has an invalid line: ${line ?? ''}`);
 }

@@ -8,7 +8,7 @@ import type { AbortedTransaction } from './log-types.ts';
 
 type Aborted = { readonly transaction: AbortedTransaction; hasBatches: boolean };
 
-export class CleanedTransactions {
+export class CompactionTransactionTracker {
   /** Aborted transactions that the scan has not reached yet, sorted by first offset. */
   #upcoming: AbortedTransaction[] = [];
   readonly #aborted = new Map<number, Aborted>();

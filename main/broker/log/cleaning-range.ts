@@ -28,7 +28,7 @@ export type CleaningRangeOptions = {
  * Returns null if nothing can be cleaned. The range excludes the active segment, offsets at or above the last stable
  * offset, and segments newer than `min.compaction.lag.ms`.
  */
-export function cleaningRange(
+export function computeCleaningRange(
   segments: readonly Segment[],
   cleanedTo: number | null,
   nowMs: number,

@@ -15,7 +15,7 @@ import { corruptRecord } from '../../wire/records/errors.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import type { CleaningRange } from './cleaning-range.ts';
-import { CleanedTransactions } from './cleaned-transactions.ts';
+import { CompactionTransactionTracker } from './cleaned-transactions.ts';
 import { filterBatch, type BatchDecision, type RecordFilter } from './compaction.ts';
 import { forEachStoredBatch } from './log-file.ts';
 import type { LogConfig } from './log-config.ts';
@@ -57,7 +57,9 @@ export function* compactLog(log: CleanableLog, range: CleaningRange): CleaningPa
     (segment) => segment.baseOffset < endOffset && segment.baseOffset < range.firstUncleanableOffset,
   );
   const transactions: { current: Segment | null } = { current: null };
-  const followed = new CleanedTransactions((transaction) => transactions.current?.transactionIndex.append(transaction));
+  const followed = new CompactionTransactionTracker((transaction) =>
+    transactions.current?.transactionIndex.append(transaction),
+  );
   for (const group of groupSegmentsBySize(sources, log.config, range.firstUncleanableOffset)) {
     const [first] = group;
     if (first === undefined) continue;
@@ -81,7 +83,7 @@ function* buildMap(log: CleanableLog, range: CleaningRange, map: OffsetMap): Gen
     const next = log.segments[index + 1]?.baseOffset ?? Number.POSITIVE_INFINITY;
     return next > start && segment.baseOffset < end;
   });
-  const transactions = new CleanedTransactions();
+  const transactions = new CompactionTransactionTracker();
   transactions.add(log.abortedTransactions(start, end));
   for (const [index, segment] of dirty.entries()) {
     let isFull = false;
@@ -101,7 +103,12 @@ function* buildMap(log: CleanableLog, range: CleaningRange, map: OffsetMap): Gen
 }
 
 /** Adds the batch's keys to the map. Returns false if the map filled up before the end of the batch. */
-function mapBatch(batch: RecordBatch, transactions: CleanedTransactions, map: OffsetMap, start: number): boolean {
+function mapBatch(
+  batch: RecordBatch,
+  transactions: CompactionTransactionTracker,
+  map: OffsetMap,
+  start: number,
+): boolean {
   if (transactions.canDiscard(batch) || batch.isControl || batch.isLegacy) return true;
   if (!isCompressionReady(batch.compression)) throw new CodecNotLoaded(batch.compression);
   const cursor = new RecordCursor(batch);
@@ -116,7 +123,7 @@ type GroupCleaning = {
   readonly group: readonly Segment[];
   readonly cleaned: Segment;
   readonly map: OffsetMap;
-  readonly followed: CleanedTransactions;
+  readonly followed: CompactionTransactionTracker;
   readonly upperBound: number;
 };
 

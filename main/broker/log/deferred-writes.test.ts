@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { DeferredWrites } from './deferred-writes.ts';
+import { DeferredWriteQueue } from './deferred-writes.ts';
 
 function setUp() {
   const world = new SimulatedWorld({ seed: 1 });
-  const writes = new DeferredWrites(world.runtimeFor(1).clock);
+  const writes = new DeferredWriteQueue(world.runtimeFor(1).clock);
   let written = 0;
   const add = (count: number): void => {
     for (let index = 0; index < count; index++) writes.add({ writeDeferred: () => void written++ });

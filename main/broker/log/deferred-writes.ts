@@ -17,7 +17,7 @@ const burstSizeMin = 500;
 /** The owner of a deferred write. The callback must not throw. */
 export type DeferredWriter = { writeDeferred(): void };
 
-export class DeferredWrites {
+export class DeferredWriteQueue {
   readonly #clock: Clock;
   readonly #waiting = new Set<DeferredWriter>();
   #timer: Timer | null = null;

@@ -6,7 +6,7 @@ import { fileInUseRetryMs } from './partition-directory.ts';
 
 type Removal = { readonly path: string; readonly dueMs: number };
 
-export class DeletedLogs {
+export class DeletedLogRemover {
   readonly #disk: Disk;
   readonly #clock: Clock;
   readonly #onFailure: (error: unknown) => void;

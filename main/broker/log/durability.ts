@@ -12,13 +12,13 @@ import type { PartitionDirectory } from './partition-directory.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import type { Segment } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
-import type { UnsyncedMarkers } from './unsynced-markers.ts';
+import type { UnsyncedChangeMarkers } from './unsynced-markers.ts';
 
 export type RecoveryPointTrackerOptions = {
   readonly segments: SegmentList;
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
-  readonly marks: UnsyncedMarkers;
+  readonly marks: UnsyncedChangeMarkers;
   readonly clock: Clock;
   readonly recoveryPoint: Offset;
 };

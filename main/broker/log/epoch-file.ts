@@ -2,7 +2,7 @@
 // batches that it reads.
 
 import type { Disk } from '../../runtime/runtime.ts';
-import { DamagedCheckpoint, readEpochCheckpoint } from './checkpoints.ts';
+import { DamagedCheckpointError, readEpochCheckpoint } from './checkpoints.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 
 export type LoadedEpochs = {
@@ -16,7 +16,7 @@ export function loadEpochs(disk: Disk, path: string): LoadedEpochs {
     const entries = readEpochCheckpoint(disk, path);
     return { epochs: new LeaderEpochs(entries ?? []), isMissing: entries === null, isDamaged: false };
   } catch (error) {
-    if (!(error instanceof DamagedCheckpoint)) throw error;
+    if (!(error instanceof DamagedCheckpointError)) throw error;
     return { epochs: new LeaderEpochs(), isMissing: false, isDamaged: true };
   }
 }

@@ -28,10 +28,10 @@ import {
 import { lockDirectory } from './directory-lock.ts';
 import { FilePool } from './file-pool.ts';
 import { cleanerDefaults, LogCleaner, type CleanerSettings } from './log-cleaner.ts';
-import { DeletedLogs } from './deleted-logs.ts';
+import { DeletedLogRemover } from './deleted-logs.ts';
 import { verifyDirectoryIdentity } from './directory-format.ts';
 import { ShutdownMarkers } from './shutdown-markers.ts';
-import { DeferredWrites } from './deferred-writes.ts';
+import { DeferredWriteQueue } from './deferred-writes.ts';
 import { defaultLogConfig, type LogConfig } from './log-config.ts';
 import { LogDirectoryError } from './log-error.ts';
 import type { MetaProperties } from './meta-properties.ts';
@@ -106,7 +106,7 @@ export class LogDirectory {
   readonly #futures = new Map<string, PartitionLog>();
   readonly #highWatermarks: Map<string, number>;
   readonly #cleaner: LogCleaner;
-  readonly #deletedLogs: DeletedLogs;
+  readonly #deletedLogs: DeletedLogRemover;
   readonly #highWatermarkFile: OffsetCheckpoint<PartitionLog>;
   readonly #recoveryPointFile: OffsetCheckpoint<PartitionLog>;
   readonly #logStartFile: OffsetCheckpoint<PartitionLog>;
@@ -126,7 +126,7 @@ export class LogDirectory {
     this.#lock = lock;
     this.meta = verifyDirectoryIdentity(options);
     this.#shutdownMarkers = new ShutdownMarkers(disk, path);
-    this.#deletedLogs = new DeletedLogs(disk, clock, (error) => this.#noteFailure(error));
+    this.#deletedLogs = new DeletedLogRemover(disk, clock, (error) => this.#noteFailure(error));
     this.#topicIds = new TopicIdFile(disk, path);
     const shared = options.environment ?? {
       pool: new FilePool(disk, options.openFilesMax),
@@ -134,7 +134,7 @@ export class LogDirectory {
       jitter: () => options.random.next(),
       preallocateIndexes: options.preallocateIndexes ?? true,
       tailCache: new TailCache(options.tailCacheBytesMax ?? tailCacheBytesMaxDefault),
-      deferredWrites: new DeferredWrites(clock),
+      deferredWrites: new DeferredWriteQueue(clock),
       ...(options.journal === undefined ? {} : { journal: options.journal }),
     };
     this.#environment = { ...shared, topicIds: this.#topicIds };

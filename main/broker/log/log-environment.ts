@@ -3,7 +3,7 @@
 import type { Offset, PartitionId, TopicId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
 import type { LogConfig } from './log-config.ts';
-import type { DeferredWrites } from './deferred-writes.ts';
+import type { DeferredWriteQueue } from './deferred-writes.ts';
 import type { SegmentEnvironment } from './segment.ts';
 import type { TailCache } from './tail-cache.ts';
 import type { TopicIdFile } from './topic-id-file.ts';
@@ -11,7 +11,7 @@ import type { TopicIdFile } from './topic-id-file.ts';
 /** Resources shared by all logs of a node. */
 export type LogEnvironment = SegmentEnvironment & {
   readonly tailCache: TailCache;
-  readonly deferredWrites: DeferredWrites;
+  readonly deferredWrites: DeferredWriteQueue;
   readonly journal?: Journal;
   /** The topic id file of the log's directory. If absent, each log syncs its own partition.metadata. */
   readonly topicIds?: TopicIdFile;

@@ -7,7 +7,7 @@ import { batchesIn } from '../../wire/records/record-batch.ts';
 import { recordsOf } from '../../wire/records/record.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import { FilePool } from './file-pool.ts';
-import { DeferredWrites } from './deferred-writes.ts';
+import { DeferredWriteQueue } from './deferred-writes.ts';
 import { logConfigFromSettings } from './log-config.ts';
 import type { AppendResult, ReadLimit } from './log-types.ts';
 import type { LogEnvironment } from './log-environment.ts';
@@ -53,7 +53,7 @@ export function testLogEnvironment(options: TestLogOptions): LogEnvironment {
     jitter: () => 0,
     preallocateIndexes: false,
     tailCache: new TailCache(options.tailCacheBytesMax),
-    deferredWrites: new DeferredWrites(options.clock ?? movableClock()),
+    deferredWrites: new DeferredWriteQueue(options.clock ?? movableClock()),
     ...(options.journal && { journal: options.journal }),
   };
 }

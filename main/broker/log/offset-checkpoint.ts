@@ -6,7 +6,7 @@
 // background write, which could otherwise finish later and restore a recovery point that a truncation has lowered.
 
 import type { Disk } from '../../runtime/runtime.ts';
-import { DamagedCheckpoint, offsetCheckpointText, readOffsetCheckpoint } from './checkpoints.ts';
+import { DamagedCheckpointError, formatOffsetCheckpoint, readOffsetCheckpoint } from './checkpoints.ts';
 import { joinPath } from './segment-names.ts';
 
 /** Identifies a log in a checkpoint file. `name` has the form `topic-3`. */
@@ -49,7 +49,7 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
       this.#named = new Set(offsets.keys());
       return offsets;
     } catch (error) {
-      if (!(error instanceof DamagedCheckpoint)) throw error;
+      if (!(error instanceof DamagedCheckpointError)) throw error;
       // Continue without the checkpoint. Each log then falls back to the start of its first segment.
       return new Map();
     }
@@ -141,5 +141,5 @@ function compose({ logs, offsets }: Lines<CheckpointedLog>): {
   readonly named: ReadonlySet<string>;
 } {
   const lines = logs.map(({ topic, partition }, index) => ({ topic, partition, offset: offsets[index] ?? 0 }));
-  return { text: offsetCheckpointText(lines), named: new Set(logs.map(({ name }) => name)) };
+  return { text: formatOffsetCheckpoint(lines), named: new Set(logs.map(({ name }) => name)) };
 }

@@ -10,8 +10,8 @@ import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import {
-  epochCheckpointText,
-  partitionMetadataText,
+  formatEpochCheckpoint,
+  formatPartitionMetadata,
   readPartitionMetadata,
   replaceFile,
   writeNewFile,
@@ -19,14 +19,14 @@ import {
 import { loadEpochs, type LoadedEpochs } from './epoch-file.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 import { LogError } from './log-error.ts';
-import type { DeferredWriter, DeferredWrites } from './deferred-writes.ts';
+import type { DeferredWriter, DeferredWriteQueue } from './deferred-writes.ts';
 import type { PartitionLogOptions } from './log-environment.ts';
 import type { EpochEntry } from './log-types.ts';
 import { epochCheckpointName, joinPath, partitionMetadataName } from './segment-names.ts';
 import type { TopicIdFile } from './topic-id-file.ts';
 
 /** The owner of files whose creation can be deferred. */
-export type DeferredFiles = { completeFiles(): void };
+export type DeferredFileCreator = { completeFiles(): void };
 
 /** The delay before retrying the removal of a file that another program has open. */
 export const fileInUseRetryMs = 60_000;
@@ -48,7 +48,7 @@ export class PartitionDirectory implements DeferredWriter {
   /** True if this process just created the directory, so it is known to be empty. */
   readonly isNew: boolean;
   readonly #disk: Disk;
-  readonly #deferredWrites: DeferredWrites;
+  readonly #deferredWrites: DeferredWriteQueue;
   readonly #topicIds: TopicIdFile | null;
   readonly #owner: FailureListener;
   /** A counter that numbers the changes to this directory. A sync covers only the changes made before it started. */
@@ -67,7 +67,7 @@ export class PartitionDirectory implements DeferredWriter {
   /** Returns the current epochs. Set while a deferred checkpoint write is pending. */
   #deferredEpochs: (() => readonly EpochEntry[]) | null = null;
   #lacksEpochFile = false;
-  #incomplete: DeferredFiles | null = null;
+  #incomplete: DeferredFileCreator | null = null;
   #removals: readonly Removal[] = none;
   /** Which of partition.metadata and leader-epoch-checkpoint existed when the log was opened. */
   #found: readonly MetadataFileName[] = none;
@@ -116,7 +116,7 @@ export class PartitionDirectory implements DeferredWriter {
     }
     const id = stored ?? topicId;
     if (written === null && id !== null) {
-      this.#write(partitionMetadataName, partitionMetadataText(id));
+      this.#write(partitionMetadataName, formatPartitionMetadata(id));
       this.#isTopicIdUnsynced = true;
     }
     if (mayBeTorn && id !== null) this.#topicIds?.note(name, id);
@@ -162,7 +162,7 @@ export class PartitionDirectory implements DeferredWriter {
     this.#deferredEpochs = null;
     this.#lacksEpochFile = false;
     this.#storedEpochs = [...entries];
-    this.#write(epochCheckpointName, epochCheckpointText(entries), isFirst);
+    this.#write(epochCheckpointName, formatEpochCheckpoint(entries), isFirst);
   }
 
   /**
@@ -179,7 +179,7 @@ export class PartitionDirectory implements DeferredWriter {
     this.#deferredWrites.remove(this);
   }
 
-  /** Called by DeferredWrites to perform the deferred writes. */
+  /** Called by DeferredWriteQueue to perform the deferred writes. */
   writeDeferred(): void {
     try {
       this.#completeFiles();
@@ -217,7 +217,7 @@ export class PartitionDirectory implements DeferredWriter {
    * Defers creating the index files. Thousands of logs may be created at once, and their first appends should not wait
    * for these files.
    */
-  completeLater(files: DeferredFiles): void {
+  completeLater(files: DeferredFileCreator): void {
     if (this.#incomplete !== null) return;
     this.#incomplete = files;
     this.#deferredWrites.add(this);

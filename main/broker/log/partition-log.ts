@@ -37,7 +37,7 @@ import {
   validateAsLeader,
 } from './append-validation.ts';
 import { compactLog, type CleanableLog, type CleaningPass } from './cleaning.ts';
-import { cleaningRange, type CleaningRange } from './cleaning-range.ts';
+import { computeCleaningRange, type CleaningRange } from './cleaning-range.ts';
 import { RecoveryPointTracker } from './durability.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
 import { neverMs, type LogConfig } from './log-config.ts';
@@ -58,15 +58,15 @@ import type {
   VerificationGuard,
 } from './log-types.ts';
 import { PartitionDirectory, type FailureListener } from './partition-directory.ts';
-import type { BatchMetadata, ProducerOrigin } from './producer-entry.ts';
-import { checkNotFenced, checkProducers, type ProducerChanges } from './producer-checks.ts';
+import type { BatchMetadata, BatchOrigin } from './producer-entry.ts';
+import { checkNotFenced, validateProducerBatches, type ProducerChanges } from './producer-checks.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
-import { loadLog, rebuildProducers, reportRecovery } from './recovery.ts';
+import { loadLog, rebuildProducerState, reportRecovery } from './recovery.ts';
 import { countDeletableSegments } from './retention.ts';
 import { SegmentList } from './segment-list.ts';
 import { SegmentLifecycle } from './segment-lifecycle.ts';
-import type { LogTail } from './tail-cache.ts';
-import { findOffset } from './timestamp-search.ts';
+import type { LogTailCache } from './tail-cache.ts';
+import { findOffsetForTimestamp } from './timestamp-search.ts';
 
 type ProducerOptions = Pick<AppendAsLeaderOptions, 'verificationGuard' | 'transactionVersion'>;
 
@@ -81,7 +81,7 @@ export class PartitionLog implements FailureListener {
   readonly name: string;
   readonly #environment: LogEnvironment;
   readonly #directory: PartitionDirectory;
-  readonly #tail: LogTail;
+  readonly #tail: LogTailCache;
   readonly #epochs: LeaderEpochs;
   readonly #producers: ProducerSnapshots;
   readonly #segments: SegmentList;
@@ -392,7 +392,7 @@ export class PartitionLog implements FailureListener {
 
   /** Resolves a ListOffsets query. Returns null if no record matches the timestamp. */
   offsetForTimestamp(query: TimestampQuery): TimestampAndOffset | null {
-    return findOffset(query, this.#segments.all, this.#epochs, this);
+    return findOffsetForTimestamp(query, this.#segments.all, this.#epochs, this);
   }
 
   activeProducers(): ActiveProducer[] {
@@ -479,7 +479,7 @@ export class PartitionLog implements FailureListener {
 
   /** The range that may be compacted now, or null. `cleanedTo` is the offset at which the last pass ended. */
   cleaningRange(cleanedTo: number | null, nowMs: number): CleaningRange | null {
-    return cleaningRange(this.#segments.all, cleanedTo, nowMs, this);
+    return computeCleaningRange(this.#segments.all, cleanedTo, nowMs, this);
   }
 
   /**
@@ -564,7 +564,7 @@ export class PartitionLog implements FailureListener {
    * Checks the producers and writes the batches. If the append is a duplicate, writes nothing and returns the original
    * batch.
    */
-  #append(validated: ValidatedAppend, origin: ProducerOrigin, options: ProducerOptions): BatchMetadata | null {
+  #append(validated: ValidatedAppend, origin: BatchOrigin, options: ProducerOptions): BatchMetadata | null {
     return this.#guarded(() => {
       this.#durability.syncPendingTruncation(this.#logEndOffset);
       const changes = this.#prepare(validated, origin, options);
@@ -602,13 +602,13 @@ export class PartitionLog implements FailureListener {
    * Assigns the epoch, rolls if needed and checks the producers, in Kafka's order. A rejected append may therefore
    * leave a new, empty segment.
    */
-  #prepare(validated: ValidatedAppend, origin: ProducerOrigin, options: ProducerOptions): ProducerChanges {
+  #prepare(validated: ValidatedAppend, origin: BatchOrigin, options: ProducerOptions): ProducerChanges {
     const { records, lastOffset } = validated;
     forEachBatch(records, (batch) => this.#noteEpoch(batch));
     if (this.#segments.active.shouldRoll(records.length, lastOffset, validated.maxTimestamp, this.#config)) {
       this.#lifecycle.roll(toOffset(Math.max(this.#logEndOffset, validated.firstOffset)));
     }
-    return checkProducers(this.#producers.state, records, {
+    return validateProducerBatches(this.#producers.state, records, {
       origin,
       partitionName: this.name,
       transactionVersion: options.transactionVersion ?? 0,
@@ -659,7 +659,7 @@ export class PartitionLog implements FailureListener {
   }
 
   #rebuildProducers(): void {
-    rebuildProducers({
+    rebuildProducerState({
       producers: this.#producers,
       segments: this.#segments.all,
       name: this.name,

@@ -10,13 +10,13 @@ import {
   findDuplicate,
   type BatchMetadata,
   type CompletedTransaction,
-  type ProducerAppend,
-  type ProducerOrigin,
+  type ProducerAppendValidator,
+  type BatchOrigin,
 } from './producer-entry.ts';
 import type { ProducerState } from './producer-state.ts';
 
 export type ProducerChanges = {
-  readonly appends: readonly ProducerAppend[];
+  readonly appends: readonly ProducerAppendValidator[];
   readonly completed: readonly CompletedTransaction[];
   /** The producers that wrote a transactional batch or marker. Their verification state can be cleared. */
   readonly verified: readonly number[];
@@ -24,8 +24,8 @@ export type ProducerChanges = {
   readonly duplicate: BatchMetadata | null;
 };
 
-export type CheckProducersOptions = {
-  readonly origin: ProducerOrigin;
+export type ValidateProducerBatchesOptions = {
+  readonly origin: BatchOrigin;
   readonly partitionName: string;
   readonly transactionVersion: number;
   readonly isVerificationRequired: boolean;
@@ -35,8 +35,12 @@ export type CheckProducersOptions = {
 const noChanges: ProducerChanges = { appends: [], completed: [], verified: [], duplicate: null };
 
 /** Returns the changes to the producer state. Throws LogError if a batch must be rejected. */
-export function checkProducers(state: ProducerState, records: Buffer, options: CheckProducersOptions): ProducerChanges {
-  let appends: Map<number, ProducerAppend> | null = null;
+export function validateProducerBatches(
+  state: ProducerState,
+  records: Buffer,
+  options: ValidateProducerBatchesOptions,
+): ProducerChanges {
+  let appends: Map<number, ProducerAppendValidator> | null = null;
   const completed: CompletedTransaction[] = [];
   const verified: number[] = [];
   let duplicate: BatchMetadata | null = null;
@@ -78,7 +82,7 @@ export function checkNotFenced(state: ProducerState, producerId: number, produce
  * A transaction's first batch requires the coordinator's confirmation. Otherwise a late batch could open a transaction
  * that no marker ever ends, which would block the last stable offset (KIP-890).
  */
-function checkVerified(state: ProducerState, batch: RecordBatch, options: CheckProducersOptions): void {
+function checkVerified(state: ProducerState, batch: RecordBatch, options: ValidateProducerBatchesOptions): void {
   const { producerId, producerEpoch } = batch;
   if (!batch.isTransactional || state.hasOngoingTransaction(producerId, producerEpoch)) return;
   checkNotFenced(state, producerId, producerEpoch);
@@ -86,6 +90,6 @@ function checkVerified(state: ProducerState, batch: RecordBatch, options: CheckP
   throw new LogError(ErrorCode.INVALID_TXN_STATE, 'Record was not part of an ongoing transaction');
 }
 
-function valuesOf(appends: ReadonlyMap<number, ProducerAppend>): ProducerAppend[] {
+function valuesOf(appends: ReadonlyMap<number, ProducerAppendValidator>): ProducerAppendValidator[] {
   return [...appends.values()];
 }

@@ -85,17 +85,17 @@ export type CompletedTransaction = {
  * Where a batch comes from. Replicated and replayed batches skip the sequence and epoch checks, because a leader has
  * already accepted them.
  */
-export type ProducerOrigin = AppendOrigin | 'replication';
+export type BatchOrigin = AppendOrigin | 'replication';
 
 export type ProducerCheckOptions = {
-  readonly origin: ProducerOrigin;
+  readonly origin: BatchOrigin;
   /** The partition's name, for error messages. */
   readonly partitionName: string;
   readonly transactionVersion: number;
 };
 
 /** Validates one producer's batches within an append and accumulates its updated entry. */
-export class ProducerAppend {
+export class ProducerAppendValidator {
   readonly updated: ProducerEntry;
   readonly startedTransactions: number[] = [];
   readonly #current: ProducerEntry;

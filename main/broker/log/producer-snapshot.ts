@@ -10,8 +10,8 @@ const countAt = 6;
 const entriesAt = 10;
 const entryBytes = 46;
 
-export class DamagedSnapshot extends Error {
-  override readonly name = 'DamagedSnapshot';
+export class DamagedProducerSnapshotError extends Error {
+  override readonly name = 'DamagedProducerSnapshotError';
 }
 
 export function encodeProducerSnapshot(entries: readonly ProducerEntry[]): Buffer {
@@ -36,15 +36,17 @@ export function encodeProducerSnapshot(entries: readonly ProducerEntry[]): Buffe
 }
 
 export function decodeProducerSnapshot(buffer: Buffer): ProducerEntry[] {
-  if (buffer.length < entriesAt) throw new DamagedSnapshot(`a producer snapshot has ${buffer.length} bytes`);
+  if (buffer.length < entriesAt)
+    throw new DamagedProducerSnapshotError(`a producer snapshot has ${buffer.length} bytes`);
   const version = buffer.readInt16BE(0);
-  if (version !== currentVersion) throw new DamagedSnapshot(`a producer snapshot has version ${version}`);
+  if (version !== currentVersion) throw new DamagedProducerSnapshotError(`a producer snapshot has version ${version}`);
   const crc = buffer.readUInt32BE(crcAt);
   const computed = crc32c(buffer, countAt);
-  if (crc !== computed) throw new DamagedSnapshot(`a producer snapshot has crc ${crc}, computed ${computed}`);
+  if (crc !== computed)
+    throw new DamagedProducerSnapshotError(`a producer snapshot has crc ${crc}, computed ${computed}`);
   const count = buffer.readInt32BE(countAt);
   if (count < 0 || buffer.length < entriesAt + count * entryBytes) {
-    throw new DamagedSnapshot(`a producer snapshot of ${buffer.length} bytes declares ${count} producers`);
+    throw new DamagedProducerSnapshotError(`a producer snapshot of ${buffer.length} bytes declares ${count} producers`);
   }
   return Array.from({ length: count }, (_, index) => decodeEntry(buffer, entriesAt + index * entryBytes));
 }

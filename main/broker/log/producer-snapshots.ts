@@ -5,7 +5,7 @@
 // batches that no longer exist, so it must be deleted before the state is reloaded.
 
 import type { Disk } from '../../runtime/runtime.ts';
-import { decodeProducerSnapshot, DamagedSnapshot, encodeProducerSnapshot } from './producer-snapshot.ts';
+import { decodeProducerSnapshot, DamagedProducerSnapshotError, encodeProducerSnapshot } from './producer-snapshot.ts';
 import { ProducerState } from './producer-state.ts';
 import { joinPath, parseFileNameOffset, zeroPaddedOffset, snapshotSuffix } from './segment-names.ts';
 
@@ -135,7 +135,7 @@ export class ProducerSnapshots {
         this.mapEndOffset = latest;
         return;
       } catch (error) {
-        if (!(error instanceof DamagedSnapshot)) throw error;
+        if (!(error instanceof DamagedProducerSnapshotError)) throw error;
         // Fall back to an older snapshot. Replaying more of the log gives the same state.
         this.remove(latest);
       }
@@ -147,7 +147,7 @@ export class ProducerSnapshots {
   }
 }
 
-export function snapshotOffsets(names: readonly string[]): number[] {
+export function parseSnapshotOffsets(names: readonly string[]): number[] {
   return names
     .filter((name) => name.endsWith(snapshotSuffix))
     .map((name) => parseFileNameOffset(name))

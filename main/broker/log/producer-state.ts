@@ -11,7 +11,7 @@ import type { AbortedTransaction, ActiveProducer, VerificationGuard } from './lo
 import {
   emptyProducerEntry,
   lastSequenceOf,
-  ProducerAppend,
+  ProducerAppendValidator,
   retainedBatchesMax,
   type CompletedTransaction,
   type ProducerCheckOptions,
@@ -70,13 +70,13 @@ export class ProducerState {
     return Math.min(undecided, unreplicated);
   }
 
-  prepare(producerId: number, options: ProducerCheckOptions): ProducerAppend {
+  prepare(producerId: number, options: ProducerCheckOptions): ProducerAppendValidator {
     const current = this.#producers.get(producerId) ?? emptyProducerEntry(producerId);
-    return new ProducerAppend(current, this.#verifications.get(producerId) ?? null, options);
+    return new ProducerAppendValidator(current, this.#verifications.get(producerId) ?? null, options);
   }
 
   /** Applies the changes of an append that was written. */
-  update(append: ProducerAppend): void {
+  update(append: ProducerAppendValidator): void {
     const { updated } = append;
     const entry = this.#producers.get(updated.producerId);
     if (entry === undefined) this.#producers = setInSparseMap(this.#producers, updated.producerId, updated);

@@ -16,7 +16,7 @@ import { forEachStoredBatch } from './log-file.ts';
 import type { LogConfig } from './log-config.ts';
 import type { EpochEntry } from './log-types.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
-import { ProducerSnapshots, snapshotOffsets } from './producer-snapshots.ts';
+import { ProducerSnapshots, parseSnapshotOffsets } from './producer-snapshots.ts';
 import { endMatchesEpochCheckpoint, recoverSegment } from './segment-recovery.ts';
 import { Segment, type SegmentEnvironment } from './segment.ts';
 import {
@@ -31,7 +31,7 @@ import {
   timeIndexSuffix,
   transactionIndexSuffix,
 } from './segment-names.ts';
-import { UnsyncedMarkers } from './unsynced-markers.ts';
+import { UnsyncedChangeMarkers } from './unsynced-markers.ts';
 
 export type RecoveryOptions = {
   readonly environment: SegmentEnvironment;
@@ -56,7 +56,7 @@ export type PreloadedLogState = {
 export type LoadedLog = {
   readonly segments: Segment[];
   readonly producers: ProducerSnapshots;
-  readonly marks: UnsyncedMarkers;
+  readonly marks: UnsyncedChangeMarkers;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   readonly recoveryPoint: Offset;
@@ -86,7 +86,7 @@ class Recovery {
   readonly #found: PreloadedLogState;
   /** The directory listing, after any interrupted compaction was resolved. */
   readonly #names: readonly string[];
-  readonly #marks: UnsyncedMarkers;
+  readonly #marks: UnsyncedChangeMarkers;
   readonly #segments: Segment[] = [];
   readonly #deletedPaths: string[] = [];
   readonly #findings: string[] = [];
@@ -101,7 +101,7 @@ class Recovery {
     this.#options = options;
     this.#found = found;
     this.#names = found.isNew ? [] : this.#finishInterrupted(this.#list());
-    this.#marks = new UnsyncedMarkers(options.environment.pool.disk, options.directory, this.#names);
+    this.#marks = new UnsyncedChangeMarkers(options.environment.pool.disk, options.directory, this.#names);
   }
 
   load(): LoadedLog {
@@ -225,7 +225,7 @@ class Recovery {
 
   #loadSegments(listed: readonly string[]): void {
     const { environment, directory, config } = this.#options;
-    this.#snapshots = snapshotOffsets(listed);
+    this.#snapshots = parseSnapshotOffsets(listed);
     const names = new Set(listed);
     const newest = listed.findLast((name) => name.endsWith(logSuffix));
     for (const name of listed) {
@@ -402,7 +402,7 @@ class Recovery {
   }
 
   #rebuild(producers: ProducerSnapshots, start: Offset, end: Offset, isClean: boolean): void {
-    rebuildProducers({
+    rebuildProducerState({
       producers,
       segments: this.#segments,
       name: this.#found.name,
@@ -418,7 +418,7 @@ function isTemporary(name: string): boolean {
   return name.endsWith(deletedSuffix) || name.endsWith(cleanedSuffix) || name.endsWith(swapSuffix);
 }
 
-export type RebuildProducersOptions = {
+export type RebuildProducerStateOptions = {
   readonly producers: ProducerSnapshots;
   readonly segments: readonly Segment[];
   readonly name: string;
@@ -429,7 +429,7 @@ export type RebuildProducersOptions = {
 };
 
 /** Rebuilds the producer state up to `logEndOffset` from the newest snapshot and the batches after it. */
-export function rebuildProducers(options: RebuildProducersOptions): void {
+export function rebuildProducerState(options: RebuildProducerStateOptions): void {
   const { producers, segments, logStartOffset, logEndOffset } = options;
   const last = segments.at(-1);
   const snapshotAt = [segments.at(-2)?.baseOffset, last?.baseOffset].filter((offset) => offset !== undefined);

@@ -11,7 +11,7 @@ import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { Segment, type SegmentOptions } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
 import { cleanedSuffix, swapSuffix } from './segment-names.ts';
-import type { UnsyncedMarkers } from './unsynced-markers.ts';
+import type { UnsyncedChangeMarkers } from './unsynced-markers.ts';
 
 type SegmentLifecycleOptions = {
   readonly environment: LogEnvironment;
@@ -20,7 +20,7 @@ type SegmentLifecycleOptions = {
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
   readonly durability: RecoveryPointTracker;
-  readonly marks: UnsyncedMarkers;
+  readonly marks: UnsyncedChangeMarkers;
 };
 
 export class SegmentLifecycle {

@@ -32,7 +32,7 @@ const queueEntriesMax = 65_536;
 const nothing = Buffer.alloc(0);
 
 type TailEntry = {
-  readonly owner: LogTail;
+  readonly owner: LogTailCache;
   records: Buffer;
   readonly firstOffset: number;
   readonly nextOffset: number;
@@ -59,11 +59,11 @@ export class TailCache {
   }
 
   /** Creates the cache of one log. With `isReadWhileFollowing`, follower appends are cached too. */
-  newTail(isReadWhileFollowing = false): LogTail {
-    return new LogTail(this, isReadWhileFollowing);
+  newTail(isReadWhileFollowing = false): LogTailCache {
+    return new LogTailCache(this, isReadWhileFollowing);
   }
 
-  /** Called by LogTail to queue an entry. Evicts the oldest entries if the budget is exceeded. */
+  /** Called by LogTailCache to queue an entry. Evicts the oldest entries if the budget is exceeded. */
   add(entry: TailEntry): void {
     this.#queue.push(entry);
     this.#bytes += entry.heldBytes + entryOverheadBytes;
@@ -74,7 +74,7 @@ export class TailCache {
     while (this.#queue.length - this.#head > queueEntriesMax / 2) this.#dropOldest();
   }
 
-  /** Called by LogTail to release an entry. It stays in the queue until eviction reaches and skips it. */
+  /** Called by LogTailCache to release an entry. It stays in the queue until eviction reaches and skips it. */
   forget(entry: TailEntry): void {
     entry.isDropped = true;
     this.#bytes -= entry.heldBytes + entryOverheadBytes;
@@ -126,7 +126,7 @@ export class TailCache {
 }
 
 /** One log's share of the cache: a contiguous suffix of its batches, possibly empty. */
-export class LogTail {
+export class LogTailCache {
   readonly #cache: TailCache;
   readonly #isReadWhileFollowing: boolean;
   #entries: TailEntry[] = [];

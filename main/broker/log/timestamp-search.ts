@@ -13,7 +13,7 @@ import type { Segment } from './segment.ts';
  * Resolves a ListOffsets query, or returns null if no record matches. Batches are decompressed as needed, so the zstd
  * codec must already be loaded.
  */
-export function findOffset(
+export function findOffsetForTimestamp(
   query: TimestampQuery,
   segments: readonly Segment[],
   epochs: LeaderEpochs,

@@ -15,7 +15,7 @@ const cutName = '.highwater-unsynced-cut';
 
 const none: readonly number[] = [];
 
-export class UnsyncedMarkers {
+export class UnsyncedChangeMarkers {
   readonly #disk: Disk;
   readonly #directory: string;
   #ends = none;

@@ -1,6 +1,6 @@
 // Resolves the quota that applies to a client (KIP-55), from the most specific entity to the least. No I/O.
 
-import { quotaKey, type ClientQuotasImage, type QuotaEntity } from './settings-image.ts';
+import { quotaEntityKey, type ClientQuotasImage, type QuotaEntity } from './settings-image.ts';
 
 export type QuotaClient = { readonly principal: string; readonly clientId: string | null };
 
@@ -32,7 +32,7 @@ export function resolveQuota(image: ClientQuotasImage, key: string, client: Quot
     [one('client-id', null), ['', clientId]],
   ];
   for (const [entity, sharedBy] of order) {
-    const bound = image.get(quotaKey(entity))?.quotas.get(key);
+    const bound = image.get(quotaEntityKey(entity))?.quotas.get(key);
     if (bound !== undefined) return { bound, sharedBy: JSON.stringify(sharedBy) };
   }
   return null;

@@ -6,7 +6,7 @@ import type { DelegationTokenRecord } from '../../wire/protocol/messages/metadat
 import type { BrokerSettings } from './configs/broker-settings.ts';
 
 /** Returns `delegation.token.secret.key`, or null if tokens are disabled. */
-export function tokenSecret(settings: BrokerSettings): string | null {
+export function readDelegationTokenSecret(settings: BrokerSettings): string | null {
   const secret = settings.text('delegation.token.secret.key');
   return secret === null || secret === '' ? null : secret;
 }

@@ -23,10 +23,10 @@ import {
 } from './cluster-image.ts';
 import { emptyMetadataImage, imageToRecords, type MetadataImage, type MetadataProvenance } from './metadata-image.ts';
 import {
-  configKey,
+  configResourceKey,
   ConfigResourceType,
   metadataVersionFeature,
-  quotaKey,
+  quotaEntityKey,
   scramKey,
   type ClientQuotaImage,
   type ConfigResource,
@@ -284,7 +284,7 @@ export class MetadataDelta {
   /** Removes a topic together with its configs. */
   #removeTopic(topicId: string): void {
     const name = this.#topics.replayRemoveTopic(topicId);
-    const key = configKey(ConfigResourceType.TOPIC, name);
+    const key = configResourceKey(ConfigResourceType.TOPIC, name);
     if (this.#configs.get(key) === undefined) return;
     this.#configs.delete(key);
     this.#changedConfigs.set(key, { type: ConfigResourceType.TOPIC, name });
@@ -298,7 +298,7 @@ export class MetadataDelta {
 
   #replayConfig(record: ConfigRecord): void {
     const resource = { type: record.resourceType, name: record.resourceName };
-    const key = configKey(resource.type, resource.name);
+    const key = configResourceKey(resource.type, resource.name);
     const values = new Map(this.#configs.get(key)?.values);
     if (record.value === null) values.delete(record.name);
     else values.set(record.name, record.value);
@@ -308,7 +308,7 @@ export class MetadataDelta {
   }
 
   #replayQuota(record: ClientQuotaRecord): void {
-    const key = quotaKey(record.entity);
+    const key = quotaEntityKey(record.entity);
     const quotas = new Map(this.#quotas.get(key)?.quotas);
     if (record.remove) quotas.delete(record.key);
     else quotas.set(record.key, record.value);

@@ -26,7 +26,7 @@ export type LoadedSnapshot = {
   batches(): Iterable<readonly MetadataRecord[]>;
 };
 
-export type PublishPosition = { readonly offset: number; readonly epoch: number };
+export type MetadataLogPosition = { readonly offset: number; readonly epoch: number };
 
 export type MetadataPublisher = {
   readonly name: string;
@@ -34,7 +34,7 @@ export type MetadataPublisher = {
    * Receives each new image. `delta.image` is the previous one. A publisher must not throw: an exception stops the
    * process.
    */
-  onUpdate(delta: MetadataDelta, image: MetadataImage, at: PublishPosition): void;
+  onUpdate(delta: MetadataDelta, image: MetadataImage, at: MetadataLogPosition): void;
 };
 
 export class MetadataLoader {

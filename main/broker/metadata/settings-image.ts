@@ -33,7 +33,7 @@ export type ConfigurationsImage = ReadonlyMap<string, ConfigurationImage>;
 
 export type ConfigurationImage = { readonly resource: ConfigResource; readonly values: ReadonlyMap<string, string> };
 
-export function configKey(type: number, name: string): string {
+export function configResourceKey(type: number, name: string): string {
   return `${type}:${name}`;
 }
 
@@ -41,7 +41,7 @@ const noValues: ReadonlyMap<string, string> = new Map();
 
 /** The dynamic configs of one resource, or an empty map if it has none. */
 export function configValues(image: ConfigurationsImage, type: number, name: string): ReadonlyMap<string, string> {
-  return image.get(configKey(type, name))?.values ?? noValues;
+  return image.get(configResourceKey(type, name))?.values ?? noValues;
 }
 
 /**
@@ -51,7 +51,7 @@ export type QuotaEntity = readonly { readonly entityType: string; readonly entit
 export type ClientQuotaImage = { readonly entity: QuotaEntity; readonly quotas: ReadonlyMap<string, number> };
 export type ClientQuotasImage = ReadonlyMap<string, ClientQuotaImage>;
 
-export function quotaKey(entity: QuotaEntity): string {
+export function quotaEntityKey(entity: QuotaEntity): string {
   return [...entity]
     .sort((a, b) => (a.entityType < b.entityType ? -1 : 1))
     .map((part) => JSON.stringify([part.entityType, part.entityName]))

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { emptyMetadataImage, type MetadataImage } from '../metadata/metadata-image.ts';
-import { quotaKey, type QuotaEntity } from '../metadata/settings-image.ts';
+import { quotaEntityKey, type QuotaEntity } from '../metadata/settings-image.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { route } from '../../wire/net/route.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
@@ -24,7 +24,7 @@ function withQuotas(...quotas: Quota[]) {
   const image: MetadataImage = {
     ...emptyMetadataImage,
     clientQuotas: new Map(
-      quotas.map(([entity, key, value]) => [quotaKey(entity), { entity, quotas: new Map([[key, value]]) }]),
+      quotas.map(([entity, key, value]) => [quotaEntityKey(entity), { entity, quotas: new Map([[key, value]]) }]),
     ),
   };
   const settings = new BrokerSettings({ 'node.id': '1' });

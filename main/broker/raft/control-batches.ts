@@ -15,7 +15,11 @@ import { buildBatch, type NewRecord } from '../../wire/records/batch-builder.ts'
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { recordsOf } from '../../wire/records/record.ts';
 
-export type BatchPosition = { readonly baseOffset: number; readonly epoch: number; readonly timestampMs: number };
+export type ControlBatchHeaderFields = {
+  readonly baseOffset: number;
+  readonly epoch: number;
+  readonly timestampMs: number;
+};
 
 /** A kraft.version and its voter set, as recorded in the log from kraft.version 1 on. */
 export type DynamicVoters = { readonly kraftVersion: number; readonly voters: VotersRecord };
@@ -25,7 +29,7 @@ function keyOf(type: ControlRecordType): Buffer {
   return Buffer.concat([version, controlRecordTypeSchema.encodeToBuffer(0, { type })]);
 }
 
-function controlBatch(place: BatchPosition, records: readonly ControlRow[]): Buffer {
+function controlBatch(place: ControlBatchHeaderFields, records: readonly ControlRow[]): Buffer {
   const { baseOffset, epoch: partitionLeaderEpoch, timestampMs: timestamp } = place;
   const rows: NewRecord[] = records.map(({ type, value }) => ({ key: keyOf(type), value, timestamp }));
   return buildBatch({ baseOffset, partitionLeaderEpoch, isControl: true }, rows);
@@ -43,8 +47,8 @@ export type LeaderChange = {
  * Builds the first batch of a leader's epoch. If `dynamicVoters` is set, the batch also records kraft.version and the
  * voters.
  */
-export function leaderChangeBatch(
-  place: BatchPosition,
+export function buildLeaderChangeBatch(
+  place: ControlBatchHeaderFields,
   change: LeaderChange,
   dynamicVoters: DynamicVoters | null,
 ): Buffer {
@@ -59,12 +63,12 @@ export function leaderChangeBatch(
 }
 
 /** Builds the batch that records a new voter set. */
-export function votersBatch(place: BatchPosition, voters: VotersRecord): Buffer {
+export function buildVotersBatch(place: ControlBatchHeaderFields, voters: VotersRecord): Buffer {
   return controlBatch(place, [votersRow(voters)]);
 }
 
 /** Builds the batch that records a kraft.version upgrade together with the voter set. */
-export function kraftUpgradeBatch(place: BatchPosition, dynamicVoters: DynamicVoters): Buffer {
+export function buildKraftUpgradeBatch(place: ControlBatchHeaderFields, dynamicVoters: DynamicVoters): Buffer {
   return controlBatch(place, voterRows(dynamicVoters));
 }
 
@@ -79,8 +83,8 @@ function votersRow(voters: VotersRecord): ControlRow {
   return { type: ControlRecordType.KRAFT_VOTERS, value: votersRecord.encodeToBuffer(0, voters) };
 }
 
-export function snapshotHeaderBatch(
-  place: BatchPosition,
+export function buildSnapshotHeaderBatch(
+  place: ControlBatchHeaderFields,
   lastContainedLogTimestamp: number,
   dynamicVoters: DynamicVoters | null,
 ): Buffer {
@@ -88,7 +92,7 @@ export function snapshotHeaderBatch(
   return controlBatch(place, [{ type: ControlRecordType.SNAPSHOT_HEADER, value: header }, ...voterRows(dynamicVoters)]);
 }
 
-export function snapshotFooterBatch(place: BatchPosition): Buffer {
+export function buildSnapshotFooterBatch(place: ControlBatchHeaderFields): Buffer {
   const value = snapshotFooterRecord.encodeToBuffer(0, { version: 0 });
   return controlBatch(place, [{ type: ControlRecordType.SNAPSHOT_FOOTER, value }]);
 }

@@ -22,7 +22,7 @@ export function readElectionFile(disk: Disk, directory: string): ElectionState |
   const path = electionFilePath(directory);
   if (!disk.exists(path)) return null;
   try {
-    return parseElection(Buffer.from(disk.readFile(path)).toString('utf8'));
+    return parseElectionState(Buffer.from(disk.readFile(path)).toString('utf8'));
   } catch (error) {
     const reason = errorMessage(error);
     throw new Error(`${path} can't be read (${reason}): this node cannot start without knowing its last vote`, {
@@ -38,10 +38,10 @@ export function writeElectionFile(
   dataVersion: 0 | 1,
   voters: readonly number[],
 ): void {
-  disk.writeFileAtomic(electionFilePath(directory), Buffer.from(formatElection(election, dataVersion, voters)));
+  disk.writeFileAtomic(electionFilePath(directory), Buffer.from(formatElectionState(election, dataVersion, voters)));
 }
 
-export function formatElection(election: ElectionState, dataVersion: 0 | 1, voters: readonly number[]): string {
+export function formatElectionState(election: ElectionState, dataVersion: 0 | 1, voters: readonly number[]): string {
   const leaderId = election.leader ?? -1;
   const votedId = election.votedFor ?? -1;
   const { epoch: leaderEpoch, votedDirectory } = election;
@@ -60,7 +60,7 @@ export function formatElection(election: ElectionState, dataVersion: 0 | 1, vote
   });
 }
 
-export function parseElection(text: string): ElectionState {
+export function parseElectionState(text: string): ElectionState {
   const json: unknown = JSON.parse(text);
   if (typeof json !== 'object' || json === null) throw new Error('not a JSON object');
   const fields: Readonly<Record<string, unknown>> = { ...json };

@@ -10,7 +10,7 @@
 // is the leader's, capped at the locally synced offset.
 
 import { assert, present } from '../../core/assert.ts';
-import type { VoterChanges } from './voter-changes.ts';
+import type { VoterChangeHandler } from './voter-changes.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type { QuorumFetchResponse, QuorumFetchRequest, QuorumSnapshotResponse } from './quorum-types.ts';
@@ -21,9 +21,9 @@ const fetchWaitMaxMs = 500;
 
 export class FollowerReplication {
   readonly #core: QuorumCore;
-  readonly #changes: VoterChanges;
+  readonly #changes: VoterChangeHandler;
 
-  constructor(core: QuorumCore, changes: VoterChanges) {
+  constructor(core: QuorumCore, changes: VoterChangeHandler) {
     this.#core = core;
     this.#changes = changes;
   }
@@ -40,7 +40,7 @@ export class FollowerReplication {
     if (role.name !== 'follower' || from !== role.leader || response.epoch !== role.epoch) return;
     role.heardFromLeader(this.#core.nowMs);
     if (response.divergingEpoch !== null)
-      return this.#truncateTo(divergenceOffset(this.#core.log, response.divergingEpoch));
+      return this.#truncateTo(computeTruncationOffset(this.#core.log, response.divergingEpoch));
     if (response.snapshotId !== null) {
       this.#requireCommitted(response.snapshotId.offset);
       role.fetchingSnapshot = { id: response.snapshotId, position: 0 };
@@ -168,7 +168,7 @@ export class FollowerReplication {
  * the local log lacks that epoch, the result is the end of the preceding local epoch, and the next fetch checks for
  * divergence again.
  */
-export function divergenceOffset(log: QuorumCore['log'], diverging: OffsetAndEpoch): number {
+export function computeTruncationOffset(log: QuorumCore['log'], diverging: OffsetAndEpoch): number {
   const own = log.endOffsetForEpoch(diverging.epoch);
   return own.epoch === diverging.epoch ? Math.min(own.offset, diverging.offset) : own.offset;
 }

@@ -3,7 +3,7 @@
 // so every voter must first have reported them, and its support for the new version, to the current leader. No I/O.
 
 import type { VotersView } from './quorum-types.ts';
-import type { Role } from './roles/role.ts';
+import type { QuorumRole } from './roles/role.ts';
 import type { VoterSet } from './voter-set.ts';
 
 /** The outcome of the validation: Kafka's error message, no change, or the voter set to write to the log. */
@@ -14,7 +14,7 @@ export type KraftUpgradeValidation =
 
 /** Validates an upgrade to `version`. The highest existing kraft.version is 1. */
 export function validateKraftUpgrade(
-  role: Role & { name: 'leader' },
+  role: QuorumRole & { name: 'leader' },
   view: VotersView,
   version: number,
 ): KraftUpgradeValidation {

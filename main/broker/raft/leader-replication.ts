@@ -11,7 +11,7 @@
 import { present } from '../../core/assert.ts';
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import type { OffsetAndEpoch } from './contract.ts';
-import type { VoterChanges } from './voter-changes.ts';
+import type { VoterChangeHandler } from './voter-changes.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type { QuorumFetchRequest, QuorumSnapshotRequest, RaftError, ReplyToken } from './quorum-types.ts';
 import type { Leader } from './roles/leader.ts';
@@ -21,9 +21,9 @@ const parkedFetchesMax = 1000;
 
 export class LeaderReplication {
   readonly #core: QuorumCore;
-  readonly #changes: VoterChanges;
+  readonly #changes: VoterChangeHandler;
 
-  constructor(core: QuorumCore, changes: VoterChanges) {
+  constructor(core: QuorumCore, changes: VoterChangeHandler) {
     this.#core = core;
     this.#changes = changes;
   }

@@ -17,7 +17,7 @@ import type { Clock, Disk } from '../../runtime/runtime.ts';
 import type { OffsetAndEpoch, RaftConfig } from './contract.ts';
 import { readControlBatch } from './control-batches.ts';
 import type { LogView } from './quorum-types.ts';
-import { snapshotTimestampMs, Snapshots } from './snapshots.ts';
+import { snapshotTimestampMs, SnapshotStore } from './snapshots.ts';
 import type { VoterHistory } from './voter-history.ts';
 import { fromVotersRecord } from './voter-set.ts';
 
@@ -30,12 +30,12 @@ export type MetadataLogOptions = {
 };
 
 export class MetadataLog implements LogView {
-  readonly snapshots: Snapshots;
+  readonly snapshots: SnapshotStore;
   readonly #log: PartitionLog;
   readonly #config: RaftConfig;
   readonly #clock: Clock;
 
-  private constructor(log: PartitionLog, snapshots: Snapshots, options: MetadataLogOptions) {
+  private constructor(log: PartitionLog, snapshots: SnapshotStore, options: MetadataLogOptions) {
     this.#log = log;
     this.snapshots = snapshots;
     this.#config = options.config;
@@ -66,7 +66,7 @@ export class MetadataLog implements LogView {
       hadCleanShutdown: false,
       isReadWhileFollowing: true,
     });
-    const opened = new MetadataLog(log, new Snapshots(environment.pool.disk, directory), options);
+    const opened = new MetadataLog(log, new SnapshotStore(environment.pool.disk, directory), options);
     opened.#truncateAtGap(environment);
     opened.#restartAtSnapshotIfInconsistent();
     opened.#requireSnapshotBeforeStart(directory);

@@ -4,26 +4,26 @@ import { unreachable } from '../../core/assert.ts';
 import type { RaftTransport, Voter } from './contract.ts';
 import type { QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import {
-  addVoterRequest,
+  buildAddVoterRequest,
   parseVoterChangeResponse,
   parseUpdateVoterResponse,
   parseVersionsResponse,
-  removeVoterRequest,
-  updateVoterRequest,
-  versionsRequest,
+  buildRemoveVoterRequest,
+  buildUpdateVoterRequest,
+  buildApiVersionsRequest,
 } from './voter-messages.ts';
 import {
-  beginQuorumEpochRequest,
-  endQuorumEpochRequest,
-  fetchRequest,
-  fetchSnapshotRequest,
+  buildBeginQuorumEpochRequest,
+  buildEndQuorumEpochRequest,
+  buildFetchRequest,
+  buildFetchSnapshotRequest,
   parseEpochResponse,
   parseFetchResponse,
   parseFetchSnapshotResponse,
   parseVoteResponse,
-  voteRequest,
+  buildVoteRequest,
   type NodeAddress,
-  type WireContext,
+  type RaftMessageContext,
 } from './wire-messages.ts';
 
 /**
@@ -32,7 +32,7 @@ import {
  */
 export async function sendRequest(
   transport: RaftTransport,
-  wire: WireContext,
+  wire: RaftMessageContext,
   to: Voter,
   request: QuorumRequest,
 ): Promise<QuorumResponse | null> {
@@ -43,35 +43,39 @@ export async function sendRequest(
   };
   switch (request.api) {
     case 'vote':
-      return parseVoteResponse(noted(await transport.send(to, request.api, voteRequest(wire, request), timeoutMs)));
+      return parseVoteResponse(
+        noted(await transport.send(to, request.api, buildVoteRequest(wire, request), timeoutMs)),
+      );
     case 'beginQuorumEpoch': {
-      const message = beginQuorumEpochRequest(wire, request);
+      const message = buildBeginQuorumEpochRequest(wire, request);
       return parseEpochResponse(request.api, noted(await transport.send(to, request.api, message, timeoutMs)));
     }
     case 'endQuorumEpoch': {
-      const message = endQuorumEpochRequest(wire, request);
+      const message = buildEndQuorumEpochRequest(wire, request);
       return parseEpochResponse(request.api, noted(await transport.send(to, request.api, message, timeoutMs)));
     }
     case 'fetch':
-      return parseFetchResponse(noted(await transport.send(to, request.api, fetchRequest(wire, request), timeoutMs)));
+      return parseFetchResponse(
+        noted(await transport.send(to, request.api, buildFetchRequest(wire, request), timeoutMs)),
+      );
     case 'fetchSnapshot': {
-      const message = fetchSnapshotRequest(wire, request);
+      const message = buildFetchSnapshotRequest(wire, request);
       return parseFetchSnapshotResponse(noted(await transport.send(to, request.api, message, timeoutMs)));
     }
     case 'addVoter': {
-      const message = addVoterRequest(wire, request, timeoutMs);
+      const message = buildAddVoterRequest(wire, request, timeoutMs);
       return parseVoterChangeResponse(request.api, await transport.send(to, 'addRaftVoter', message, timeoutMs));
     }
     case 'removeVoter': {
-      const message = removeVoterRequest(wire, request);
+      const message = buildRemoveVoterRequest(wire, request);
       return parseVoterChangeResponse(request.api, await transport.send(to, 'removeRaftVoter', message, timeoutMs));
     }
     case 'updateVoter':
       return parseUpdateVoterResponse(
-        await transport.send(to, 'updateRaftVoter', updateVoterRequest(wire, request), timeoutMs),
+        await transport.send(to, 'updateRaftVoter', buildUpdateVoterRequest(wire, request), timeoutMs),
       );
     case 'apiVersions':
-      return parseVersionsResponse(await transport.send(to, 'apiVersions', versionsRequest(), timeoutMs));
+      return parseVersionsResponse(await transport.send(to, 'apiVersions', buildApiVersionsRequest(), timeoutMs));
     default:
       return unreachable(request);
   }

@@ -12,7 +12,7 @@ import type { Voter } from './contract.ts';
 import { PeerRequestTracker } from './peers.ts';
 import type {
   VoterChangeResponse,
-  Effect,
+  QuorumEffect,
   ElectionState,
   LogView,
   QuorumTimeouts,
@@ -25,7 +25,7 @@ import { Follower } from './roles/follower.ts';
 import { Leader } from './roles/leader.ts';
 import { Candidate, Prospective, VoteTally } from './roles/nominee.ts';
 import { Resigned } from './roles/resigned.ts';
-import type { Role } from './roles/role.ts';
+import type { QuorumRole } from './roles/role.ts';
 import { Unattached } from './roles/unattached.ts';
 import type { ReplicaKey, VoterSet } from './voter-set.ts';
 
@@ -63,7 +63,7 @@ export class QuorumCore {
   readonly log: LogView;
   readonly randomBelow: (limit: number) => number;
   readonly peers: PeerRequestTracker;
-  role: Role;
+  role: QuorumRole;
   /** The highest high watermark seen in any role, or null if none is known. Never decreases. */
   highWatermark: number | null;
   /** Records before this offset are synced and survive a power loss. */
@@ -84,7 +84,7 @@ export class QuorumCore {
    * candidate's node id.
    */
   vote: { readonly epoch: number; readonly directory: string | null } | null;
-  effects: Effect[] = [];
+  effects: QuorumEffect[] = [];
   private lostElections = 0;
   private persisted: ElectionState | null;
   private announced: { readonly leader: number | null; readonly epoch: number } = { leader: null, epoch: -1 };
@@ -151,7 +151,7 @@ export class QuorumCore {
    * Chooses the role after a start, from the stored election state. The stored vote is kept unless the log is already
    * in a later epoch, so a restart never allows a second vote in the same epoch.
    */
-  initialRole(election: ElectionState | null): Role {
+  initialRole(election: ElectionState | null): QuorumRole {
     const logEpoch = this.log.lastEpoch;
     if (election === null && logEpoch === 0) return new Unattached(0, null, null, this.firstElectionDeadline());
     if (election === null || election.epoch < logEpoch) {
@@ -241,7 +241,7 @@ export class QuorumCore {
    * Switches to a new role and abandons the old role's outbound requests. A former leader also fails its parked fetches
    * and its pending voter change, so that their senders look for the new leader instead of waiting for a timeout.
    */
-  enter(role: Role): void {
+  enter(role: QuorumRole): void {
     const before = this.role;
     assert(role.epoch >= before.epoch, `the epoch went back from ${before.epoch} to ${role.epoch}`);
     this.role = role;
@@ -446,7 +446,7 @@ export class QuorumCore {
    * Queues an effect, preceded by `persist` if the epoch, leader or vote has changed. No other node may observe a state
    * that this node could forget in a crash. Journal entries are exempt, because they are only diagnostic.
    */
-  emit(effect: Effect): void {
+  emit(effect: QuorumEffect): void {
     if (effect.type !== 'persist' && effect.type !== 'journal') this.persist();
     this.effects.push(effect);
   }

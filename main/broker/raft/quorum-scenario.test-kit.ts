@@ -1,10 +1,17 @@
 // Runs a scenario file against a single Quorum and prints the resulting effects. A file consists of commands (see
-// `Scenario.play`), each followed by its expected effects on indented lines.
+// `QuorumScenarioRunner.play`), each followed by its expected effects on indented lines.
 
 import { assert, present } from '../../core/assert.ts';
 import { toBrokerId } from '../../core/ids.ts';
 import type { OffsetAndEpoch } from './contract.ts';
-import type { Effect, ElectionState, LogView, QuorumInput, QuorumResponse, QuorumRequest } from './quorum-types.ts';
+import type {
+  QuorumEffect,
+  ElectionState,
+  LogView,
+  QuorumInput,
+  QuorumResponse,
+  QuorumRequest,
+} from './quorum-types.ts';
 import { Quorum } from './quorum.ts';
 import { VoterHistory } from './voter-history.ts';
 import { VoterSet } from './voter-set.ts';
@@ -40,7 +47,7 @@ class EpochLog implements LogView {
 
 type Arguments = ReadonlyMap<string, string>;
 
-export class Scenario {
+export class QuorumScenarioRunner {
   readonly #log = new EpochLog();
   #quorum: Quorum | null = null;
   #nowMs = 0;
@@ -160,7 +167,7 @@ export class Scenario {
     return lines;
   }
 
-  #perform(effect: Effect, again: QuorumInput[]): string | null {
+  #perform(effect: QuorumEffect, again: QuorumInput[]): string | null {
     switch (effect.type) {
       case 'persist':
         this.#persisted = effect.election;
@@ -350,7 +357,7 @@ function responseText(response: QuorumResponse): string {
   }
 }
 
-function journalText({ entry }: Effect & { type: 'journal' }): string {
+function journalText({ entry }: QuorumEffect & { type: 'journal' }): string {
   switch (entry.kind) {
     case 'quorum.prospective':
       return `prospective: ${entry.reason}`;

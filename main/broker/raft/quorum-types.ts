@@ -94,7 +94,7 @@ export type RemoveVoterRequest = { readonly api: 'removeVoter'; readonly voter: 
 /** A voter reports its endpoints and its supported kraft.version range to the leader. */
 export type UpdateVoterRequest = { readonly api: 'updateVoter'; readonly epoch: number; readonly voter: Voter };
 /** The leader queries the supported kraft.version range of a node that is being added as a voter. */
-export type VersionsRequest = { readonly api: 'apiVersions'; readonly voter: Voter };
+export type KraftVersionsRequest = { readonly api: 'apiVersions'; readonly voter: Voter };
 
 export type QuorumRequest =
   | QuorumVoteRequest
@@ -105,7 +105,7 @@ export type QuorumRequest =
   | AddVoterRequest
   | RemoveVoterRequest
   | UpdateVoterRequest
-  | VersionsRequest;
+  | KraftVersionsRequest;
 
 /** Responses carry the responder's epoch and leader, which is how election results spread through the quorum. */
 type ResponseHeader = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
@@ -132,7 +132,7 @@ export type VoterChangeResponse = ResponseHeader & {
   readonly api: 'addVoter' | 'removeVoter' | 'updateVoter';
   readonly message: string | null;
 };
-export type VersionsResponse = ResponseHeader & {
+export type KraftVersionsResponse = ResponseHeader & {
   readonly api: 'apiVersions';
   /** Null if the node does not list the kraft.version feature. */
   readonly kraftVersions: { readonly min: number; readonly max: number } | null;
@@ -143,7 +143,7 @@ export type QuorumResponse =
   | QuorumFetchResponse
   | QuorumSnapshotResponse
   | VoterChangeResponse
-  | VersionsResponse;
+  | KraftVersionsResponse;
 
 /** Identifies an inbound request until its reply is sent. */
 export type ReplyToken = number;
@@ -188,7 +188,7 @@ export type ElectionState = {
  * Only `flush` is asynchronous. Its completion returns as the `flushed` input, and until then the quorum neither counts
  * those records towards a majority nor acknowledges them to the leader.
  */
-export type Effect =
+export type QuorumEffect =
   | { readonly type: 'persist'; readonly election: ElectionState }
   /** Discards all records at or after `endOffset`. */
   | { readonly type: 'truncate'; readonly endOffset: number }

@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Scenario } from './quorum-scenario.test-kit.ts';
+import { QuorumScenarioRunner } from './quorum-scenario.test-kit.ts';
 
 const directory = new URL('./testdata/', import.meta.url);
 
@@ -12,12 +12,12 @@ const directory = new URL('./testdata/', import.meta.url);
  * node.
  */
 function replay(text: string): string {
-  let scenario = new Scenario();
+  let scenario = new QuorumScenarioRunner();
   const lines: string[] = [];
   for (const line of text.split('\n')) {
     if (line.startsWith('    ')) continue;
     lines.push(line);
-    if (line.startsWith('==')) scenario = new Scenario();
+    if (line.startsWith('==')) scenario = new QuorumScenarioRunner();
     if (line === '' || line.startsWith('#') || line.startsWith('==')) continue;
     lines.push(...scenario.play(line).map((effect) => `    ${effect}`));
   }

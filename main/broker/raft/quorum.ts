@@ -11,20 +11,20 @@
 // state and the transitions.
 
 import { unreachable } from '../../core/assert.ts';
-import { VoterChanges } from './voter-changes.ts';
+import { VoterChangeHandler } from './voter-changes.ts';
 import { ResponseValidator } from './response-validator.ts';
 import { Elections } from './elections.ts';
 import { FollowerReplication } from './follower-replication.ts';
 import { LeaderReplication } from './leader-replication.ts';
 import { QuorumCore, type QuorumOptions } from './quorum-core.ts';
-import type { Effect, QuorumInput, QuorumResponse, QuorumRequest, ReplyToken } from './quorum-types.ts';
+import type { QuorumEffect, QuorumInput, QuorumResponse, QuorumRequest, ReplyToken } from './quorum-types.ts';
 import type { Prospective } from './roles/nominee.ts';
-import type { Role } from './roles/role.ts';
+import type { QuorumRole } from './roles/role.ts';
 
 export class Quorum {
   readonly #core: QuorumCore;
   readonly #elections: Elections;
-  readonly #changes: VoterChanges;
+  readonly #changes: VoterChangeHandler;
   readonly #leading: LeaderReplication;
   readonly #following: FollowerReplication;
   readonly #validator: ResponseValidator;
@@ -32,7 +32,7 @@ export class Quorum {
   constructor(options: QuorumOptions) {
     this.#core = new QuorumCore(options);
     this.#elections = new Elections(this.#core);
-    this.#changes = new VoterChanges(this.#core);
+    this.#changes = new VoterChangeHandler(this.#core);
     this.#leading = new LeaderReplication(this.#core, this.#changes);
     this.#following = new FollowerReplication(this.#core, this.#changes);
     this.#validator = new ResponseValidator(this.#core);
@@ -46,7 +46,7 @@ export class Quorum {
     return this.#core.voters;
   }
 
-  get role(): Role {
+  get role(): QuorumRole {
     return this.#core.role;
   }
 
@@ -89,7 +89,7 @@ export class Quorum {
    * Every step also handles expired deadlines and sends the requests that are due, so any input can serve as a tick.
    * Time never moves backwards within the quorum, even if `nowMs` does.
    */
-  step(input: QuorumInput, nowMs: number): readonly Effect[] {
+  step(input: QuorumInput, nowMs: number): readonly QuorumEffect[] {
     const core = this.#core;
     core.nowMs = Math.max(nowMs, core.nowMs);
     core.effects = [];

@@ -3,12 +3,12 @@
 // throughout. Once the faults stop, the quorum must converge without losing a committed record.
 
 import { describe, expect, it } from 'vitest';
-import { RaftGroup, type GroupOptions, type Member } from './raft-group.test-kit.ts';
+import { RaftGroup, type RaftGroupOptions, type RaftGroupMember } from './raft-group.test-kit.ts';
 
 const seedCount = Number(process.env['RAFT_SEEDS'] ?? 12);
 const firstSeed = Number(process.env['RAFT_FIRST_SEED'] ?? 1);
 
-async function runWithFaults(options: GroupOptions, rounds: number): Promise<RaftGroup> {
+async function runWithFaults(options: RaftGroupOptions, rounds: number): Promise<RaftGroup> {
   const group = new RaftGroup(options);
   const { random } = group.world;
   group.startAll();
@@ -87,7 +87,7 @@ function act(group: RaftGroup, id: number, random: RaftGroup['world']['random'])
   }
 }
 
-function snapshot(member: Member): void {
+function snapshot(member: RaftGroupMember): void {
   const { node, listener } = member;
   if (listener.nextOffset === 0) return;
   node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());

@@ -6,7 +6,7 @@ import { assert } from '../../core/assert.ts';
 import { toBrokerId, type BrokerId } from '../../core/ids.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import { FilePool } from '../log/file-pool.ts';
-import { DeferredWrites } from '../log/deferred-writes.ts';
+import { DeferredWriteQueue } from '../log/deferred-writes.ts';
 import { TailCache } from '../log/tail-cache.ts';
 import { latestStableVersion } from '../../wire/protocol/api-keys.ts';
 import { addRaftVoterApi } from '../../wire/protocol/messages/add-raft-voter.ts';
@@ -35,7 +35,7 @@ import {
   type RecordCodec,
   type Voter,
 } from './contract.ts';
-import { snapshotFooterBatch, snapshotHeaderBatch } from './control-batches.ts';
+import { buildSnapshotFooterBatch, buildSnapshotHeaderBatch } from './control-batches.ts';
 import { RaftNode } from './raft-node.ts';
 import { toVotersRecord, VoterSet } from './voter-set.ts';
 
@@ -51,7 +51,7 @@ const apis: { readonly [Name in RaftApiName]: Api<RaftApis[Name]['request'], Raf
   apiVersions: apiVersionsApi,
 };
 
-export type GroupOptions = {
+export type RaftGroupOptions = {
   readonly seed: number | string;
   readonly voterCount: number;
   readonly observerCount?: number;
@@ -142,14 +142,14 @@ export class RecordingListener implements RaftListener<string> {
   }
 }
 
-export type Member = { readonly node: RaftNode<string>; readonly listener: RecordingListener };
+export type RaftGroupMember = { readonly node: RaftNode<string>; readonly listener: RecordingListener };
 
 export class RaftGroup {
   readonly world: SimulatedWorld;
   readonly config: RaftConfig;
   readonly voters: Voter[];
   readonly nodeIds: number[];
-  readonly members = new Map<number, Member>();
+  readonly members = new Map<number, RaftGroupMember>();
   readonly journal: { readonly nodeId: number; readonly atMs: number; readonly entry: JournalEntry }[] = [];
   /** The probability that a request or a response is dropped. */
   lossRate = 0;
@@ -157,7 +157,7 @@ export class RaftGroup {
   sentCount = 0;
   /** Called before a request is sent. A test may crash the sender here. */
   beforeSend: ((from: number, to: number, api: RaftApiName, request: unknown) => void) | null = null;
-  readonly #options: GroupOptions;
+  readonly #options: RaftGroupOptions;
   readonly #prepared = new Set<number>();
   readonly #cuts = new Set<string>();
   readonly #replacedDisks = new Map<number, number>();
@@ -168,7 +168,7 @@ export class RaftGroup {
   /** Every committed batch as `epoch:records`, keyed by base offset. */
   readonly committed = new Map<number, string>();
 
-  constructor(options: GroupOptions) {
+  constructor(options: RaftGroupOptions) {
     this.#options = options;
     const { seed, onFailure } = options;
     this.world = new SimulatedWorld({
@@ -196,7 +196,7 @@ export class RaftGroup {
     for (const id of this.nodeIds) this.start(id);
   }
 
-  start(nodeId: number): Member {
+  start(nodeId: number): RaftGroupMember {
     const runtime = this.world.runtimeFor(nodeId);
     runtime.disk.makeDirectory(this.#directories.get(nodeId) ?? '/data');
     if (!this.#prepared.has(nodeId)) this.#options.prepareDisk?.(runtime.disk, nodeId);
@@ -213,7 +213,7 @@ export class RaftGroup {
         jitter: () => 0,
         preallocateIndexes: false,
         tailCache: new TailCache(),
-        deferredWrites: new DeferredWrites(runtime.clock),
+        deferredWrites: new DeferredWriteQueue(runtime.clock),
       },
       nodeId: toBrokerId(nodeId),
       clusterId: 'test-cluster',
@@ -280,8 +280,8 @@ export class RaftGroup {
     if (disk.exists(directory) || nodeId > this.#options.voterCount || this.#replacedDisks.has(nodeId)) return;
     const place = { baseOffset: 0, epoch: 0, timestampMs: 1 };
     const voters = toVotersRecord(new VoterSet(this.voters.map(({ id }) => this.voterOf(id))));
-    const header = snapshotHeaderBatch(place, 0, { kraftVersion: 1, voters });
-    const bytes = Buffer.concat([header, snapshotFooterBatch({ ...place, baseOffset: 3 })]);
+    const header = buildSnapshotHeaderBatch(place, 0, { kraftVersion: 1, voters });
+    const bytes = Buffer.concat([header, buildSnapshotFooterBatch({ ...place, baseOffset: 3 })]);
     disk.makeDirectory(directory);
     disk.writeFileAtomic(`${directory}/00000000000000000000-0000000000.checkpoint`, bytes);
   }
@@ -311,15 +311,15 @@ export class RaftGroup {
     this.#cuts.clear();
   }
 
-  member(nodeId: number): Member {
+  member(nodeId: number): RaftGroupMember {
     const member = this.members.get(nodeId);
     assert(member !== undefined, `node ${nodeId} is not running`);
     return member;
   }
 
   /** The running leader with the highest epoch, or null if there is none. */
-  get leader(): Member | null {
-    let best: Member | null = null;
+  get leader(): RaftGroupMember | null {
+    let best: RaftGroupMember | null = null;
     for (const member of this.members.values()) {
       if (!member.node.isLeader) continue;
       if (best === null || member.node.report().epoch > best.node.report().epoch) best = member;
@@ -328,14 +328,14 @@ export class RaftGroup {
   }
 
   /** Waits for a leader whose listener has been notified and which every running node follows. */
-  async waitForLeader(timeoutMs = 30_000): Promise<Member> {
+  async waitForLeader(timeoutMs = 30_000): Promise<RaftGroupMember> {
     await this.world.runUntil(() => this.#settledLeader() !== null, timeoutMs);
     const leader = this.#settledLeader();
     assert(leader !== null, 'no leader');
     return leader;
   }
 
-  append(member: Member, ...records: string[]): number {
+  append(member: RaftGroupMember, ...records: string[]): number {
     return member.node.append(member.node.leaderAndEpoch().epoch, records);
   }
 
@@ -387,7 +387,7 @@ export class RaftGroup {
     }
   }
 
-  #settledLeader(): Member | null {
+  #settledLeader(): RaftGroupMember | null {
     const { leader } = this;
     if (leader === null) return null;
     const { leaderId, epoch } = leader.node.leaderAndEpoch();

@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { NodeStopped } from '../../runtime/simulated/node-life.ts';
 import { BatchTooLargeError, defaultRaftConfig, NotLeaderError } from './contract.ts';
-import { snapshotFooterBatch, snapshotHeaderBatch } from './control-batches.ts';
-import { parseElection } from './election-state-file.ts';
+import { buildSnapshotFooterBatch, buildSnapshotHeaderBatch } from './control-batches.ts';
+import { parseElectionState } from './election-state-file.ts';
 import { RaftGroup } from './raft-group.test-kit.ts';
 
 describe('a quorum of one', () => {
@@ -241,7 +241,7 @@ describe('a crash after persisting a vote and before sending it', () => {
     group.startAll();
     await group.world.runUntil(() => crashed !== 0);
     const path = '/data/__cluster_metadata-0/quorum-state';
-    const stored = parseElection(Buffer.from(group.world.runtimeFor(crashed).disk.readFile(path)).toString());
+    const stored = parseElectionState(Buffer.from(group.world.runtimeFor(crashed).disk.readFile(path)).toString());
     expect(stored).toMatchObject({ epoch: 1, leader: null, votedFor: crashed });
     group.start(crashed);
     expect(group.member(crashed).node.report().votedFor).toBe(crashed);
@@ -285,8 +285,8 @@ describe('a metadata log at kraft.version 1', () => {
         const endpoints = [{ name: 'CONTROLLER', host: 'elsewhere', port: 1 }];
         const kRaftVersionFeature = { minSupportedVersion: 0, maxSupportedVersion: 1 };
         const voters = [{ voterId: 1, voterDirectoryId, endpoints, kRaftVersionFeature }];
-        const header = snapshotHeaderBatch(place, 0, { kraftVersion: 1, voters: { version: 0, voters } });
-        const bytes = Buffer.concat([header, snapshotFooterBatch({ ...place, baseOffset: 3 })]);
+        const header = buildSnapshotHeaderBatch(place, 0, { kraftVersion: 1, voters: { version: 0, voters } });
+        const bytes = Buffer.concat([header, buildSnapshotFooterBatch({ ...place, baseOffset: 3 })]);
         disk.makeDirectory(directory);
         disk.writeFileAtomic(`${directory}/00000000000000000000-0000000000.checkpoint`, bytes);
       },

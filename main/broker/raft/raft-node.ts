@@ -14,10 +14,10 @@ import { BatchTooLargeError, NotLeaderError } from './contract.ts';
 import type { QuorumReport } from '../contract.ts';
 import type { LeaderAndEpoch, OffsetAndEpoch, RaftListener, RaftNodeOptions, Voter } from './contract.ts';
 import {
-  kraftUpgradeBatch,
-  leaderChangeBatch,
-  votersBatch,
-  type BatchPosition,
+  buildKraftUpgradeBatch,
+  buildLeaderChangeBatch,
+  buildVotersBatch,
+  type ControlBatchHeaderFields,
   type DynamicVoters,
 } from './control-batches.ts';
 import { readElectionFile, writeElectionFile } from './election-state-file.ts';
@@ -27,15 +27,15 @@ import { RaftListenerDispatcher, type LeaderStatus } from './listeners.ts';
 import { MetadataLog, replayVoterRecords } from './metadata-log.ts';
 import { NodeAddresses } from './node-addresses.ts';
 import { sendRequest } from './outbound.ts';
-import type { Effect, ElectionState, QuorumInput, QuorumResponse, QuorumRequest } from './quorum-types.ts';
+import type { QuorumEffect, ElectionState, QuorumInput, QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import { Quorum } from './quorum.ts';
-import { RaftRequests, type RaftRequestDependencies } from './requests.ts';
-import type { Role } from './roles/role.ts';
+import { RaftRequestHandlers, type RaftRequestDependencies } from './requests.ts';
+import type { QuorumRole } from './roles/role.ts';
 import { SnapshotPolicy } from './snapshot-policy.ts';
 import { encodeSnapshot } from './snapshots.ts';
 import { VoterHistory } from './voter-history.ts';
 import { isSameVoter, toVotersRecord, VoterSet } from './voter-set.ts';
-import type { WireContext } from './wire-messages.ts';
+import type { RaftMessageContext } from './wire-messages.ts';
 
 /** The maximum number of requests awaiting a reply, mostly parked fetches. Further requests are rejected. */
 const waitingRepliesMax = 2000;
@@ -44,14 +44,14 @@ export class RaftNode<R> {
   readonly nodeId: BrokerId;
   readonly clusterId: string;
   /** Handlers for the raft requests of other nodes and clients. */
-  readonly requests: RaftRequests;
+  readonly requests: RaftRequestHandlers;
   readonly #options: RaftNodeOptions<R>;
   readonly #log: MetadataLog;
   readonly #quorum: Quorum;
   readonly #voterHistory: VoterHistory;
   readonly #timeouts: AdaptiveTimeouts;
   readonly #addresses: NodeAddresses;
-  readonly #wire: WireContext;
+  readonly #wire: RaftMessageContext;
   readonly #listeners: RaftListenerDispatcher<R>;
   readonly #snapshotPolicy: SnapshotPolicy;
   readonly #inputs: QuorumInput[] = [];
@@ -115,7 +115,7 @@ export class RaftNode<R> {
     };
     this.#snapshotPolicy = new SnapshotPolicy(config, clock.wallMs());
     this.#listeners = new RaftListenerDispatcher(this.#log, codec, (bytes) => this.#snapshotPolicy.committed(bytes));
-    this.requests = new RaftRequests(this.#wire, this.#requestsHost());
+    this.requests = new RaftRequestHandlers(this.#wire, this.#requestsHost());
     clock.soon(() => this.#handleInput({ type: 'tick' }));
   }
 
@@ -218,10 +218,10 @@ export class RaftNode<R> {
     assert(upgrade.kind !== 'refused', 'an upgrade of kraft.version that was refused');
     if (upgrade.kind === 'unchanged') return;
     const voters = toVotersRecord(upgrade.voters);
-    this.#guard(() => this.#appendControl(epoch, (place) => kraftUpgradeBatch(place, { kraftVersion, voters })));
+    this.#guard(() => this.#appendControl(epoch, (place) => buildKraftUpgradeBatch(place, { kraftVersion, voters })));
   }
 
-  #requireLeader(epoch: LeaderEpoch): Role & { name: 'leader' } {
+  #requireLeader(epoch: LeaderEpoch): QuorumRole & { name: 'leader' } {
     const { role } = this.#quorum;
     if (!this.#isClosed && role.name === 'leader' && role.epoch === epoch) return role;
     throw new NotLeaderError(this.leaderAndEpoch(), `node ${this.nodeId} does not lead the quorum in epoch ${epoch}`);
@@ -385,7 +385,7 @@ export class RaftNode<R> {
     return { leaderId: role.leader, epoch: role.epoch, epochStartOffset };
   }
 
-  #perform(effect: Effect): void {
+  #perform(effect: QuorumEffect): void {
     const log = this.#log;
     switch (effect.type) {
       case 'persist':
@@ -436,8 +436,8 @@ export class RaftNode<R> {
     this.#noteSync(clock.monotonicMs() - startedMs);
   }
 
-  #appendLeaderChange(effect: Effect & { type: 'appendLeaderChange' }): void {
-    this.#appendControl(effect.epoch, (place) => leaderChangeBatch(place, effect, this.#votersToWrite()));
+  #appendLeaderChange(effect: QuorumEffect & { type: 'appendLeaderChange' }): void {
+    this.#appendControl(effect.epoch, (place) => buildLeaderChangeBatch(place, effect, this.#votersToWrite()));
   }
 
   /**
@@ -456,11 +456,11 @@ export class RaftNode<R> {
     return { kraftVersion, voters: toVotersRecord(voters) };
   }
 
-  #appendVoters({ epoch, voters }: Effect & { type: 'appendVoters' }): void {
-    this.#appendControl(epoch, (place) => votersBatch(place, toVotersRecord(voters)));
+  #appendVoters({ epoch, voters }: QuorumEffect & { type: 'appendVoters' }): void {
+    this.#appendControl(epoch, (place) => buildVotersBatch(place, toVotersRecord(voters)));
   }
 
-  #appendControl(epoch: number, build: (place: BatchPosition) => Buffer): void {
+  #appendControl(epoch: number, build: (place: ControlBatchHeaderFields) => Buffer): void {
     const timestampMs = this.#options.runtime.clock.wallMs();
     const batch = build({ baseOffset: this.#log.endOffset, epoch, timestampMs });
     this.#log.appendAsLeader(batch, epoch);
@@ -552,7 +552,7 @@ export class RaftNode<R> {
     resolve?.(response);
   }
 
-  #replyRecords(effect: Effect & { type: 'replyRecords' }): void {
+  #replyRecords(effect: QuorumEffect & { type: 'replyRecords' }): void {
     const { token, fetchOffset, epoch, leader, highWatermark } = effect;
     const bytes = this.#log.read(fetchOffset, this.#options.config.fetchBytesMax);
     const records = bytes.length === 0 ? null : { bytes, baseOffset: fetchOffset };
@@ -560,7 +560,7 @@ export class RaftNode<R> {
     this.#reply(token, { ...head, records, divergingEpoch: null, snapshotId: null });
   }
 
-  #replySnapshot(effect: Effect & { type: 'replySnapshot' }): void {
+  #replySnapshot(effect: QuorumEffect & { type: 'replySnapshot' }): void {
     const { token, snapshotId, position, epoch, leader } = effect;
     const head = { api: 'fetchSnapshot' as const, epoch, leader, snapshotId, position };
     const { snapshots } = this.#log;

@@ -11,14 +11,19 @@ import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-vot
 import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
-import { RaftGroup, type Member } from './raft-group.test-kit.ts';
+import { RaftGroup, type RaftGroupMember } from './raft-group.test-kit.ts';
 
 /** Encodes and decodes a request, which fills in the defaults of omitted fields. */
 function request<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = api.versions.max): Q {
   return api.request.decodeFrom(api.request.encodeToBuffer(version, body), version);
 }
 
-async function settled(): Promise<{ group: RaftGroup; leader: Member; follower: Member; epoch: number }> {
+async function settled(): Promise<{
+  group: RaftGroup;
+  leader: RaftGroupMember;
+  follower: RaftGroupMember;
+  epoch: number;
+}> {
   const group = new RaftGroup({ seed: 'requests', voterCount: 3, observerCount: 1, delayMaxMs: 1 });
   group.startAll();
   await group.appendAndCommit('a');

@@ -31,18 +31,18 @@ import type { Quorum } from './quorum.ts';
 import type { Leader, ReplicaProgress } from './roles/leader.ts';
 import { parseAddVoter, parseRemoveVoter, parseUpdateVoter, type VoterChangeContext } from './voter-messages.ts';
 import {
-  quorumEpochResponse,
-  fetchResponse,
-  fetchSnapshotResponse,
+  buildQuorumEpochResponse,
+  buildFetchResponse,
+  buildFetchSnapshotResponse,
   parseBeginQuorumEpoch,
   parseEndQuorumEpoch,
   parseFetch,
   parseFetchSnapshot,
   parseVote,
   toErrorCode,
-  voteResponse,
+  buildVoteResponse,
   type ParsedRequest,
-  type WireContext,
+  type RaftMessageContext,
 } from './wire-messages.ts';
 
 export type HandlerResult<T> = Writable<T> | Promise<Writable<T>>;
@@ -58,7 +58,7 @@ export type RaftRequestDependencies = {
 };
 
 type PartitionParsed<A> = Exclude<ParsedRequest<A>, { readonly topLevelError: number }>;
-type EpochResponse = ReturnType<typeof quorumEpochResponse>;
+type EpochResponse = ReturnType<typeof buildQuorumEpochResponse>;
 type EpochAndLeader = { readonly epoch: number; readonly leader: number | null };
 
 type ReplicaState = {
@@ -72,11 +72,11 @@ type ReplicaState = {
 /** The first DescribeQuorum version with directory ids and node endpoints. */
 const directoryIdsVersionMin = 2;
 
-export class RaftRequests {
-  readonly #wire: WireContext;
+export class RaftRequestHandlers {
+  readonly #wire: RaftMessageContext;
   readonly #host: RaftRequestDependencies;
 
-  constructor(wire: WireContext, host: RaftRequestDependencies) {
+  constructor(wire: RaftMessageContext, host: RaftRequestDependencies) {
     this.#wire = wire;
     this.#host = host;
   }
@@ -86,8 +86,10 @@ export class RaftRequests {
     const parsed = parseVote(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const refused = (code: number): Writable<VoteResponse> =>
-      voteResponse(wire, { ...this.#refused(code), granted: false });
-    return this.#handle(parsed, refused, (response) => (response.api === 'vote' ? voteResponse(wire, response) : null));
+      buildVoteResponse(wire, { ...this.#refused(code), granted: false });
+    return this.#handle(parsed, refused, (response) =>
+      response.api === 'vote' ? buildVoteResponse(wire, response) : null,
+    );
   }
 
   beginQuorumEpoch(request: BeginQuorumEpochRequest): HandlerResult<BeginQuorumEpochResponse> {
@@ -110,10 +112,10 @@ export class RaftRequests {
     const { log } = this.#host;
     const nothing = { highWatermark: -1, bytes: null, divergingEpoch: null, snapshotId: null };
     const refused = (code: number): Writable<FetchResponse> =>
-      fetchResponse(wire, log.startOffset, { ...this.#refused(code), ...nothing });
+      buildFetchResponse(wire, log.startOffset, { ...this.#refused(code), ...nothing });
     return this.#handle(parsed, refused, (response) => {
       if (response.api !== 'fetch') return null;
-      return fetchResponse(wire, log.startOffset, { ...response, bytes: response.records?.bytes ?? null });
+      return buildFetchResponse(wire, log.startOffset, { ...response, bytes: response.records?.bytes ?? null });
     });
   }
 
@@ -124,11 +126,11 @@ export class RaftRequests {
     const bytesMax = Math.max(0, request.maxBytes);
     const refused = (code: number): Writable<FetchSnapshotResponse> => {
       const nothing = { snapshotId: { offset: 0, epoch: 0 }, position: 0, sizeBytes: 0, chunk: Buffer.alloc(0) };
-      return fetchSnapshotResponse(wire, { ...this.#refused(code), ...nothing });
+      return buildFetchSnapshotResponse(wire, { ...this.#refused(code), ...nothing });
     };
     return this.#handle(parsed, refused, (response) => {
       if (response.api !== 'fetchSnapshot') return null;
-      return fetchSnapshotResponse(wire, { ...response, chunk: response.chunk.subarray(0, bytesMax) });
+      return buildFetchSnapshotResponse(wire, { ...response, chunk: response.chunk.subarray(0, bytesMax) });
     });
   }
 
@@ -247,10 +249,10 @@ export class RaftRequests {
 
   #handleEpochRequest(parsed: PartitionParsed<QuorumRequest>): EpochResponse | Promise<EpochResponse> {
     const wire = this.#wire;
-    const refused = (code: number): EpochResponse => quorumEpochResponse(wire, this.#refused(code));
+    const refused = (code: number): EpochResponse => buildQuorumEpochResponse(wire, this.#refused(code));
     return this.#handle(parsed, refused, (response) =>
       response.api === 'beginQuorumEpoch' || response.api === 'endQuorumEpoch'
-        ? quorumEpochResponse(wire, response)
+        ? buildQuorumEpochResponse(wire, response)
         : null,
     );
   }

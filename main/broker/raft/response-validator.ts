@@ -5,7 +5,7 @@
 // ten times in a row, it is not random corruption. The response is then accepted, and the quorum's assertions stop the
 // node if an invariant really is violated. An out-of-range epoch is never accepted.
 
-import { divergenceOffset } from './follower-replication.ts';
+import { computeTruncationOffset } from './follower-replication.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type { QuorumResponse } from './quorum-types.ts';
 
@@ -66,7 +66,7 @@ export class ResponseValidator {
     const { highWatermark, log } = this.#core;
     const { divergingEpoch, snapshotId } = response;
     const endOffset =
-      divergingEpoch === null ? (snapshotId?.offset ?? Infinity) : divergenceOffset(log, divergingEpoch);
+      divergingEpoch === null ? (snapshotId?.offset ?? Infinity) : computeTruncationOffset(log, divergingEpoch);
     if (endOffset < (highWatermark ?? 0)) return `end ${endOffset}`;
     const { baseOffset } = response.records ?? { baseOffset: log.endOffset };
     return baseOffset === log.endOffset ? null : `records from ${baseOffset}`;

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { formatElection, parseElection, readElectionFile } from './election-state-file.ts';
+import { formatElectionState, parseElectionState, readElectionFile } from './election-state-file.ts';
 import { isElectionLost, majorityEndOffset, majoritySize } from './majority.ts';
 import { SnapshotPolicy } from './snapshot-policy.ts';
 import { parseQuorumVoters, VoterSet } from './voter-set.ts';
@@ -56,12 +56,12 @@ describe('voters', () => {
 describe('the quorum-state file', () => {
   it('keeps the directory id of the vote at data version 1', () => {
     const election = { epoch: 7, leader: null, votedFor: 2, votedDirectory: '6PA8LtVONMDIGoxaW_Y9TQ' };
-    const text = formatElection(election, 1, [1, 2, 3]);
+    const text = formatElectionState(election, 1, [1, 2, 3]);
     expect(text).toBe(
       '{"leaderId":-1,"leaderEpoch":7,"votedId":2,"votedDirectoryId":"6PA8LtVONMDIGoxaW_Y9TQ","data_version":1}',
     );
-    expect(parseElection(text)).toEqual(election);
-    expect(parseElection(formatElection(election, 0, [1])).votedDirectory).toBeNull();
+    expect(parseElectionState(text)).toEqual(election);
+    expect(parseElectionState(formatElectionState(election, 0, [1])).votedDirectory).toBeNull();
   });
 
   it.each([

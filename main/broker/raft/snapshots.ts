@@ -15,7 +15,12 @@ import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts'
 import { recordsOf } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import type { OffsetAndEpoch, RecordCodec, SnapshotReader } from './contract.ts';
-import { readControlBatch, snapshotFooterBatch, snapshotHeaderBatch, type DynamicVoters } from './control-batches.ts';
+import {
+  readControlBatch,
+  buildSnapshotFooterBatch,
+  buildSnapshotHeaderBatch,
+  type DynamicVoters,
+} from './control-batches.ts';
 
 const suffix = '.checkpoint';
 const partSuffix = '.checkpoint.part';
@@ -23,7 +28,7 @@ const pattern = /^(\d{20})-(\d{10})\.checkpoint$/;
 /** Files left behind by a crash while a snapshot was being written or, in Kafka, deleted. */
 const leftoverPattern = /\.checkpoint\.(part|deleted)$/;
 
-export function snapshotName(id: OffsetAndEpoch): string {
+export function snapshotFileName(id: OffsetAndEpoch): string {
   return `${String(id.offset).padStart(20, '0')}-${String(id.epoch).padStart(10, '0')}`;
 }
 
@@ -43,7 +48,7 @@ export function encodeSnapshot<R>(epoch: number, contents: SnapshotContents<R>, 
     epoch,
     timestampMs,
   });
-  const chunks = [snapshotHeaderBatch(place(0), contents.lastContainedLogTimestampMs, contents.dynamicVoters)];
+  const chunks = [buildSnapshotHeaderBatch(place(0), contents.lastContainedLogTimestampMs, contents.dynamicVoters)];
   let nextOffset = contents.dynamicVoters === null ? 1 : 3;
   let builder: BatchBuilder | null = null;
   const closeBatch = (): void => {
@@ -60,7 +65,7 @@ export function encodeSnapshot<R>(epoch: number, contents: SnapshotContents<R>, 
     builder.append(row);
   }
   closeBatch();
-  chunks.push(snapshotFooterBatch(place(nextOffset)));
+  chunks.push(buildSnapshotFooterBatch(place(nextOffset)));
   return Buffer.concat(chunks);
 }
 
@@ -68,7 +73,7 @@ function sizeWith(builder: BatchBuilder, row: NewRecord): number {
   return builder.sizeInBytes + BatchBuilder.sizeOfRecordMax(row);
 }
 
-export class Snapshots {
+export class SnapshotStore {
   readonly #disk: Disk;
   readonly #directory: string;
   /** The ids of the stored snapshots, in ascending order of offset. */
@@ -120,7 +125,7 @@ export class Snapshots {
     const file = this.#disk.open(this.#partPath(id), 'create');
     try {
       if (position === 0) file.truncate(0);
-      assert(file.size() === position, `snapshot ${snapshotName(id)} is ${file.size()} bytes, not ${position}`);
+      assert(file.size() === position, `snapshot ${snapshotFileName(id)} is ${file.size()} bytes, not ${position}`);
       file.write(chunk, position);
     } finally {
       file.close();
@@ -188,11 +193,11 @@ export class Snapshots {
   }
 
   #path(id: OffsetAndEpoch): string {
-    return `${this.#directory}/${snapshotName(id)}${suffix}`;
+    return `${this.#directory}/${snapshotFileName(id)}${suffix}`;
   }
 
   #partPath(id: OffsetAndEpoch): string {
-    return `${this.#directory}/${snapshotName(id)}${partSuffix}`;
+    return `${this.#directory}/${snapshotFileName(id)}${partSuffix}`;
   }
 }
 
@@ -200,7 +205,7 @@ export class Snapshots {
  * Reads the records of `bootstrap.checkpoint`, which is outside the metadata log's directory. Throws LogDirectoryError
  * if it is damaged.
  */
-export function readCheckpoint<R>(disk: Disk, path: string, codec: Pick<RecordCodec<R>, 'decode'>): R[] {
+export function readBootstrapCheckpoint<R>(disk: Disk, path: string, codec: Pick<RecordCodec<R>, 'decode'>): R[] {
   const bytes = Buffer.from(disk.readFile(path));
   validateSnapshot(bytes, path);
   return [...decodedBatches(bytes, codec)].flat();

@@ -7,7 +7,7 @@ import { addRaftVoterApi, type AddRaftVoterResponse } from '../../wire/protocol/
 import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
 import { updateRaftVoterApi } from '../../wire/protocol/messages/update-raft-voter.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
-import { RaftGroup, type GroupOptions, type Member } from './raft-group.test-kit.ts';
+import { RaftGroup, type RaftGroupOptions, type RaftGroupMember } from './raft-group.test-kit.ts';
 
 const seedCount = Number(process.env['RAFT_SEEDS'] ?? 12);
 const firstSeed = Number(process.env['RAFT_FIRST_SEED'] ?? 1);
@@ -19,11 +19,13 @@ function request<Q, P>(api: Api<Q, P>, body: Writable<Q>): Q {
   return api.request.decodeFrom(api.request.encodeToBuffer(version, body), version);
 }
 
-function dynamicGroup(options: Partial<GroupOptions> & { readonly seed: number | string }): RaftGroup {
+function dynamicGroup(options: Partial<RaftGroupOptions> & { readonly seed: number | string }): RaftGroup {
   return new RaftGroup({ voterCount: 3, observerCount: 1, delayMaxMs: 2, dynamic: {}, ...options });
 }
 
-async function settled(options: Parameters<typeof dynamicGroup>[0]): Promise<{ group: RaftGroup; leader: Member }> {
+async function settled(
+  options: Parameters<typeof dynamicGroup>[0],
+): Promise<{ group: RaftGroup; leader: RaftGroupMember }> {
   const group = dynamicGroup(options);
   group.startAll();
   await group.appendAndCommit('a');
@@ -35,7 +37,7 @@ const listenersOf = (id: number, name = 'CONTROLLER') => [{ name, host: `node-${
 
 function add(
   group: RaftGroup,
-  to: Member,
+  to: RaftGroupMember,
   voterId: number,
   more: object = {},
 ): ChangeResponse | Promise<ChangeResponse> {
@@ -45,7 +47,7 @@ function add(
 
 function remove(
   group: RaftGroup,
-  to: Member,
+  to: RaftGroupMember,
   voterId: number,
   more: object = {},
 ): ChangeResponse | Promise<ChangeResponse> {
@@ -66,7 +68,7 @@ async function awaitResponse(
   return result ?? {};
 }
 
-const votersOf = (member: Member) => member.node.voters.map(({ id }) => Number(id));
+const votersOf = (member: RaftGroupMember) => member.node.voters.map(({ id }) => Number(id));
 const done = { errorCode: ErrorCode.NONE };
 
 describe('a quorum at kraft.version 1', () => {
@@ -428,7 +430,7 @@ async function runWithFaults(seed: number, autoJoins: boolean, startsStatic = fa
 }
 
 /** Upgrades kraft.version to 1 if the leader allows it. */
-function upgradeIfAllowed({ node }: Member): void {
+function upgradeIfAllowed({ node }: RaftGroupMember): void {
   const { epoch } = node.leaderAndEpoch();
   if (node.kraftUpgradeRefusal(epoch, 1) === null) node.upgradeKraftVersion(epoch, 1);
 }
@@ -454,7 +456,7 @@ function act(group: RaftGroup, id: number): void {
   }
 }
 
-function snapshot({ node, listener }: Member): void {
+function snapshot({ node, listener }: RaftGroupMember): void {
   if (listener.nextOffset === 0) return;
   node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }

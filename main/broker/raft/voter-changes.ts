@@ -17,7 +17,7 @@ import type {
   RemoveVoterRequest,
   ReplyToken,
   UpdateVoterRequest,
-  VersionsResponse,
+  KraftVersionsResponse,
 } from './quorum-types.ts';
 import type { Leader } from './roles/leader.ts';
 import { isSameVoter, replicaKeyText, type VoterSet } from './voter-set.ts';
@@ -27,7 +27,7 @@ const caughtUpWithinMs = 60 * 60 * 1000;
 
 type Refusal = { readonly error: RaftError; readonly message: string | null };
 
-export class VoterChanges {
+export class VoterChangeHandler {
   readonly #core: QuorumCore;
 
   constructor(core: QuorumCore) {
@@ -74,7 +74,7 @@ export class VoterChanges {
    * then appends the voters record. A lagging voter would raise the majority without helping to reach it, which could
    * stall commits. The response is null if the new voter was unreachable.
    */
-  onVersions(from: number, response: VersionsResponse | null): void {
+  onVersions(from: number, response: KraftVersionsResponse | null): void {
     const { role, nowMs } = this.#core;
     if (role.name !== 'leader') return;
     const { pendingChange: pending } = role;

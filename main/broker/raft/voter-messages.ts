@@ -20,9 +20,9 @@ import type {
   VoterChangeResponse,
   RemoveVoterRequest,
   UpdateVoterRequest,
-  VersionsResponse,
+  KraftVersionsResponse,
 } from './quorum-types.ts';
-import { directoryIdOrNull, fromErrorCode, leaderIdOrNull, type WireContext } from './wire-messages.ts';
+import { directoryIdOrNull, fromErrorCode, leaderIdOrNull, type RaftMessageContext } from './wire-messages.ts';
 
 /** A parsed request, or the error that rejects it before it reaches the quorum. */
 export type ParsedVoterChange<A> =
@@ -32,7 +32,7 @@ export type ParsedVoterChange<A> =
  * The inputs for the first two checks of a voter change. As in Kafka, the cluster id is checked first and leadership
  * second.
  */
-export type VoterChangeContext = { readonly wire: WireContext; readonly isLeader: boolean };
+export type VoterChangeContext = { readonly wire: RaftMessageContext; readonly isLeader: boolean };
 
 function refusal(
   { wire, isLeader }: VoterChangeContext,
@@ -80,7 +80,7 @@ export function parseRemoveVoter(
 }
 
 export function parseUpdateVoter(
-  wire: WireContext,
+  wire: RaftMessageContext,
   request: UpdateRaftVoterRequest,
 ): ParsedVoterChange<UpdateVoterRequest> {
   const refused = refusal({ wire, isLeader: true }, request.clusterId);
@@ -105,8 +105,8 @@ function endpointsText(listeners: readonly Endpoint[]): string {
   return `Endpoints(endpoints={${texts.join(', ')}})`;
 }
 
-export function addVoterRequest(
-  wire: WireContext,
+export function buildAddVoterRequest(
+  wire: RaftMessageContext,
   request: AddVoterRequest,
   timeoutMs: number,
 ): Writable<AddRaftVoterRequest> {
@@ -114,11 +114,17 @@ export function addVoterRequest(
   return { clusterId, timeoutMs, ...voterFields(request.voter), ackWhenCommitted: request.ackWhenCommitted };
 }
 
-export function removeVoterRequest(wire: WireContext, { voter }: RemoveVoterRequest): Writable<RemoveRaftVoterRequest> {
+export function buildRemoveVoterRequest(
+  wire: RaftMessageContext,
+  { voter }: RemoveVoterRequest,
+): Writable<RemoveRaftVoterRequest> {
   return { clusterId: wire.clusterId, voterId: voter.id, voterDirectoryId: voter.directoryId ?? zeroUuid };
 }
 
-export function updateVoterRequest(wire: WireContext, request: UpdateVoterRequest): Writable<UpdateRaftVoterRequest> {
+export function buildUpdateVoterRequest(
+  wire: RaftMessageContext,
+  request: UpdateVoterRequest,
+): Writable<UpdateRaftVoterRequest> {
   const { min = 0, max = 0 } = request.voter.kraftVersions ?? {};
   return {
     clusterId: wire.clusterId,
@@ -133,7 +139,7 @@ function voterFields({ id, directoryId = zeroUuid, endpoints = [] }: Voter) {
   return { voterId: id, voterDirectoryId: directoryId, listeners };
 }
 
-export function versionsRequest(): Writable<ApiVersionsRequest> {
+export function buildApiVersionsRequest(): Writable<ApiVersionsRequest> {
   return { clientSoftwareName: 'highwater', clientSoftwareVersion: '1' };
 }
 
@@ -157,7 +163,7 @@ export function parseUpdateVoterResponse(response: UpdateRaftVoterResponse): Vot
   };
 }
 
-export function parseVersionsResponse(response: ApiVersionsResponse): VersionsResponse {
+export function parseVersionsResponse(response: ApiVersionsResponse): KraftVersionsResponse {
   const feature = response.supportedFeatures.find(({ name }) => name === 'kraft.version');
   const kraftVersions = feature === undefined ? null : { min: feature.minVersion, max: feature.maxVersion };
   return { api: 'apiVersions', error: fromErrorCode(response.errorCode), kraftVersions, epoch: -1, leader: null };

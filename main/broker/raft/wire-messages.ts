@@ -33,7 +33,7 @@ import type {
 export type NodeAddress = { readonly nodeId: number; readonly host: string; readonly port: number };
 
 /** The node and cluster information needed to build and validate messages. */
-export type WireContext = {
+export type RaftMessageContext = {
   readonly clusterId: string;
   readonly directoryId: string;
   readonly listenerName: string;
@@ -87,7 +87,7 @@ type Indexed = { readonly partitionIndex: number };
 
 /** Returns the request's single metadata partition, or the error code that rejects the request. */
 function onlyPartition<P extends Indexed>(
-  context: WireContext,
+  context: RaftMessageContext,
   clusterId: string | null,
   topics: readonly (Named & { readonly partitions: readonly P[] })[],
 ): { readonly partition: P } | { readonly topLevelError: number } | { readonly partitionError: number } {
@@ -105,7 +105,7 @@ function onlyPartition<P extends Indexed>(
   return { partition };
 }
 
-export function parseVote(context: WireContext, request: VoteRequest): ParsedRequest<QuorumVoteRequest> {
+export function parseVote(context: RaftMessageContext, request: VoteRequest): ParsedRequest<QuorumVoteRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
   if (!('partition' in found)) return found;
   const { replicaEpoch: epoch, replicaId: candidate, lastOffsetEpoch, lastOffset, preVote } = found.partition;
@@ -122,7 +122,7 @@ export function parseVote(context: WireContext, request: VoteRequest): ParsedReq
 }
 
 export function parseBeginQuorumEpoch(
-  context: WireContext,
+  context: RaftMessageContext,
   request: BeginQuorumEpochRequest,
 ): ParsedRequest<BeginEpochRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
@@ -133,7 +133,7 @@ export function parseBeginQuorumEpoch(
 }
 
 export function parseEndQuorumEpoch(
-  context: WireContext,
+  context: RaftMessageContext,
   request: EndQuorumEpochRequest,
 ): ParsedRequest<EndEpochRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
@@ -144,7 +144,7 @@ export function parseEndQuorumEpoch(
   return { request: { api: 'endQuorumEpoch', epoch, leader, preferredCandidates: preferred } };
 }
 
-export function parseFetch(context: WireContext, request: FetchRequest): ParsedRequest<QuorumFetchRequest> {
+export function parseFetch(context: RaftMessageContext, request: FetchRequest): ParsedRequest<QuorumFetchRequest> {
   const byName = request.topics.map(({ topic, topicId, partitions }) => ({
     topicName: topic === '' && topicId === metadataTopicId ? metadataTopicName : topic,
     partitions: partitions.map((partition) => ({ ...partition, partitionIndex: partition.partition })),
@@ -164,7 +164,7 @@ export function parseFetch(context: WireContext, request: FetchRequest): ParsedR
 }
 
 export function parseFetchSnapshot(
-  context: WireContext,
+  context: RaftMessageContext,
   request: FetchSnapshotRequest,
 ): ParsedRequest<QuorumSnapshotRequest> {
   const topics = request.topics.map(({ name, partitions }) => ({
@@ -182,14 +182,17 @@ export function parseFetchSnapshot(
 
 // The `nodeEndpoints` field of a response: the leader's address, if known.
 
-function endpointsOf(context: WireContext, leader: number | null): { nodeId: number; host: string; port: number }[] {
+function endpointsOf(
+  context: RaftMessageContext,
+  leader: number | null,
+): { nodeId: number; host: string; port: number }[] {
   const voter = leader === null ? null : context.voterOf(leader);
   return voter === null ? [] : [{ nodeId: voter.id, host: voter.host, port: voter.port }];
 }
 
 type Head = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
 
-export function voteResponse(context: WireContext, response: Head & { granted: boolean; code?: number }) {
+export function buildVoteResponse(context: RaftMessageContext, response: Head & { granted: boolean; code?: number }) {
   const { epoch: leaderEpoch, leader, granted: voteGranted } = response;
   const errorCode = response.code ?? toErrorCode(response.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch, voteGranted };
@@ -200,7 +203,7 @@ export function voteResponse(context: WireContext, response: Head & { granted: b
   } satisfies Writable<VoteResponse>;
 }
 
-export function quorumEpochResponse(context: WireContext, response: Head & { code?: number }) {
+export function buildQuorumEpochResponse(context: RaftMessageContext, response: Head & { code?: number }) {
   const { epoch: leaderEpoch, leader } = response;
   const errorCode = response.code ?? toErrorCode(response.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch };
@@ -211,8 +214,8 @@ export function quorumEpochResponse(context: WireContext, response: Head & { cod
   } satisfies Writable<BeginQuorumEpochResponse> & Writable<EndQuorumEpochResponse>;
 }
 
-export function fetchResponse(
-  context: WireContext,
+export function buildFetchResponse(
+  context: RaftMessageContext,
   logStartOffset: number,
   response: Omit<QuorumFetchResponse, 'api' | 'records'> & { readonly bytes: Buffer | null; readonly code?: number },
 ) {
@@ -238,8 +241,8 @@ export function fetchResponse(
   } satisfies Writable<FetchResponse>;
 }
 
-export function fetchSnapshotResponse(
-  context: WireContext,
+export function buildFetchSnapshotResponse(
+  context: RaftMessageContext,
   response: Omit<QuorumSnapshotResponse, 'api'> & { readonly code?: number },
 ) {
   const { epoch: leaderEpoch, leader, snapshotId, position, sizeBytes: size } = response;
@@ -259,7 +262,7 @@ export function fetchSnapshotResponse(
   } satisfies Writable<FetchSnapshotResponse>;
 }
 
-export function voteRequest(context: WireContext, request: QuorumVoteRequest): Writable<VoteRequest> {
+export function buildVoteRequest(context: RaftMessageContext, request: QuorumVoteRequest): Writable<VoteRequest> {
   const partition = {
     partitionIndex: 0,
     replicaEpoch: request.epoch,
@@ -274,8 +277,8 @@ export function voteRequest(context: WireContext, request: QuorumVoteRequest): W
   return { clusterId: context.clusterId, voterId: request.voter, topics };
 }
 
-export function beginQuorumEpochRequest(
-  context: WireContext,
+export function buildBeginQuorumEpochRequest(
+  context: RaftMessageContext,
   request: BeginEpochRequest,
 ): Writable<BeginQuorumEpochRequest> {
   const partition = {
@@ -288,7 +291,10 @@ export function beginQuorumEpochRequest(
   return { clusterId: context.clusterId, voterId: request.voter, topics, leaderEndpoints: ownEndpoints(context) };
 }
 
-export function endQuorumEpochRequest(context: WireContext, request: EndEpochRequest): Writable<EndQuorumEpochRequest> {
+export function buildEndQuorumEpochRequest(
+  context: RaftMessageContext,
+  request: EndEpochRequest,
+): Writable<EndQuorumEpochRequest> {
   const preferredCandidates = request.preferredCandidates.map((candidateId) => ({
     candidateId,
     candidateDirectoryId: directoryOf(context, candidateId),
@@ -298,7 +304,7 @@ export function endQuorumEpochRequest(context: WireContext, request: EndEpochReq
   return { clusterId: context.clusterId, topics, leaderEndpoints: ownEndpoints(context) };
 }
 
-export function fetchRequest(context: WireContext, request: QuorumFetchRequest): Writable<FetchRequest> {
+export function buildFetchRequest(context: RaftMessageContext, request: QuorumFetchRequest): Writable<FetchRequest> {
   const partition = {
     partition: 0,
     currentLeaderEpoch: request.epoch,
@@ -318,8 +324,8 @@ export function fetchRequest(context: WireContext, request: QuorumFetchRequest):
   };
 }
 
-export function fetchSnapshotRequest(
-  context: WireContext,
+export function buildFetchSnapshotRequest(
+  context: RaftMessageContext,
   request: QuorumSnapshotRequest,
 ): Writable<FetchSnapshotRequest> {
   const partition = {
@@ -337,13 +343,13 @@ export function fetchSnapshotRequest(
   };
 }
 
-function ownEndpoints(context: WireContext): { name: string; host: string; port: number }[] {
+function ownEndpoints(context: RaftMessageContext): { name: string; host: string; port: number }[] {
   return context.self === null
     ? []
     : [{ name: context.listenerName, host: context.self.host, port: context.self.port }];
 }
 
-function directoryOf(context: WireContext, id: number): string {
+function directoryOf(context: RaftMessageContext, id: number): string {
   return context.voterOf(id)?.directoryId ?? zeroUuid;
 }
 

@@ -10,7 +10,7 @@ import {
   type AssignReplicasToDirsRequest,
   type AssignReplicasToDirsResponse,
 } from '../../wire/protocol/messages/assign-replicas-to-dirs.ts';
-import type { DirectoryAssignments as Assignments } from '../replication/replica-moves.ts';
+import type { DirectoryAssignmentReporter as Assignments } from '../replication/replica-moves.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import type { ControllerChannel } from './controller-channel.ts';
 

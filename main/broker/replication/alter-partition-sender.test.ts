@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { toBrokerId, toLeaderEpoch, toPartitionId, toTopicId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
-import { AlterPartitionSender, type ProposingPartition } from './alter-partition-sender.ts';
+import { AlterPartitionSender, type IsrChangeProposer } from './alter-partition-sender.ts';
 
 test('splits thousands of ISR changes into sequential requests of at most 1000 each', async () => {
   const world = new SimulatedWorld({ seed: 1 });
@@ -34,7 +34,7 @@ test('splits thousands of ISR changes into sequential requests of at most 1000 e
   });
   const proposal = { kind: 'committed', inSync: [] } as const;
   for (let index = 0; index < 2500; index++) {
-    const partition: ProposingPartition = {
+    const partition: IsrChangeProposer = {
       topicId,
       partition: toPartitionId(index),
       isProposing: () => true,

@@ -19,7 +19,7 @@ import type { AlterPartitionChannel } from './contract.ts';
 import type { InSyncState } from './in-sync-replicas.ts';
 
 /** The operations that the sender needs from a leader partition. */
-export type ProposingPartition = {
+export type IsrChangeProposer = {
   readonly topicId: TopicId;
   readonly partition: PartitionId;
   /** Whether the proposal is still the partition's current ISR state. */
@@ -29,7 +29,7 @@ export type ProposingPartition = {
 };
 
 export type AlterPartitionItem = {
-  readonly partition: ProposingPartition;
+  readonly partition: IsrChangeProposer;
   /** The pending ISR state. The response is ignored if the partition has replaced this state in the meantime. */
   readonly proposal: InSyncState;
   readonly leaderEpoch: LeaderEpoch;
@@ -56,7 +56,7 @@ export class AlterPartitionSender {
   private readonly brokerEpoch: () => number;
   private readonly afterResponse: () => void;
   /** The unsent proposals, at most one per partition. */
-  private readonly pending = new Map<ProposingPartition, AlterPartitionItem>();
+  private readonly pending = new Map<IsrChangeProposer, AlterPartitionItem>();
   private isInFlight = false;
   private isClosed = false;
   private timer: Timer | null = null;

@@ -9,7 +9,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { LogError } from '../log/log-error.ts';
 import type { AppendOrigin, VerificationGuard } from '../log/log-types.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
-import type { CommitWait } from './commit-waits.ts';
+import type { HighWatermarkWaiter } from './commit-waits.ts';
 import { ReplicationError } from './contract.ts';
 import type { Deadline, DeadlineQueue } from './deadlines.ts';
 import type { Partition } from './partition.ts';
@@ -42,7 +42,7 @@ export type AppendOptions = {
 
 const noRecordErrors: AppendOutcome['recordErrors'] = [];
 
-export function failedAppend(
+export function failedAppendOutcome(
   errorCode: number,
   errorMessage: string | null = null,
   logStartOffset = -1,
@@ -88,7 +88,7 @@ export class LeaderAppender {
     terms: AppendOptions,
   ): { readonly row: AppendOutcome; readonly endOffset: number } {
     const { partition, records } = target;
-    if (typeof partition === 'number') return { row: failedAppend(partition), endOffset: -1 };
+    if (typeof partition === 'number') return { row: failedAppendOutcome(partition), endOffset: -1 };
     const { counters } = partition;
     counters.produceRequests++;
     try {
@@ -120,16 +120,16 @@ export class LeaderAppender {
   private refused(partition: Partition, error: unknown): AppendOutcome {
     if (error instanceof DiskError) {
       this.onStorageError(partition, error);
-      return failedAppend(ErrorCode.KAFKA_STORAGE_ERROR);
+      return failedAppendOutcome(ErrorCode.KAFKA_STORAGE_ERROR);
     }
     if (error instanceof ReplicationError) {
-      return failedAppend(error.code, null, isExpectedError(error.code) ? -1 : partition.log.logStartOffset);
+      return failedAppendOutcome(error.code, null, isExpectedError(error.code) ? -1 : partition.log.logStartOffset);
     }
     if (!(error instanceof LogError)) throw error;
     const { errorCode, recordErrors } = error;
     // As in Kafka, only record-level errors include a message for the client.
     const message = recordErrors.length > 0 ? error.message : null;
-    const row = failedAppend(errorCode, message, isExpectedError(errorCode) ? -1 : partition.log.logStartOffset);
+    const row = failedAppendOutcome(errorCode, message, isExpectedError(errorCode) ? -1 : partition.log.logStartOffset);
     row.recordErrors = recordErrors.map((each) => ({
       batchIndex: each.batchIndex,
       batchIndexErrorMessage: each.message,
@@ -196,7 +196,7 @@ class AppendWait {
   }
 }
 
-class AppendPart implements CommitWait {
+class AppendPart implements HighWatermarkWaiter {
   readonly requiredOffset: number;
   isSettled = false;
   private readonly wait: AppendWait;

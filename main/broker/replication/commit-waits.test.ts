@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { CommitWaits, type CommitWait } from './commit-waits.ts';
+import { HighWatermarkWaitQueue, type HighWatermarkWaiter } from './commit-waits.ts';
 
-class Wait implements CommitWait {
+class Wait implements HighWatermarkWaiter {
   readonly requiredOffset: number;
   isSettled = false;
   code: number | null = null;
@@ -14,9 +14,9 @@ class Wait implements CommitWait {
   }
 }
 
-describe('CommitWaits', () => {
+describe('HighWatermarkWaitQueue', () => {
   test('release settles exactly the waits at or below the high watermark', () => {
-    const waits = new CommitWaits();
+    const waits = new HighWatermarkWaitQueue();
     const [a, b, c] = [new Wait(5), new Wait(10), new Wait(11)];
     for (const wait of [a, b, c]) waits.add(wait);
     waits.release(10, 0);
@@ -25,7 +25,7 @@ describe('CommitWaits', () => {
   });
 
   test('a wait that timed out is not settled again', () => {
-    const waits = new CommitWaits();
+    const waits = new HighWatermarkWaitQueue();
     const wait = new Wait(5);
     waits.add(wait);
     wait.settle(7);
@@ -34,7 +34,7 @@ describe('CommitWaits', () => {
   });
 
   test('failAll fails every wait that is still pending', () => {
-    const waits = new CommitWaits();
+    const waits = new HighWatermarkWaitQueue();
     const [a, b] = [new Wait(5), new Wait(6)];
     waits.add(a);
     waits.add(b);
@@ -45,7 +45,7 @@ describe('CommitWaits', () => {
   });
 
   test('timed-out waits do not accumulate while the high watermark is stalled', () => {
-    const waits = new CommitWaits();
+    const waits = new HighWatermarkWaitQueue();
     for (let i = 0; i < 100_000; i++) {
       const wait = new Wait(i);
       waits.add(wait);

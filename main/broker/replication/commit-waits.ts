@@ -2,7 +2,7 @@
 // watermark releases a prefix of the queue without a search.
 
 /** One partition of an acks=all request, waiting for the high watermark. */
-export type CommitWait = {
+export type HighWatermarkWaiter = {
   /** The high watermark that releases this wait: the last appended offset plus one. */
   readonly requiredOffset: number;
   /** True once the wait has ended, for example by a timeout. Settled entries are dropped when they reach the front. */
@@ -13,15 +13,15 @@ export type CommitWait = {
 /** The queue's array is compacted when at least this many slots, and at least half of all slots, have been consumed. */
 const consumedSlotsToCompactMin = 1024;
 
-export class CommitWaits {
-  private waits: (CommitWait | undefined)[] = [];
+export class HighWatermarkWaitQueue {
+  private waits: (HighWatermarkWaiter | undefined)[] = [];
   private head = 0;
 
   get size(): number {
     return this.waits.length - this.head;
   }
 
-  add(wait: CommitWait): void {
+  add(wait: HighWatermarkWaiter): void {
     this.dropSettled();
     this.waits.push(wait);
   }

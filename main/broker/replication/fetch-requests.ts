@@ -24,7 +24,7 @@ import {
   type FetchSessionWaiter,
 } from './fetch-session.ts';
 import {
-  failedFetch,
+  failedPartitionFetch,
   fetchPartition,
   readableEndOffset,
   type FetchedPartition,
@@ -47,7 +47,7 @@ type Row = { readonly entry: FetchEntry; readonly fetched: FetchedPartition };
 
 type FetchRead = { readonly rows: Row[]; readonly bytes: number; readonly isUrgent: boolean };
 
-export class FetchRequests {
+export class FetchRequestHandler {
   private readonly clock: Clock;
   private readonly config: ReplicationConfig;
   private readonly metadata: ClusterMetadata;
@@ -247,7 +247,7 @@ export class FetchRequests {
         entry.bind(null);
         const isNameless = fetch.version >= 13 && entry.topicId === zeroTopicId;
         const isUnknown = found === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION || found === ErrorCode.UNKNOWN_TOPIC_ID;
-        if (!isUnknown) return failedFetch(entry.index, found);
+        if (!isUnknown) return failedPartitionFetch(entry.index, found);
         return unreadFetch(entry.index, isNameless ? ErrorCode.UNKNOWN_TOPIC_ID : found);
       }
       entry.bind(found);
@@ -274,7 +274,7 @@ export class FetchRequests {
       // A read error takes the log directory offline, as a write error does. Running out of file descriptors does not,
       // because it is temporary.
       if (error.code !== 'exhausted') this.onStorageError(partition, error);
-      return failedFetch(entry.index, ErrorCode.KAFKA_STORAGE_ERROR);
+      return failedPartitionFetch(entry.index, ErrorCode.KAFKA_STORAGE_ERROR);
     }
   }
 
@@ -450,7 +450,7 @@ function isFailed({ errorCode }: FetchedPartition): boolean {
  * transactions instead of null.
  */
 function unreadFetch(index: number, errorCode: number): FetchedPartition {
-  return { ...failedFetch(index, errorCode), abortedTransactions: [] };
+  return { ...failedPartitionFetch(index, errorCode), abortedTransactions: [] };
 }
 
 function requiresImmediateResponse(fetched: FetchedPartition): boolean {

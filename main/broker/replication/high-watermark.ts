@@ -6,7 +6,7 @@
 // records.
 
 import type { BrokerId } from '../../core/ids.ts';
-import { isCaughtUp, maximalInSync, type FollowerProgress, type InSyncState } from './in-sync-replicas.ts';
+import { isCaughtUp, maximalIsr, type FollowerProgress, type InSyncState } from './in-sync-replicas.ts';
 
 export type HighWatermarkInput = {
   readonly leaderLogEndOffset: number;
@@ -34,7 +34,7 @@ export type HighWatermarkInput = {
  */
 export function nextHighWatermark(input: HighWatermarkInput): number {
   if (input.inSync.inSync.length < input.inSyncMin) return -1;
-  const maximal: readonly BrokerId[] = maximalInSync(input.inSync);
+  const maximal: readonly BrokerId[] = maximalIsr(input.inSync);
   let highWatermark = input.leaderLogEndOffset;
   for (const follower of input.followers) {
     if (follower.logEndOffset >= highWatermark) continue;

@@ -4,9 +4,9 @@ import { nextHighWatermark } from './high-watermark.ts';
 import {
   proposeExpansion,
   isCaughtUp,
-  maximalInSync,
+  maximalIsr,
   outOfSyncReplicas,
-  recordFetch,
+  updateFollowerProgress,
   resetForNewLeader,
   markCaughtUpIfIdle,
   proposeShrink,
@@ -44,21 +44,21 @@ function highWatermark(
 describe('follower progress', () => {
   test('a fetch at the log end marks the follower as caught up', () => {
     const progress = follower(2, -1, -Infinity);
-    recordFetch(progress, 10, 0, 10, 500, 7);
+    updateFollowerProgress(progress, 10, 0, 10, 500, 7);
     expect(progress).toMatchObject({ logEndOffset: 10, lastCaughtUpMs: 500, brokerEpoch: 7 });
   });
 
   test('a follower that reaches the log end offset of its previous fetch was caught up at the time of that fetch', () => {
     const progress = follower(2, -1, -Infinity);
-    recordFetch(progress, 5, 0, 10, 500, 7);
+    updateFollowerProgress(progress, 5, 0, 10, 500, 7);
     expect(progress.lastCaughtUpMs).toBe(-Infinity);
-    recordFetch(progress, 10, 0, 30, 900, 7);
+    updateFollowerProgress(progress, 10, 0, 30, 900, 7);
     expect(progress.lastCaughtUpMs).toBe(500);
   });
 
   test("a follower at the log end is caught up as of its session's last idle poll", () => {
     const progress = follower(2, -1);
-    recordFetch(progress, 10, 0, 10, 500, 7);
+    updateFollowerProgress(progress, 10, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
     markCaughtUpIfIdle(progress, 10);
     expect(isCaughtUp(progress, 11, 60_500, 1000)).toBe(true);
@@ -67,7 +67,7 @@ describe('follower progress', () => {
 
   test('a lagging follower does not count as caught up when its session polls other partitions', () => {
     const progress = follower(2, -1);
-    recordFetch(progress, 5, 0, 10, 500, 7);
+    updateFollowerProgress(progress, 5, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
     markCaughtUpIfIdle(progress, 10);
     expect(progress.lastFetchMs).toBe(500);
@@ -86,13 +86,13 @@ describe('the ISR state', () => {
   test('an expansion adds the replica to the maximal ISR but not to the committed ISR', () => {
     const state = proposeExpansion(committed(1, 2), three);
     expect(state.inSync).toEqual([one, two]);
-    expect(maximalInSync(state)).toEqual([one, two, three]);
+    expect(maximalIsr(state)).toEqual([one, two, three]);
   });
 
   test('a shrink keeps the replica in the maximal ISR', () => {
     const state = proposeShrink(committed(1, 2, 3), [three]);
     expect(state.proposed).toEqual([one, two]);
-    expect(maximalInSync(state)).toEqual([one, two, three]);
+    expect(maximalIsr(state)).toEqual([one, two, three]);
   });
 
   test('only members that have lagged for longer than replica.lag.time.max.ms are out of sync', () => {

@@ -68,7 +68,7 @@ export function resetForNewLeader(follower: FollowerProgress, isInSync: boolean,
  * Records a fetch. `leaderLogEndOffset` is the log end offset when the fetch was read. Under constant appends a
  * follower is rarely at the log end, so reaching the log end of its previous fetch also counts as catching up.
  */
-export function recordFetch(
+export function updateFollowerProgress(
   follower: FollowerProgress,
   fetchOffset: number,
   logStartOffset: number,
@@ -146,7 +146,7 @@ export type InSyncState = { readonly kind: 'committed'; readonly inSync: readonl
  * The committed ISR plus any joining replica. The high watermark waits for all of them, because the controller may hold
  * either set.
  */
-export function maximalInSync(state: InSyncState): readonly BrokerId[] {
+export function maximalIsr(state: InSyncState): readonly BrokerId[] {
   return state.kind === 'expanding' ? state.proposed : state.inSync;
 }
 

@@ -55,7 +55,7 @@ export type FetchedPartition = {
 
 const noRecords: readonly Buffer[] = [];
 
-export function failedFetch(partitionIndex: number, errorCode: number): FetchedPartition {
+export function failedPartitionFetch(partitionIndex: number, errorCode: number): FetchedPartition {
   return {
     partitionIndex,
     errorCode,
@@ -86,10 +86,10 @@ export function fetchPartition(
 ): FetchedPartition {
   const { index } = entry;
   const epochError = partition.checkLeaderEpoch(Math.max(-1, entry.currentLeaderEpoch));
-  if (epochError !== ErrorCode.NONE) return failedFetch(index, epochError);
+  if (epochError !== ErrorCode.NONE) return failedPartitionFetch(index, epochError);
   const role = partition.role;
   if (role.kind === 'unassigned' || (fetch.requiresLeader && role.kind !== 'leader')) {
-    return failedFetch(index, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    return failedPartitionFetch(index, ErrorCode.NOT_LEADER_OR_FOLLOWER);
   }
   const { log } = partition;
   if (isRackAware && role.kind === 'leader' && fetch.rackId !== '' && !fetch.isFollower) {
@@ -98,18 +98,18 @@ export function fetchPartition(
   }
   if (entry.lastFetchedEpoch >= 0) {
     const epochEnd = log.endOffsetForEpoch(entry.lastFetchedEpoch);
-    if (epochEnd === null) return failedFetch(index, ErrorCode.OFFSET_OUT_OF_RANGE);
+    if (epochEnd === null) return failedPartitionFetch(index, ErrorCode.OFFSET_OUT_OF_RANGE);
     if (epochEnd.epoch < entry.lastFetchedEpoch || epochEnd.endOffset < entry.fetchOffset) {
       const divergingEpoch = { epoch: epochEnd.epoch, endOffset: epochEnd.endOffset };
       return { ...emptyFetch(index, partition, fetch, -1), divergingEpoch };
     }
   }
   if (entry.fetchOffset < log.logStartOffset || entry.fetchOffset > log.logEndOffset) {
-    return failedFetch(index, ErrorCode.OFFSET_OUT_OF_RANGE);
+    return failedPartitionFetch(index, ErrorCode.OFFSET_OUT_OF_RANGE);
   }
   if (fetch.isFollower && role.kind === 'leader' && isFirstRead) {
     const error = recordFollowerProgress(entry, partition, role, fetch, nowMs);
-    if (error !== ErrorCode.NONE) return failedFetch(index, error);
+    if (error !== ErrorCode.NONE) return failedPartitionFetch(index, error);
   }
   return readRecords(entry, partition, fetch, Math.min(bytesMax, entry.bytesMax), mustReturnBatch);
 }
@@ -138,11 +138,11 @@ function readRecords(
       sizeBytes: read.sizeBytes,
     };
   } catch (error) {
-    if (error instanceof OffsetOutOfRange) return failedFetch(entry.index, ErrorCode.OFFSET_OUT_OF_RANGE);
+    if (error instanceof OffsetOutOfRange) return failedPartitionFetch(entry.index, ErrorCode.OFFSET_OUT_OF_RANGE);
     // This partition's log is damaged. The other partitions of the request are still served.
     if (error instanceof LogError) {
       partition.counters.failedFetchRequests++;
-      return failedFetch(entry.index, error.errorCode);
+      return failedPartitionFetch(entry.index, error.errorCode);
     }
     throw error;
   }

@@ -26,7 +26,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { AppendAsLeaderOptions, AppendResult } from '../log/log-types.ts';
 import type { PartitionLog } from '../log/partition-log.ts';
 import type { AlterPartitionItem, AlterPartitionOutcome, AlterPartitionSender } from './alter-partition-sender.ts';
-import { CommitWaits, type CommitWait } from './commit-waits.ts';
+import { HighWatermarkWaitQueue, type HighWatermarkWaiter } from './commit-waits.ts';
 import {
   ReplicationError,
   type ClusterMetadata,
@@ -39,9 +39,9 @@ import {
   hasUnevaluatedPoll,
   isIsrChangePending,
   matchesProposal,
-  maximalInSync,
+  maximalIsr,
   outOfSyncReplicas,
-  recordFetch,
+  updateFollowerProgress,
   resetForNewLeader,
   markCaughtUpIfIdle,
   markMemberPollsEvaluated,
@@ -96,7 +96,7 @@ export type LeaderRole = {
   inSync: InSyncState;
 };
 
-export type Role =
+export type ReplicaRole =
   { readonly kind: 'unassigned' } | LeaderRole | { readonly kind: 'follower'; readonly leader: BrokerId | -1 };
 
 type LowWatermarkWait = { readonly offset: number; settle(errorCode: number, lowWatermark: number): void };
@@ -118,7 +118,7 @@ export class Partition {
   log: PartitionLog;
   /** The counters of this partition's topic on this broker. */
   readonly counters: TopicCounters;
-  role: Role = { kind: 'unassigned' };
+  role: ReplicaRole = { kind: 'unassigned' };
   leaderEpoch: LeaderEpoch = unknownLeaderEpoch;
   partitionEpoch = -1;
   replicas: readonly BrokerId[] = [];
@@ -126,7 +126,7 @@ export class Partition {
   private readonly context: PartitionContext;
   private followerWatchers = emptySet<PartitionWatcher>();
   private consumerWatchers = emptySet<PartitionWatcher>();
-  private readonly commitWaits = new CommitWaits();
+  private readonly commitWaits = new HighWatermarkWaitQueue();
   private lowWatermarkWaits: LowWatermarkWait[] = [];
   private highWatermarkListeners = emptySet<(highWatermark: Offset) => void>();
 
@@ -303,7 +303,7 @@ export class Partition {
   }
 
   /** Settles `wait` once the high watermark reaches its offset, which may be immediately. */
-  whenCommitted(wait: CommitWait): void {
+  whenCommitted(wait: HighWatermarkWaiter): void {
     if (this.role.kind !== 'leader') wait.settle(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     else if (this.log.highWatermark >= wait.requiredOffset) wait.settle(this.committedCode(this.role));
     else this.commitWaits.add(wait);
@@ -324,7 +324,14 @@ export class Partition {
   recordFollowerFetch(role: LeaderRole, follower: FollowerProgress, fetch: FollowerFetch, nowMs: number): void {
     const endBefore = follower.logEndOffset;
     const startBefore = follower.logStartOffset;
-    recordFetch(follower, fetch.fetchOffset, fetch.logStartOffset, this.log.logEndOffset, nowMs, fetch.brokerEpoch);
+    updateFollowerProgress(
+      follower,
+      fetch.fetchOffset,
+      fetch.logStartOffset,
+      this.log.logEndOffset,
+      nowMs,
+      fetch.brokerEpoch,
+    );
     follower.contact = fetch.contact;
     this.maybeExpand(role, follower);
     if (follower.logEndOffset !== endBefore) this.raiseHighWatermark();
@@ -508,7 +515,7 @@ export class Partition {
   }
 
   private committedCode(role: LeaderRole): number {
-    return this.inSyncMin(role) <= maximalInSync(role.inSync).length
+    return this.inSyncMin(role) <= maximalIsr(role.inSync).length
       ? ErrorCode.NONE
       : ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
   }

@@ -10,9 +10,9 @@ import type { PartitionLog } from '../log/partition-log.ts';
 import type { DiskError } from '../../runtime/runtime.ts';
 import type { PartitionAssignment } from './contract.ts';
 import type { Partition } from './partition.ts';
-import { ReplicaMoves, type ReplicaMovesOptions } from './replica-moves.ts';
+import { LogDirectoryMover, type LogDirectoryMoverOptions } from './replica-moves.ts';
 
-export type ReplicaDirectoriesOptions = ReplicaMovesOptions & {
+export type ReplicaDirectoriesOptions = LogDirectoryMoverOptions & {
   readonly logConfig: (topic: string) => LogConfig;
   readonly partitions: () => Iterable<Partition>;
   /** Stops serving a replica whose directory failed. */
@@ -26,7 +26,7 @@ export type DescribedLog = { readonly log: PartitionLog; readonly isFuture: bool
 
 export class ReplicaDirectories {
   readonly logs: LogDirectories;
-  readonly moves: ReplicaMoves;
+  readonly moves: LogDirectoryMover;
   readonly #options: ReplicaDirectoriesOptions;
   /** The assigned replicas whose directory is offline, as partition indexes by topic id. */
   readonly #offline = new Map<TopicId, Set<number>>();
@@ -34,7 +34,7 @@ export class ReplicaDirectories {
   constructor(options: ReplicaDirectoriesOptions) {
     this.#options = options;
     this.logs = options.logs;
-    this.moves = new ReplicaMoves(options);
+    this.moves = new LogDirectoryMover(options);
   }
 
   get offlineCount(): number {

@@ -43,12 +43,12 @@ import {
   type ReplicationThrottles,
 } from './contract.ts';
 import { DeadlineQueue } from './deadlines.ts';
-import { FetchRequests } from './fetch-requests.ts';
+import { FetchRequestHandler } from './fetch-requests.ts';
 import { Partition, type PartitionContext } from './partition.ts';
 import { ReplicaDirectories } from './replica-directories.ts';
 import { ReplicaFetcher } from './replica-fetcher.ts';
-import type { DirectoryAssignments } from './replica-moves.ts';
-import { ReplicaReports, type ReplicaChanges } from './replica-reports.ts';
+import type { DirectoryAssignmentReporter } from './replica-moves.ts';
+import { ReplicaChangeTracker, type ReplicaChanges } from './replica-reports.ts';
 import {
   addTopicCounters,
   newTopicCounters,
@@ -61,7 +61,7 @@ export type ReplicaManagerOptions = {
   readonly runtime: Runtime;
   readonly nodeId: BrokerId;
   readonly logs: LogDirectories;
-  readonly assignments: DirectoryAssignments;
+  readonly assignments: DirectoryAssignmentReporter;
   readonly config: ReplicationConfig;
   readonly metadata: ClusterMetadata;
   readonly alterPartitions: AlterPartitionChannel;
@@ -101,10 +101,10 @@ export class ReplicaManager implements PartitionHost {
   private readonly deadlines: DeadlineQueue;
   private readonly context: PartitionContext;
   private readonly alterPartitions: AlterPartitionSender;
-  private readonly fetches: FetchRequests;
+  private readonly fetches: FetchRequestHandler;
   private readonly appends: LeaderAppender;
   readonly directories: ReplicaDirectories;
-  private readonly reports: ReplicaReports;
+  private readonly reports: ReplicaChangeTracker;
   private inSyncTimer: Timer | null = null;
   private inSyncDueMs = 0;
   private isClosed = false;
@@ -126,7 +126,7 @@ export class ReplicaManager implements PartitionHost {
         this.endEvent();
       },
     });
-    this.reports = new ReplicaReports();
+    this.reports = new ReplicaChangeTracker();
     this.context = {
       nodeId,
       clock,
@@ -160,7 +160,7 @@ export class ReplicaManager implements PartitionHost {
       },
       onStorageError,
     });
-    this.fetches = new FetchRequests({
+    this.fetches = new FetchRequestHandler({
       clock,
       random,
       config,
@@ -398,7 +398,7 @@ export class ReplicaManager implements PartitionHost {
     return outcomes;
   }
 
-  /** Serves a Fetch from a consumer or a follower; see FetchRequests. */
+  /** Serves a Fetch from a consumer or a follower; see FetchRequestHandler. */
   fetch(
     request: FetchRequest,
     version: number,

@@ -17,7 +17,7 @@ import type { ReplicationThrottle } from './contract.ts';
 import type { Partition } from './partition.ts';
 
 /** Reports a replica's log directory to the controller, retrying until the controller accepts it. */
-export type DirectoryAssignments = {
+export type DirectoryAssignmentReporter = {
   assign(topicId: TopicId, partition: PartitionId, directoryId: string, onAccepted: () => void): void;
 };
 
@@ -32,20 +32,20 @@ type Move = {
   timer: Timer | null;
 };
 
-export type ReplicaMovesOptions = {
+export type LogDirectoryMoverOptions = {
   readonly clock: Clock;
   readonly logs: LogDirectories;
-  readonly assignments: DirectoryAssignments;
+  readonly assignments: DirectoryAssignmentReporter;
   /** `replica.alter.log.dirs.io.max.bytes.per.second`, or null for no limit. */
   readonly throttle: Pick<ReplicationThrottle, 'record' | 'waitMs'> | null;
   readonly onDiskError: (error: DiskError) => void;
 };
 
-export class ReplicaMoves {
-  readonly #options: ReplicaMovesOptions;
+export class LogDirectoryMover {
+  readonly #options: LogDirectoryMoverOptions;
   readonly #moves = new Map<Partition, Move>();
 
-  constructor(options: ReplicaMovesOptions) {
+  constructor(options: LogDirectoryMoverOptions) {
     this.#options = options;
   }
 

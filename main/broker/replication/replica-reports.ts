@@ -5,7 +5,7 @@ import type { Partition } from './partition.ts';
 
 export type ReplicaChanges = { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] };
 
-export class ReplicaReports {
+export class ReplicaChangeTracker {
   /** The partitions that changed since the last report. */
   readonly changed = new Set<Partition>();
   private readonly removedNames = new Set<string>();

@@ -3,8 +3,8 @@
 
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type TLSSocket } from 'node:tls';
-import { encryptedConnection, performTlsHandshake as connectAndShake } from '../../runtime/node/node-tls-client.ts';
-import { platformAuthorities } from '../../runtime/node/system-authorities.ts';
+import { wrapTlsSocket, performTlsHandshake as connectAndShake } from '../../runtime/node/node-tls-client.ts';
+import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
 import { NetworkError, type Connection, type ConnectOptions, type Network } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientTls } from './connection-settings.ts';
@@ -44,7 +44,7 @@ function contextOf(tls: ClientTls): SecureContext {
   if (known !== undefined) return known;
   try {
     const context = createSecureContext({
-      ca: tls.trusted ?? platformAuthorities(),
+      ca: tls.trusted ?? readTrustedCaCertificates(),
       ...(tls.certificateChain === null ? {} : { cert: tls.certificateChain }),
       ...(tls.privateKey === null ? {} : { key: tls.privateKey }),
       allowPartialTrustChain: true,
@@ -77,7 +77,7 @@ export function encryptedNetwork(network: Network, tls: ClientTls): Network {
     clientTlsContext: (options) => network.clientTlsContext(options),
     connect: async (options): Promise<Connection> => {
       const { socket, problem } = await tlsHandshake(options, tls);
-      const connection = encryptedConnection(socket);
+      const connection = wrapTlsSocket(socket);
       if (problem !== null) {
         socket.destroy();
         throw new NetworkError('handshake', `${options.host}:${options.port}: its certificate is refused: ${problem}`);

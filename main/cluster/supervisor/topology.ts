@@ -1,6 +1,6 @@
 // A cluster's topology: its brokers with their ports and racks, and the Kafka properties that each starts with.
 
-import type { NeighbourPorts } from '../../runtime/faulty/broker-faults.ts';
+import type { PeerBrokerPorts } from '../../runtime/faulty/broker-faults.ts';
 import {
   defaultSuperUsers,
   securedListenerDefaults,
@@ -114,7 +114,7 @@ export function initialVoters({ brokers }: Topology): readonly TopologyBroker[] 
 }
 
 /** Returns the other brokers' ports, which a broker uses to identify the peer of a connection. */
-export function otherBrokerPorts({ brokers }: Topology, brokerId: number): NeighbourPorts {
+export function otherBrokerPorts({ brokers }: Topology, brokerId: number): PeerBrokerPorts {
   return brokers
     .filter(({ id }) => id !== brokerId)
     .map(({ id, port, controllerPort, securedPort }) => ({

@@ -3,7 +3,7 @@
 import { errorMessage } from '../../core/error-message.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { HttpTls } from '../../runtime/node/node-http.ts';
-import { platformAuthorities } from '../../runtime/node/system-authorities.ts';
+import { readTrustedCaCertificates } from '../../runtime/node/system-authorities.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { certificateFailure, type FailureExplanation } from '../../cluster/external/causes.ts';
 import { tlsHandshake } from '../../cluster/external/tls-handshake.ts';
@@ -39,7 +39,7 @@ export async function explainUnreachable(url: URL, tls: HttpTls, error: unknown)
 /** Repeats the TLS handshake to inspect the rejected certificate. No request is sent. */
 async function explainCertificate({ hostname, port }: URL, tls: HttpTls, message: string): Promise<FailureExplanation> {
   const host = hostname.replaceAll(/^\[|\]$/g, '');
-  const trusted = [...platformAuthorities(), tls.trusted ?? ''].join('\n');
+  const trusted = [...readTrustedCaCertificates(), tls.trusted ?? ''].join('\n');
   try {
     const met = await tlsHandshake({ host, port: Number(port || 443), timeoutMs }, { ...tls, trusted });
     met.socket.on('error', () => undefined);

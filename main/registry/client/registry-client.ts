@@ -1,7 +1,7 @@
 // An HTTP client for Confluent's schema registry REST API. Several addresses are treated as one registry, with failover
 // to the next when one does not respond.
 
-import { HttpConnections, sendHttp, type HttpResponse } from '../../runtime/node/node-http.ts';
+import { HttpConnectionPool, sendHttp, type HttpResponse } from '../../runtime/node/node-http.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -35,13 +35,13 @@ const notServed = [502, 503, 504];
 
 export class RegistryClient {
   readonly #place: RegistryEndpoint;
-  readonly #connections: HttpConnections;
+  readonly #connections: HttpConnectionPool;
   /** The index of the address that responded last, which is tried first. */
   #first = 0;
 
   constructor(place: RegistryEndpoint) {
     this.#place = place;
-    this.#connections = new HttpConnections(place.tls);
+    this.#connections = new HttpConnectionPool(place.tls);
   }
 
   /**

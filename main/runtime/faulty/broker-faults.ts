@@ -31,7 +31,7 @@ export type ClockFaults = readonly {
 }[];
 
 /** A `hold` fault, which intercepts the next matching request to this broker, or the response to that request. */
-export type MessageHold = {
+export type BrokerMessageHold = {
   readonly holdId: string;
   /** The sender of the request. */
   readonly peer: FaultPeer;
@@ -43,13 +43,13 @@ export type MessageHold = {
 
 export type BrokerFaults = {
   readonly links: readonly LinkFaults[];
-  readonly holds: readonly MessageHold[];
+  readonly holds: readonly BrokerMessageHold[];
   readonly disk: DiskFaults;
   readonly clock: ClockFaults;
 };
 
 /** The ports of the other brokers, which identify the peer of an outgoing connection. */
-export type NeighbourPorts = readonly { readonly brokerId: number; readonly ports: readonly number[] }[];
+export type PeerBrokerPorts = readonly { readonly brokerId: number; readonly ports: readonly number[] }[];
 
 export const noFaults: BrokerFaults = {
   links: [],

@@ -6,21 +6,21 @@ import { faultFreeLink } from '../../core/link-conditions.ts';
 import type { Clock, Connection, ConnectOptions, Listener, ListenOptions, Network, Random } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { ClientTls, ClientTlsContext, ServerTls, TlsContext } from '../tls.ts';
-import type { LinkFaults, NeighbourPorts } from './broker-faults.ts';
+import type { LinkFaults, PeerBrokerPorts } from './broker-faults.ts';
 import { FaultyConnection, type DuplexLink } from './faulty-connection.ts';
 import { GatedConnection } from './gated-connection.ts';
 import { LinkDirection } from './link-direction.ts';
 import type { MessageGate } from './message-gate.ts';
 
 /** Determines from the first bytes of an accepted connection whether another broker opened it. */
-export type IsFromBroker = (firstBytes: Buffer) => boolean;
+export type BrokerConnectionDetector = (firstBytes: Buffer) => boolean;
 
 export type FaultyNetworkOptions = {
   readonly base: Network;
   readonly clock: Clock;
   readonly random: Random;
-  readonly neighbours: NeighbourPorts;
-  readonly isFromBroker: IsFromBroker;
+  readonly neighbours: PeerBrokerPorts;
+  readonly isFromBroker: BrokerConnectionDetector;
   /** Intercepts individual messages on accepted connections, for `hold` faults. */
   readonly gate: MessageGate;
 };
@@ -40,7 +40,7 @@ export class FaultyNetwork implements Network {
   /**
    * Replaces the port-to-peer mapping. Known brokers keep the state of their links, even if their ports have changed.
    */
-  setNeighbours(neighbours: NeighbourPorts): void {
+  setNeighbours(neighbours: PeerBrokerPorts): void {
     this.#byPort.clear();
     for (const { brokerId, ports } of neighbours) {
       const lines = this.#peers.get(brokerId) ?? this.#newLines();

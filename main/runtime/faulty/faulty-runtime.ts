@@ -1,15 +1,15 @@
 // A Runtime that can inject network, disk and clock faults while a broker runs on it.
 
 import type { Runtime } from '../runtime.ts';
-import type { BrokerFaults, NeighbourPorts } from './broker-faults.ts';
+import type { BrokerFaults, PeerBrokerPorts } from './broker-faults.ts';
 import { FaultyClock } from './faulty-clock.ts';
 import { FaultyDisk } from './faulty-disk.ts';
-import { FaultyNetwork, type IsFromBroker } from './faulty-network.ts';
+import { FaultyNetwork, type BrokerConnectionDetector } from './faulty-network.ts';
 import { MessageGate, type MessageGateOptions } from './message-gate.ts';
 
 export type FaultyRuntimeOptions = {
-  readonly neighbours: NeighbourPorts;
-  readonly isFromBroker: IsFromBroker;
+  readonly neighbours: PeerBrokerPorts;
+  readonly isFromBroker: BrokerConnectionDetector;
   /** Blocks the whole process for `ms`. */
   readonly block: (ms: number) => void;
   readonly messages: MessageGateOptions;
@@ -20,14 +20,14 @@ export type FaultyRuntime = {
   /** Replaces the set of active faults. */
   apply(faults: BrokerFaults): void;
   /** Replaces the ports of the other brokers. */
-  setNeighbours(neighbours: NeighbourPorts): void;
+  setNeighbours(neighbours: PeerBrokerPorts): void;
   /** Drops the held message and breaks its connection. */
   dropMessage(holdId: string): void;
   /** Discards all unsynced data. The process must then exit without doing anything else. */
   losePower(how: { readonly torn: boolean }): { lostFiles: number; lostBytes: number };
 };
 
-export function faultyRuntime(base: Runtime, options: FaultyRuntimeOptions): FaultyRuntime {
+export function createFaultyRuntime(base: Runtime, options: FaultyRuntimeOptions): FaultyRuntime {
   const { neighbours, isFromBroker, block, messages } = options;
   const { random } = base;
   const clock = new FaultyClock(base.clock);

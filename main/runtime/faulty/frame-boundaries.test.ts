@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FrameBoundaries, parseRequestHeader } from './frame-boundaries.ts';
+import { FrameBoundaryTracker, parseRequestHeader } from './frame-boundaries.ts';
 
 const frames = [3, 0, 260, 1].map((size, index) => {
   const frame = Buffer.alloc(4 + size, index + 1);
@@ -10,7 +10,7 @@ const stream = Buffer.concat(frames);
 const starts = frames.map((_, index) => Buffer.concat(frames.slice(0, index)).length);
 
 test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chunks of %i bytes', (chunkBytes) => {
-  const borders = new FrameBoundaries();
+  const borders = new FrameBoundaryTracker();
   const found: number[] = [];
   for (let at = 0; at < stream.length; at += chunkBytes) {
     borders.pass(stream.subarray(at, at + chunkBytes), (from) => {
@@ -22,7 +22,7 @@ test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chu
 });
 
 test('stops at the requested frame and resumes from there', () => {
-  const borders = new FrameBoundaries();
+  const borders = new FrameBoundaryTracker();
   const third = starts[2] ?? 0;
   expect(borders.pass(stream, (from) => from === third)).toBe(third);
   const rest = stream.subarray(third);

@@ -14,7 +14,7 @@ export type RequestHeaderFields = {
   readonly clientId: string | null;
 };
 
-export class FrameBoundaries {
+export class FrameBoundaryTracker {
   /** The number of bytes until the next frame begins. */
   #left = 0;
   /** Accumulates a length prefix that is split across chunks. */

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
 import type { Connection, Listener } from '../runtime.ts';
-import type { MessageHold } from './broker-faults.ts';
+import type { BrokerMessageHold } from './broker-faults.ts';
 import { GatedConnection } from './gated-connection.ts';
 import { MessageGate, type InterceptedMessage } from './message-gate.ts';
 
@@ -105,7 +105,7 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-const wanted = (change: Partial<MessageHold> = {}): MessageHold => ({
+const wanted = (change: Partial<BrokerMessageHold> = {}): BrokerMessageHold => ({
   holdId: 'one',
   peer: 'everyone',
   clientId: null,

@@ -3,8 +3,8 @@
 
 import type { Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
-import { FrameBoundaries, parseRequestHeader, type RequestHeaderFields } from './frame-boundaries.ts';
-import type { HoldingConnection, MessageGate } from './message-gate.ts';
+import { FrameBoundaryTracker, parseRequestHeader, type RequestHeaderFields } from './frame-boundaries.ts';
+import type { HeldMessageControls, MessageGate } from './message-gate.ts';
 
 /** Beyond this many bytes queued behind a held request, the socket is paused. */
 const unreadBytesMax = 8 * 1024 * 1024;
@@ -24,7 +24,7 @@ export class GatedConnection implements Connection {
   readonly remotePort: number;
   readonly #base: Connection;
   readonly #gate: MessageGate;
-  readonly #borders = new FrameBoundaries();
+  readonly #borders = new FrameBoundaryTracker();
   #receivers: Receivers | null = null;
   /**
    * The id of the `hold` fault that has intercepted a request on this connection, or null. That request and all later
@@ -139,7 +139,7 @@ export class GatedConnection implements Connection {
       this.#awaitedRequests = [...this.#awaitedRequests.slice(1 - awaitedRequestsMax), request];
     const frameBytes = bytes.readUInt32BE(from);
     const frame = bytes.subarray(from + prefixBytes, from + prefixBytes + frameBytes);
-    const holder: HoldingConnection = { release: () => this.#releaseRequest(), drop: () => this.#break() };
+    const holder: HeldMessageControls = { release: () => this.#releaseRequest(), drop: () => this.#break() };
     this.#heldRequest = this.#gate.catch(request, 'request', { frame, frameBytes, holder });
     return this.#heldRequest !== null;
   }
@@ -170,7 +170,7 @@ export class GatedConnection implements Connection {
       if (request !== undefined) {
         this.#awaitedRequests = this.#awaitedRequests.filter((each) => each !== request);
         const frame = Buffer.concat(chunks.slice(index)).subarray(prefixBytes, prefixBytes + frameBytes);
-        const holder: HoldingConnection = { release: () => this.#releaseResponse(), drop: () => this.#break() };
+        const holder: HeldMessageControls = { release: () => this.#releaseResponse(), drop: () => this.#break() };
         this.#heldResponse = this.#gate.catch(request, 'answer', { frame, frameBytes, holder });
         if (this.#heldResponse !== null) return index;
       }

@@ -3,7 +3,7 @@
 
 import type { MessagePart } from '../../core/faults.ts';
 import { peerIncludes, type LinkEnd } from '../../core/link-conditions.ts';
-import type { MessageHold } from './broker-faults.ts';
+import type { BrokerMessageHold } from './broker-faults.ts';
 import type { RequestHeaderFields } from './frame-boundaries.ts';
 
 export type InterceptedMessage = {
@@ -29,12 +29,12 @@ export type MessageGateOptions = {
 };
 
 /** A handle to the connection that is holding a message. */
-export type HoldingConnection = { release(): void; drop(): void };
+export type HeldMessageControls = { release(): void; drop(): void };
 
 export class MessageGate {
   readonly #options: MessageGateOptions;
-  #wanted: readonly MessageHold[] = [];
-  readonly #holders = new Map<string, HoldingConnection>();
+  #wanted: readonly BrokerMessageHold[] = [];
+  readonly #holders = new Map<string, HeldMessageControls>();
   #isWaiting = false;
 
   constructor(options: MessageGateOptions) {
@@ -47,7 +47,7 @@ export class MessageGate {
   }
 
   /** Replaces the set of holds, and releases the messages of those that were removed. */
-  apply(wanted: readonly MessageHold[]): void {
+  apply(wanted: readonly BrokerMessageHold[]): void {
     const released = [...this.#holders].filter(([id]) => !wanted.some(({ holdId }) => holdId === id));
     for (const [id] of released) this.#holders.delete(id);
     this.#change(wanted);
@@ -76,7 +76,7 @@ export class MessageGate {
       frame,
       frameBytes,
       holder,
-    }: Pick<InterceptedMessage, 'frame' | 'frameBytes'> & { readonly holder: HoldingConnection },
+    }: Pick<InterceptedMessage, 'frame' | 'frameBytes'> & { readonly holder: HeldMessageControls },
   ): string | null {
     const hold = this.#holdFor(request, message);
     if (hold === null) return null;
@@ -92,7 +92,7 @@ export class MessageGate {
     this.#options.onGivenUp(holdId);
   }
 
-  #holdFor(request: RequestHeaderFields, message: MessagePart): MessageHold | null {
+  #holdFor(request: RequestHeaderFields, message: MessagePart): BrokerMessageHold | null {
     if (!this.#isWaiting) return null;
     const { apiKey, clientId } = request;
     const from = this.#options.senderOf(clientId);
@@ -107,7 +107,7 @@ export class MessageGate {
     return found ?? null;
   }
 
-  #change(wanted: readonly MessageHold[]): void {
+  #change(wanted: readonly BrokerMessageHold[]): void {
     this.#wanted = wanted;
     this.#isWaiting = wanted.some(({ holdId }) => !this.#holders.has(holdId));
   }

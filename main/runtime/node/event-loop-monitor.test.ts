@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { block } from './block.ts';
+import { blockProcess } from './block.ts';
 import { nodeClock } from './node-clock.ts';
 import { EventLoopMonitor } from './event-loop-monitor.ts';
 
@@ -10,7 +10,7 @@ test.each(['at', 'soon'] as const)(
     const clock = turns.watched(nodeClock());
     const before = turns.longestMs;
     const work = (done: () => void) => (): void => {
-      block(60);
+      blockProcess(60);
       done();
     };
     await new Promise<void>((done) => {

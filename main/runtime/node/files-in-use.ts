@@ -1,7 +1,7 @@
 // Windows refuses to open, rename or remove a file that another program has open, and virus scanners and search
 // indexers briefly open every new file. Such failures are retried, and are thrown to the caller only if they persist.
 
-import { block } from './block.ts';
+import { blockProcess } from './block.ts';
 import { systemErrorCode } from './disk-errors.ts';
 
 const waitsMs = [1, 2, 5, 10, 20, 50, 100, 200, 300, 300];
@@ -21,7 +21,7 @@ export function isFileInUse(error: unknown): boolean {
 export function retryWhileInUse<Result>(
   action: () => Result,
   isWindows = process.platform === 'win32',
-  wait = block,
+  wait = blockProcess,
 ): Result {
   for (const waitMs of isWindows ? waitsMs : []) {
     try {

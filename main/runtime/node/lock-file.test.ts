@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { lockHolder, takeLock } from './lock-file.ts';
+import { readLockHolderPid, takeLock } from './lock-file.ts';
 
 const noLinks = {
   link: () => {
@@ -25,7 +25,7 @@ afterEach(() => rmSync(directory, { recursive: true }));
 
 test('the lock is exclusive and leaves no files after release', () => {
   const lock = takeLock(path, noLinks);
-  expect(lockHolder(path)).toBe(process.pid);
+  expect(readLockHolderPid(path)).toBe(process.pid);
   expect(() => takeLock(path, noLinks)).toThrow(`locked by process ${process.pid}`);
   lock.release();
   expect(readdirSync(directory)).toEqual([]);
@@ -40,6 +40,6 @@ test('does not take over an empty lock file that another process is about to wri
 test('takes over a lock file that stays empty', () => {
   writeFileSync(path, '');
   const lock = takeLock(path, noLinks);
-  expect(lockHolder(path)).toBe(process.pid);
+  expect(readLockHolderPid(path)).toBe(process.pid);
   lock.release();
 });

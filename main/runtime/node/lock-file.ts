@@ -3,12 +3,12 @@
 
 import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { DiskError } from '../runtime.ts';
-import { block } from './block.ts';
+import { blockProcess } from './block.ts';
 import { systemErrorCode, toDiskError } from './disk-errors.ts';
 import { retryWhileInUse } from './files-in-use.ts';
 import { systemGuardFileLocks } from './lock-guard.ts';
 import {
-  guardPath,
+  guardFilePath,
   guardPathFromLockContent,
   liveLockHolderPid,
   lockContentForThisProcess,
@@ -33,7 +33,7 @@ function readIfPresent(path: string): string | null {
 }
 
 /** Returns the pid of the live process that holds the lock, or null if there is none. */
-export function lockHolder(path: string): number | null {
+export function readLockHolderPid(path: string): number | null {
   const content = readIfPresent(path);
   return content === null
     ? null
@@ -48,7 +48,7 @@ export type LockOperations = LockHolderChecks & {
 
 const systemMeans: LockOperations = {
   link: linkSync,
-  wait: block,
+  wait: blockProcess,
   guards: systemGuardFileLocks,
   startedMs: processStartMs,
 };
@@ -61,7 +61,7 @@ export function takeLock(path: string, replaced: Partial<LockOperations> = {}): 
   try {
     // Lock the guard file (see lock-guard.ts) before the lock file refers to it. The guard stays locked until the lock
     // file is removed.
-    guard = means.guards.hold(guardPath(path, guardId));
+    guard = means.guards.hold(guardFilePath(path, guardId));
     const content = lockContentForThisProcess(guard === null ? null : guardId);
     // Remove any leftover temporary file from a killed process with the same pid. It may be a hard link to that
     // process's stale lock, and writing through it would make the stale lock look like this process's.

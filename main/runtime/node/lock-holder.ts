@@ -8,7 +8,7 @@
 import { statSync } from 'node:fs';
 import { uptime } from 'node:os';
 import type { GuardFileLocks } from './lock-guard.ts';
-import { bootId, isRunning, processEntry, processStartTicks } from './process-table.ts';
+import { bootId, isRunning, lookUpProcess, processStartTicks } from './process-table.ts';
 
 /**
  * A process whose start time is more than this after the one in the lock file is not the holder. The tolerance is
@@ -29,14 +29,14 @@ export function lockContentForThisProcess(guardId: string | null): string {
   return `${process.pid} ${start}${guardId === null ? '' : ` guard=${guardId}`}${boot === null ? '' : ` boot=${boot}`}\n`;
 }
 
-export function guardPath(lockPath: string, guardId: string): string {
+export function guardFilePath(lockPath: string, guardId: string): string {
   return `${lockPath}.guard.${guardId}`;
 }
 
 /** Returns the path of the guard file that a lock file's content refers to, or null if it has none. */
 export function guardPathFromLockContent(content: string, lockPath: string): string | null {
   const guardId = namedField(content, 'guard');
-  return guardId === null ? null : guardPath(lockPath, guardId);
+  return guardId === null ? null : guardFilePath(lockPath, guardId);
 }
 
 /**
@@ -78,5 +78,5 @@ function hasStartedLater(pid: number, start: string, path: string, checks: LockH
   if (startNowMs === null || startNowMs <= writtenMs + startToleranceMs) return false;
   // A wall clock change can make the real holder appear to have started after its lock was written. Therefore, always
   // treat a Highwater process with this pid as the holder.
-  return !/highwater/i.test(processEntry(pid)?.commandLine ?? '');
+  return !/highwater/i.test(lookUpProcess(pid)?.commandLine ?? '');
 }

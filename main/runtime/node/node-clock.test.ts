@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { block } from './block.ts';
+import { blockProcess } from './block.ts';
 import { nodeClock } from './node-clock.ts';
 
 test('the monotonic clock is machine-wide, so that times are comparable across processes', () => {
@@ -18,7 +18,7 @@ test('the monotonic clock is machine-wide, so that times are comparable across p
 test('the monotonic clock stays accurate if the process is descheduled during calibration', () => {
   const reading = process.hrtime();
   const hrtime = vi.spyOn(process, 'hrtime').mockImplementationOnce(() => {
-    block(20);
+    blockProcess(20);
     return reading;
   });
   onTestFinished(() => hrtime.mockRestore());

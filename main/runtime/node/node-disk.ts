@@ -28,7 +28,7 @@ import { systemSyncBatcher } from './sync-batcher.ts';
 import { isFileInUse, retryWhileInUse } from './files-in-use.ts';
 import { takeLock } from './lock-file.ts';
 import { makeDirectories } from './make-directories.ts';
-import { SyncingFiles, NodeFile, writeFully } from './node-file.ts';
+import { PendingSyncTracker, NodeFile, writeFully } from './node-file.ts';
 import { isPowerMarkValid, writePowerMark } from './power-mark.ts';
 
 const openFlags: Readonly<Record<OpenMode, number>> = {
@@ -61,7 +61,7 @@ async function runAside(path: string, doing: string, action: () => Promise<void>
 }
 
 export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
-  const inSync = new SyncingFiles();
+  const inSync = new PendingSyncTracker();
   return {
     open: (path, mode) =>
       new NodeFile(

@@ -22,7 +22,7 @@ const chunkCountMax = 1024;
  * Tracks the files with a sync in progress, which keeps them open after their owner has released them. Windows cannot
  * rename a directory that contains an open file.
  */
-export class SyncingFiles {
+export class PendingSyncTracker {
   readonly #files = new Set<NodeFile>();
 
   async during(file: NodeFile, sync: () => Promise<void>): Promise<void> {
@@ -42,11 +42,11 @@ export class SyncingFiles {
 
 export class NodeFile implements File {
   readonly path: string;
-  readonly #inSync: SyncingFiles;
+  readonly #inSync: PendingSyncTracker;
   #descriptor: number | null;
   #isGivenUp = false;
 
-  constructor(path: string, descriptor: number, inSync: SyncingFiles) {
+  constructor(path: string, descriptor: number, inSync: PendingSyncTracker) {
     this.path = path;
     this.#descriptor = descriptor;
     this.#inSync = inSync;

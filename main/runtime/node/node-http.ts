@@ -8,7 +8,7 @@ import { isMetadataAddress } from './metadata-address.ts';
 import { NetworkError } from '../runtime.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { loadTls, tlsErrorMessage } from './node-tls-context.ts';
-import { platformAuthorities } from './system-authorities.ts';
+import { readTrustedCaCertificates } from './system-authorities.ts';
 
 /** TLS material as PEM text. `trusted` is used in addition to the platform's certificate authorities. */
 export type HttpTls = {
@@ -24,7 +24,7 @@ export type HttpRequest = {
   readonly body?: string;
   readonly timeoutMs: number;
   readonly bytesMax: number;
-  readonly connections: HttpConnections;
+  readonly connections: HttpConnectionPool;
 };
 
 export type HttpResponse = { readonly status: number; readonly body: string };
@@ -36,7 +36,7 @@ const idleMs = 30_000;
  * A keep-alive connection pool, which avoids repeated TLS handshakes. Idle connections time out and do not keep the
  * process alive.
  */
-export class HttpConnections {
+export class HttpConnectionPool {
   readonly #tls: HttpTls;
   #plain: HttpAgent | null = null;
   #encrypted: HttpAgent | null = null;
@@ -57,7 +57,7 @@ export class HttpConnections {
 function contextOf({ trusted, certificateChain, privateKey }: HttpTls) {
   try {
     return loadTls().createSecureContext({
-      ca: [...platformAuthorities(), ...(trusted === null ? [] : [trusted])],
+      ca: [...readTrustedCaCertificates(), ...(trusted === null ? [] : [trusted])],
       ...(certificateChain === null ? {} : { cert: certificateChain }),
       ...(privateKey === null ? {} : { key: privateKey }),
       allowPartialTrustChain: true,

@@ -3,8 +3,8 @@
 
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import { lockHolder } from './lock-file.ts';
-import { isRunning, processEntry } from './process-table.ts';
+import { readLockHolderPid } from './lock-file.ts';
+import { isRunning, lookUpProcess } from './process-table.ts';
 import { hasStopSignal, freezeCommand } from './cooperative-freeze.ts';
 import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../processes.ts';
 
@@ -66,8 +66,8 @@ export function nodeProcesses({ stopsBySignal = hasStopSignal } = {}): Processes
     pid: process.pid,
     spawn: (options) => spawnChild(options, stopsBySignal),
     isAlive: isRunning,
-    lockHolder,
-    commandLine: (pid) => processEntry(pid)?.commandLine ?? null,
+    lockHolder: readLockHolderPid,
+    commandLine: (pid) => lookUpProcess(pid)?.commandLine ?? null,
     signal: signalProcess,
     residentBytes,
   };

@@ -5,7 +5,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { hasStopSignal } from './cooperative-freeze.ts';
-import { windowsCommand } from './windows-command.ts';
+import { buildWindowsCommand } from './windows-command.ts';
 import type { Program, ProgramCommand, ProgramExit, Programs } from '../programs.ts';
 
 const isWindows = process.platform === 'win32';
@@ -34,7 +34,7 @@ function spawnCommand({ command, env, directory }: ProgramCommand): ChildProcess
   const environment = { ...process.env, ...env };
   const [first = '', ...rest] = command;
   const { file, args, isVerbatim } = isWindows
-    ? windowsCommand(command, {
+    ? buildWindowsCommand(command, {
         path: environment['Path'] ?? environment['PATH'] ?? '',
         extensions: environment['PATHEXT'] ?? '.COM;.EXE;.BAT;.CMD',
         directory: directory ?? process.cwd(),

@@ -14,7 +14,7 @@ type Destination = Pick<ConnectOptions, 'host' | 'port' | 'timeoutMs'>;
 /** Opens a TLS connection and verifies the server's certificate. Throws NetworkError. */
 export async function connectOverTls(where: ConnectOptions, { options }: NodeClientTlsContext): Promise<Connection> {
   const socket = await performTlsHandshake(where, options);
-  const connection = encryptedConnection(socket);
+  const connection = wrapTlsSocket(socket);
   if (socket.authorized) return connection;
   socket.destroy();
   throw new NetworkError(
@@ -67,7 +67,7 @@ export function performTlsHandshake(
  * Wraps a TLS socket in a Connection. Call it in the same event as the end of the handshake, or an unhandled socket
  * error could crash the process.
  */
-export function encryptedConnection(socket: TLSSocket): Connection {
+export function wrapTlsSocket(socket: TLSSocket): Connection {
   const connection = new EncryptedConnection(socket, lossOf);
   // The caller attaches its receivers before the next event-loop iteration.
   setImmediate(() => socket.on('data', (chunk: Buffer) => connection.receive(chunk)));

@@ -49,8 +49,8 @@ function readProcFile(name: string): string | null {
 }
 
 /** Returns null if there is no such process or the platform cannot look it up. */
-export function processEntry(pid: number): ProcessEntry | null {
-  return hasFiles ? entryInFiles(pid) : processEntryFromPs(pid);
+export function lookUpProcess(pid: number): ProcessEntry | null {
+  return hasFiles ? entryInFiles(pid) : lookUpProcessWithPs(pid);
 }
 
 function entryInFiles(pid: number): ProcessEntry | null {
@@ -61,7 +61,7 @@ function entryInFiles(pid: number): ProcessEntry | null {
 }
 
 /** Looks up a process with `ps`, which takes about 5 ms. */
-export function processEntryFromPs(pid: number): ProcessEntry | null {
+export function lookUpProcessWithPs(pid: number): ProcessEntry | null {
   const line = ps(pid, 'ppid=,command=');
   const found = /^\s*(\d+)\s+(.*)$/.exec(line ?? '');
   return found === null ? null : { parent: Number(found[1]), commandLine: found[2] ?? '' };

@@ -14,7 +14,7 @@ const files = [
 ];
 
 /** Returns the authorities as PEM. They are read on every call, because the user may have just added one. */
-export function platformAuthorities(): string[] {
+export function readTrustedCaCertificates(): string[] {
   const tls = loadTls();
   // Available since Node.js 22.15. It also reads the macOS keychain and the Windows certificate store.
   const { getCACertificates } = tls as { getCACertificates?: (type: 'system') => string[] };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { windowsCommand } from './windows-command.ts';
+import { buildWindowsCommand } from './windows-command.ts';
 
 const files = new Set(['C:\\node\\node.exe', 'C:\\node\\npm.cmd', 'C:\\work\\gradlew.bat', 'C:\\work\\bin\\run.cmd']);
 const surroundings = {
@@ -8,7 +8,7 @@ const surroundings = {
   directory: 'C:\\work',
   exists: (path: string) => files.has(path),
 };
-const commandOf = (...command: string[]) => windowsCommand(command, surroundings);
+const commandOf = (...command: string[]) => buildWindowsCommand(command, surroundings);
 
 test('starts an executable directly, even if it cannot be found', () => {
   expect(commandOf('node', 'app.js', 'a b')).toEqual({ file: 'node', args: ['app.js', 'a b'], isVerbatim: false });

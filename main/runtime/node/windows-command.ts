@@ -20,7 +20,7 @@ type WindowsCommand = {
 const shell = 'cmd.exe';
 const shellOptions = ['/d', '/s', '/c'];
 
-export function windowsCommand(
+export function buildWindowsCommand(
   [file = '', ...args]: readonly string[],
   surroundings: SearchEnvironment,
 ): WindowsCommand {

@@ -12,12 +12,12 @@ const writeBufferBytesMax = 64 * 1024;
 
 type Receivers = Parameters<Connection['handle']>[0];
 
-export type Segment =
+export type TcpSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
 
 /** The interface through which a connection sends segments to its other end. The simulated network implements it. */
 export type SegmentTransport = {
-  send(from: SimulatedConnection, segment: Segment): void;
+  send(from: SimulatedConnection, segment: TcpSegment): void;
   /** Returns a position at which to split an arriving chunk, or 0 to deliver it whole. */
   splitAt(bytes: Buffer): number;
   forget(connection: SimulatedConnection): void;
@@ -36,11 +36,11 @@ export class SimulatedConnection implements Connection {
   #isEnding = false;
   #isDrainAwaited = false;
   #bytesInFlight = 0;
-  readonly #received: Segment[] = [];
+  readonly #received: TcpSegment[] = [];
   /** The arrival time of the last segment sent. Later segments never overtake it. */
   lastArrivalMs = 0;
   /** Segments held back by a cut link. */
-  readonly heldSegments: Segment[] = [];
+  readonly heldSegments: TcpSegment[] = [];
 
   constructor(life: NodeIncarnation, localPort: number, remotePort: number, wire: SegmentTransport) {
     this.life = life;
@@ -119,7 +119,7 @@ export class SimulatedConnection implements Connection {
   }
 
   /** Handles a segment that arrives at this end. */
-  arrive(segment: Segment): void {
+  arrive(segment: TcpSegment): void {
     if (this.#isClosed) {
       if (segment.kind === 'data' && this.life.isAlive) this.#wire.send(this, { kind: 'reset' });
       return;

@@ -5,7 +5,7 @@ import type { Connection, ConnectOptions, Listener, Network, Random } from '../r
 import { NetworkError } from '../runtime.ts';
 import { TlsError } from '../tls.ts';
 import type { NodeIncarnation } from './node-life.ts';
-import type { Segment, SegmentTransport } from './simulated-connection.ts';
+import type { TcpSegment, SegmentTransport } from './simulated-connection.ts';
 import { SimulatedConnection } from './simulated-connection.ts';
 
 export type LinkDelay = { readonly minMs: number; readonly maxMs: number };
@@ -118,7 +118,7 @@ export class SimulatedNetwork implements SegmentTransport {
     }
   }
 
-  send(from: SimulatedConnection, segment: Segment): void {
+  send(from: SimulatedConnection, segment: TcpSegment): void {
     const to = from.peer;
     if (to === null) return;
     if (segment.kind === 'data') this.onData?.(from.life.nodeId, to.life.nodeId, segment.bytes);

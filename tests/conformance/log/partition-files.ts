@@ -5,7 +5,7 @@ import { FilePool } from '../../../main/broker/log/file-pool.ts';
 import { logConfigFromSettings } from '../../../main/broker/log/log-config.ts';
 import type { LogEnvironment } from '../../../main/broker/log/log-environment.ts';
 import { PartitionLog } from '../../../main/broker/log/partition-log.ts';
-import { DeferredWrites } from '../../../main/broker/log/deferred-writes.ts';
+import { DeferredWriteQueue } from '../../../main/broker/log/deferred-writes.ts';
 import { TailCache } from '../../../main/broker/log/tail-cache.ts';
 import type { Clock, Disk } from '../../../main/runtime/runtime.ts';
 import type { JsonObject } from '../suite.ts';
@@ -28,7 +28,7 @@ export function createLogEnvironment(disk: Disk, nowMs: number, later: (() => vo
     jitter: () => 0,
     preallocateIndexes: true,
     tailCache: new TailCache(),
-    deferredWrites: new DeferredWrites({ ...clock, at: (_, write) => (later.push(write), never) }),
+    deferredWrites: new DeferredWriteQueue({ ...clock, at: (_, write) => (later.push(write), never) }),
   };
 }
 

@@ -4,12 +4,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
-  leaderChangeBatch,
+  buildLeaderChangeBatch,
   readControlBatch,
-  snapshotFooterBatch,
-  snapshotHeaderBatch,
+  buildSnapshotFooterBatch,
+  buildSnapshotHeaderBatch,
 } from '../../../main/broker/raft/control-batches.ts';
-import { formatElection, parseElection } from '../../../main/broker/raft/election-state-file.ts';
+import { formatElectionState, parseElectionState } from '../../../main/broker/raft/election-state-file.ts';
 import { latinCodec, RaftGroup } from '../../../main/broker/raft/raft-group.test-kit.ts';
 import { encodeSnapshot } from '../../../main/broker/raft/snapshots.ts';
 import { batchesIn, type RecordBatch } from '../../../main/wire/records/record-batch.ts';
@@ -36,7 +36,7 @@ function first(batches: Iterable<RecordBatch>): RecordBatch {
 
 describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka cluster', (kind) => {
   const files = new Map(nodeIds.map((id) => [id, metadataFiles(`${kind}-node-${id}`)]));
-  const elections = nodeIds.map((id) => parseElection(String(files.get(id)?.get('quorum-state'))));
+  const elections = nodeIds.map((id) => parseElectionState(String(files.get(id)?.get('quorum-state'))));
 
   it('continues the log at a later epoch without losing a record', async () => {
     const group = new RaftGroup({
@@ -68,7 +68,7 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
   it('writes quorum-state files with the same bytes as Kafka', () => {
     for (const id of nodeIds) {
       const text = String(files.get(id)?.get('quorum-state'));
-      expect(formatElection(parseElection(text), 0, nodeIds)).toBe(text);
+      expect(formatElectionState(parseElectionState(text), 0, nodeIds)).toBe(text);
     }
   });
 
@@ -77,7 +77,7 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
     const batch = first(batchesIn(log));
     const place = { baseOffset: 0, epoch: batch.partitionLeaderEpoch, timestampMs: batch.baseTimestamp };
     expect(
-      leaderChangeBatch(place, { leader: 3, voters: [1, 2, 3], grantingVoters: [3, 1] }, null).equals(batch.bytes),
+      buildLeaderChangeBatch(place, { leader: 3, voters: [1, 2, 3], grantingVoters: [3, 1] }, null).equals(batch.bytes),
     ).toBe(true);
   });
 
@@ -96,8 +96,8 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
           epoch,
           timestampMs: batch.baseTimestamp,
         });
-        expect(snapshotHeaderBatch(at(header), lastContainedMs, null).equals(header.bytes)).toBe(true);
-        expect(snapshotFooterBatch(at(footer)).equals(footer.bytes)).toBe(true);
+        expect(buildSnapshotHeaderBatch(at(header), lastContainedMs, null).equals(header.bytes)).toBe(true);
+        expect(buildSnapshotFooterBatch(at(footer)).equals(footer.bytes)).toBe(true);
         const records = rest.flatMap((batch) =>
           [...recordsOf(batch)].map(({ value }) => value?.toString('latin1') ?? ''),
         );

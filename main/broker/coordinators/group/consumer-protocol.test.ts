@@ -3,7 +3,7 @@
 
 import { describe, expect, it, vi } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
-import { configKey, ConfigResourceType } from '../../metadata/settings-image.ts';
+import { configResourceKey, ConfigResourceType } from '../../metadata/settings-image.ts';
 import { consumerProtocolAssignment } from '../../../wire/protocol/messages/embedded-messages.ts';
 import { type HeartbeatResult, GroupHarness, subscription, topicIdOf } from '../coordinators.test-kit.ts';
 
@@ -166,7 +166,7 @@ describe('a departing member', () => {
     const harness = await withTopic(2, { 'group.consumer.min.session.timeout.ms': '1000' });
     const resource = { type: ConfigResourceType.GROUP, name: 'group' };
     const values = new Map([['consumer.session.timeout.ms', '2000']]);
-    const configs = new Map([[configKey(resource.type, resource.name), { resource, values }]]);
+    const configs = new Map([[configResourceKey(resource.type, resource.name), { resource, values }]]);
     harness.image = { ...harness.image, configs };
     await harness.enter('a');
     await harness.world.runFor(1900);

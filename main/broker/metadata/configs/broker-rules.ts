@@ -5,7 +5,7 @@ const bytesPerCleanerMin = 1024 * 1024;
 /**
  * Returns Kafka's message for the first violated constraint, or null. `number` returns the proposed value of a setting.
  */
-export function brokerRuleError(number: (name: string) => number): string | null {
+export function findBrokerSettingsConflict(number: (name: string) => number): string | null {
   const [buffer, cleaners] = [number('log.cleaner.dedupe.buffer.size'), number('log.cleaner.threads')];
   const fetchWaitMs = number('replica.fetch.wait.max.ms');
   const [queuedBytesMax, requestBytesMax] = [number('queued.max.request.bytes'), number('socket.request.max.bytes')];

@@ -35,7 +35,7 @@ export function parseListSetting(value: string): string[] {
 }
 
 /** Returns Kafka's error message if `value` is invalid for the setting, or null. */
-export function configError(definition: ConfigDefinition, value: string): string | null {
+export function configValueError(definition: ConfigDefinition, value: string): string | null {
   return typeError(definition, value.trim()) ?? rangeError(definition, value.trim());
 }
 

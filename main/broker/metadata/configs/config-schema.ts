@@ -33,7 +33,7 @@ export function findBrokerConfig(name: string): ConfigDefinition | undefined {
 }
 
 /** The setting definitions of a resource type, or null if it has none. */
-export function configTable(resourceType: number): Table | null {
+export function configDefinitionsForResource(resourceType: number): Table | null {
   switch (resourceType) {
     case ConfigResourceType.TOPIC:
       return topicConfigs;
@@ -176,7 +176,7 @@ function scaled(value: string, factor: number): string {
 }
 
 /** The value that a topic or group inherits if it does not override the setting. */
-export function inheritedValue(definition: ConfigDefinition, layers: BrokerConfigLayers): string | null {
+export function resolveInheritedConfigValue(definition: ConfigDefinition, layers: BrokerConfigLayers): string | null {
   const synonym = brokerFallbackSettingName(definition);
   const inherited = synonym === null ? null : effectiveBrokerValue(synonym, layers);
   return inherited ?? definition.default ?? null;
@@ -189,7 +189,7 @@ export function effectiveTopicConfig(
 ): Map<string, string> {
   const values = new Map<string, string>();
   for (const definition of topicConfigs.values()) {
-    const value = set.get(definition.name) ?? inheritedValue(definition, layers);
+    const value = set.get(definition.name) ?? resolveInheritedConfigValue(definition, layers);
     if (value !== null) values.set(definition.name, value);
   }
   return values;

@@ -11,12 +11,12 @@ import {
   clientMetricsConfigs,
   ConfigSource,
   groupConfigs,
-  inheritedValue,
+  resolveInheritedConfigValue,
   topicConfigs,
   type BrokerConfigLayers,
   type ConfigSynonym,
 } from './config-schema.ts';
-import { normalizedValue } from './normalized-value.ts';
+import { normalizeConfigValue } from './normalized-value.ts';
 
 export type DescribedConfig = {
   readonly name: string;
@@ -52,7 +52,7 @@ export function normalizeDescribedConfig(described: DescribedConfig): DescribedC
   const { name, value, type: number, synonyms, source } = described;
   const type = configTypes.find((each) => typeNumbers[each] === number);
   if (type === undefined || value === null) return described;
-  const normalized = normalizedValue(type, value);
+  const normalized = normalizeConfigValue(type, value);
   if (normalized === value) return described;
   const isOwn = source === ConfigSource.TOPIC_CONFIG || source === ConfigSource.GROUP_CONFIG;
   const [first, ...others] = synonyms;
@@ -87,7 +87,7 @@ function describeInherited(
     const synonyms = own === undefined ? inherited : [{ name, value: own, source }, ...inherited];
     described.push({
       name,
-      value: own ?? inheritedValue(definition, layers),
+      value: own ?? resolveInheritedConfigValue(definition, layers),
       source: synonyms[0]?.source ?? ConfigSource.DEFAULT_CONFIG,
       isReadOnly: false,
       isSensitive: isSensitive(definition),

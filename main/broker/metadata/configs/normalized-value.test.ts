@@ -1,7 +1,7 @@
 // The expected values come from ConfigDef in Kafka 4.3.1 (`parseType`, then `convertToString`).
 
 import { expect, it } from 'vitest';
-import { normalizedValue } from './normalized-value.ts';
+import { normalizeConfigValue } from './normalized-value.ts';
 
 it.each([
   ['DOUBLE', '0', '0.0'],
@@ -23,5 +23,5 @@ it.each([
   ['STRING', ' x ', ' x '],
   ['CLASS', ' java.lang.String ', 'java.lang.String'],
 ] as const)('%s "%s" is normalized to "%s"', (type, text, normalized) => {
-  expect(normalizedValue(type, text)).toBe(normalized);
+  expect(normalizeConfigValue(type, text)).toBe(normalized);
 });

@@ -6,7 +6,7 @@ import type { ConfigType } from './config-definition.ts';
 const plainBelow = 1e7;
 const plainFrom = 1e-3;
 
-export function normalizedValue(type: ConfigType, text: string): string {
+export function normalizeConfigValue(type: ConfigType, text: string): string {
   switch (type) {
     case 'BOOLEAN':
       return text.trim().toLowerCase();

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ConfigResourceType } from '../settings-image.ts';
-import { configTable } from './config-schema.ts';
+import { configDefinitionsForResource } from './config-schema.ts';
 import { texts } from '../../../core/setting-texts/index.ts';
 import { settingDescription } from './setting-texts.ts';
 
@@ -9,7 +9,7 @@ const { TOPIC, BROKER, GROUP, CLIENT_METRICS } = ConfigResourceType;
 it.each([TOPIC, BROKER, GROUP, CLIENT_METRICS])(
   'every public setting of resource type %i has a description',
   (type) => {
-    const shown = [...(configTable(type)?.values() ?? [])].filter((each) => each.isInternal !== true);
+    const shown = [...(configDefinitionsForResource(type)?.values() ?? [])].filter((each) => each.isInternal !== true);
     expect(shown.filter(({ name }) => settingDescription(texts, type, name) === null).map(({ name }) => name)).toEqual(
       [],
     );
@@ -17,7 +17,7 @@ it.each([TOPIC, BROKER, GROUP, CLIENT_METRICS])(
 );
 
 it('there are no descriptions for undefined settings', () => {
-  const known = (type: number, name: string): boolean => configTable(type)?.has(name) === true;
+  const known = (type: number, name: string): boolean => configDefinitionsForResource(type)?.has(name) === true;
   const unknown = [
     ...Object.keys(texts.topic).filter((name) => !known(TOPIC, name)),
     ...Object.keys(texts.group).filter((name) => !known(GROUP, name)),

@@ -17,4 +17,4 @@ import type { Candidate, Prospective } from './nominee.ts';
 import type { Resigned } from './resigned.ts';
 import type { Unattached } from './unattached.ts';
 
-export type Role = Unattached | Prospective | Candidate | Follower | Leader | Resigned;
+export type QuorumRole = Unattached | Prospective | Candidate | Follower | Leader | Resigned;

@@ -1,7 +1,7 @@
 // Fetches OAuth tokens with the client credentials grant (RFC 6749, 4.4), as Kafka's client does (KIP-768): the id and
 // secret go in the Authorization header and the scope in the body. A token is reused for 80% of its lifetime.
 
-import { HttpConnections, sendHttp } from '../../../runtime/node/node-http.ts';
+import { HttpConnectionPool, sendHttp } from '../../../runtime/node/node-http.ts';
 import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
 import { LoginError } from '../../../wire/net/sasl/sasl-client.ts';
 
@@ -27,7 +27,7 @@ const usualSeconds = 300;
  */
 export function tokenSource(endpoint: TokenEndpoint): () => Promise<string> {
   const { clock, trusted } = endpoint;
-  const connections = new HttpConnections({ trusted, certificateChain: null, privateKey: null });
+  const connections = new HttpConnectionPool({ trusted, certificateChain: null, privateKey: null });
   let known: { readonly token: string; readonly untilMs: number } | null = null;
   let asked: Promise<string> | null = null;
   const renew = async (): Promise<string> => {
@@ -45,7 +45,7 @@ export function tokenSource(endpoint: TokenEndpoint): () => Promise<string> {
 
 async function askForToken(
   endpoint: TokenEndpoint,
-  connections: HttpConnections,
+  connections: HttpConnectionPool,
 ): Promise<{ readonly token: string; readonly seconds: number }> {
   const { clientId, clientSecret, scope } = endpoint;
   const url = urlOf(endpoint.url);
