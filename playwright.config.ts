@@ -3,15 +3,15 @@
 
 import { register } from 'node:module';
 import { defineConfig } from '@playwright/test';
-import { electronBinary } from './build/starting/electron-binary.mjs';
-import { chromiumArguments, chromiumPath } from './tests/support/chromium.ts';
+import { findElectronBinary } from './build/starting/electron-binary.mjs';
+import { buildChromiumArguments, findChromiumPath } from './tests/support/chromium.ts';
 
 // Compile the app modules that specs import with the same hooks as Vitest, whose cache is usually warm. Playwright's
 // own compiler needs half a minute of CPU time for them.
 const folders = ['app', 'main', 'renderer'].map((folder) => new URL(`./${folder}/`, import.meta.url).href);
 register('./build/typescript/hooks.mjs', { parentURL: import.meta.url, data: { folders } });
 
-const executablePath = chromiumPath();
+const executablePath = findChromiumPath();
 /** These specs use a fixture and start no brokers, so they can run in parallel. */
 const fixtureSpecs = [
   'renderer.spec.ts',
@@ -37,7 +37,7 @@ export default defineConfig({
     // Runs the desktop app's bundles on a test double of Electron; see tests/support/electron-double/host.ts.
     { name: 'electron-double', testMatch: 'electron*.spec.ts', testIgnore: 'electron-installed.spec.ts' },
     // Runs specs on real Electron. The project exists only if the binary is installed, so that no test is skipped.
-    ...(electronBinary() === null
+    ...(findElectronBinary() === null
       ? []
       : [
           {
@@ -49,7 +49,7 @@ export default defineConfig({
   use: {
     browserName: 'chromium',
     viewport: { width: 1280, height: 800 },
-    launchOptions: { args: chromiumArguments(), ...(executablePath === undefined ? {} : { executablePath }) },
+    launchOptions: { args: buildChromiumArguments(), ...(executablePath === undefined ? {} : { executablePath }) },
     // Tracing doubles a test's duration. Set PWTRACE=1 when you investigate a failure.
     trace: process.env['PWTRACE'] === undefined ? 'off' : 'retain-on-failure',
     screenshot: 'only-on-failure',

@@ -1,1 +1,1 @@
-export function splitOptions(text: string): string[];
+export function splitActionOptions(text: string): string[];

@@ -9,6 +9,6 @@ const word = new RegExp(`(?:${quoted}|\\S)+`, 'g');
  * `--config "a=b c"` and `--config a="b c"`.
  * @param {string} text
  */
-export function splitOptions(text) {
+export function splitActionOptions(text) {
   return (text.match(word) ?? []).map((each) => each.replace(new RegExp(quoted, 'g'), '$1$2'));
 }

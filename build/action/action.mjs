@@ -4,7 +4,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, closeSync, existsSync, mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { splitOptions } from './action-options.mjs';
+import { splitActionOptions } from './action-options.mjs';
 import { root } from '../root.mjs';
 
 const cli = join(root, 'dist/cli/main.js');
@@ -23,7 +23,7 @@ if (!existsSync(cli)) {
 const folder = mkdtempSync(join(tmpdir(), 'highwater-action-'));
 const [output, errors] = ['ready.json', 'errors.log'].map((name) => join(folder, name));
 const files = [openSync(output, 'w'), openSync(errors, 'w')];
-const args = [cli, 'up', '--json', '--ephemeral', ...splitOptions(process.env.HIGHWATER_OPTIONS ?? '')];
+const args = [cli, 'up', '--json', '--ephemeral', ...splitActionOptions(process.env.HIGHWATER_OPTIONS ?? '')];
 const cluster = spawn(process.execPath, args, { stdio: ['ignore', ...files], detached: true });
 files.forEach(closeSync);
 cluster.unref();

@@ -2,20 +2,20 @@
 // has type declarations but no source maps and no bytecode (bytecode works with only one version of Node).
 import { join } from 'node:path';
 import { build as viteBuild } from 'vite';
-import { bundle } from './bundle.mjs';
+import { bundleNodeEntryPoints } from './bundle.mjs';
 import { writeBytecode } from './bytecode.mjs';
-import { collectModules, writeLicenses } from './third-party.mjs';
+import { createModuleCollectorPlugin, writeLicenses } from './third-party.mjs';
 import { root } from '../root.mjs';
 
 const isPackage = process.argv.includes('--package');
 /** @type {Set<string>} */
 const inPage = new Set();
 const [inBundles] = await Promise.all([
-  bundle({ isPackage }),
+  bundleNodeEntryPoints({ isPackage }),
   viteBuild({
     configFile: join(root, 'renderer/vite.config.ts'),
     logLevel: 'warn',
-    plugins: [collectModules(inPage)],
+    plugins: [createModuleCollectorPlugin(inPage)],
   }),
 ]);
 if (isPackage) (await import('./declarations.mjs')).writeDeclarations(root);

@@ -5,7 +5,7 @@ import { build } from 'esbuild';
 import { chmodSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { embedModule } from './embed-module.mjs';
+import { generateEsmWrapper } from './embed-module.mjs';
 import { root } from '../root.mjs';
 
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -44,7 +44,7 @@ const common = {
  * and the desktop app. If the desktop app were built, npm would always pack it, because package.json names it as `main`
  * for Electron.
  */
-export async function bundle({ isPackage = false } = {}) {
+export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
   for (const name of ['cli', 'broker', 'electron', 'embed.js', 'embed.js.map', 'embed.cjs', 'embed.cjs.map'])
     rmSync(join(root, 'dist', name), { recursive: true, force: true });
   mkdirSync(join(root, 'dist'), { recursive: true });
@@ -81,7 +81,7 @@ export async function bundle({ isPackage = false } = {}) {
   }
   const results = await Promise.all(jobs);
   const api = readFileSync(join(root, 'main/host/embed.ts'), 'utf8');
-  writeFileSync(join(root, 'dist/embed.js'), embedModule(api));
+  writeFileSync(join(root, 'dist/embed.js'), generateEsmWrapper(api));
   for (const entry of ['cli/main.js', 'broker/process.js'])
     cpSync(join(root, 'build/building/launcher.mjs'), join(root, 'dist', entry));
   rmSync(join(root, 'dist/drills'), { recursive: true, force: true });
@@ -92,6 +92,6 @@ export async function bundle({ isPackage = false } = {}) {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const startedMs = performance.now();
-  await bundle();
+  await bundleNodeEntryPoints();
   console.log(`bundled in ${Math.round(performance.now() - startedMs)} ms`);
 }

@@ -1,1 +1,1 @@
-export function embedModule(source: string): string;
+export function generateEsmWrapper(source: string): string;

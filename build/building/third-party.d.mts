@@ -1,3 +1,3 @@
 import type { PlatformPath } from 'node:path';
 
-export function packageFolder(root: string, module: string, path?: PlatformPath): string | null;
+export function findPackageDirectory(root: string, module: string, path?: PlatformPath): string | null;

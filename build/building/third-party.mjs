@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 /** A Vite plugin that adds the path of every module and asset, such as a font, in the renderer's build to `modules`. */
-export function collectModules(/** @type {Set<string>} */ modules) {
+export function createModuleCollectorPlugin(/** @type {Set<string>} */ modules) {
   let viteRoot = '';
   return {
     name: 'collect-modules',
@@ -19,7 +19,7 @@ export function collectModules(/** @type {Set<string>} */ modules) {
 
 /** Writes the name, version and license text of each package that contains one of `modules`. */
 export function writeLicenses(root, modules, target) {
-  const folders = new Set(modules.map((module) => packageFolder(root, module)).filter((each) => each !== null));
+  const folders = new Set(modules.map((module) => findPackageDirectory(root, module)).filter((each) => each !== null));
   const texts = [...folders].sort().map((folder) => {
     const { name, version, license } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'));
     const file = readdirSync(folder).find((each) => /^(licen[cs]e|copying)/i.test(each));
@@ -34,7 +34,7 @@ export function writeLicenses(root, modules, target) {
  * modules. esbuild reports relative paths and Vite absolute ones, and both use forward slashes even on Windows, so
  * the id cannot be compared with `root` as a string.
  */
-export function packageFolder(root, module, { relative, resolve, sep } = path) {
+export function findPackageDirectory(root, module, { relative, resolve, sep } = path) {
   const file = resolve(root, module.replace(/^\0/, '').replace(/\?.*/, ''));
   const segments = relative(root, file).split(sep);
   const nameIndex = segments.lastIndexOf('node_modules') + 1;

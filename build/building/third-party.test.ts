@@ -1,6 +1,6 @@
 import { posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
-import { packageFolder } from './third-party.mjs';
+import { findPackageDirectory } from './third-party.mjs';
 
 test.each([
   ['C:/code/highwater/node_modules/svelte/src/index.js', 'C:\\code\\highwater\\node_modules\\svelte'],
@@ -13,7 +13,7 @@ test.each([
   ['D:/linked/node_modules/ws/index.js', 'D:\\linked\\node_modules\\ws'],
   ['C:/code/highwater/renderer/main.ts', null],
 ])('finds the package of %j on Windows', (module, folder) => {
-  expect(packageFolder('C:\\code\\highwater', module, win32)).toBe(folder);
+  expect(findPackageDirectory('C:\\code\\highwater', module, win32)).toBe(folder);
 });
 
 test.each([
@@ -22,5 +22,5 @@ test.each([
   ['/node_modules/highwater/renderer/main.ts', null],
   ['\0vite/preload-helper.js', null],
 ])('finds the package of %j when the checkout itself is inside node_modules', (module, folder) => {
-  expect(packageFolder('/node_modules/highwater', module, posix)).toBe(folder);
+  expect(findPackageDirectory('/node_modules/highwater', module, posix)).toBe(folder);
 });

@@ -15,7 +15,7 @@ import { root } from '../root.mjs';
  * @param {NodeJS.Platform} platform
  * @param {{ homepage?: string }} about
  */
-export function packageOptions(env, platform, { homepage }) {
+export function buildElectronBuilderOptions(env, platform, { homepage }) {
   const [owner, repo] = env.GITHUB_REPOSITORY?.split('/') ?? [];
   const isOnGithub = owner !== undefined && repo !== undefined;
   const address = isOnGithub ? `${env.GITHUB_SERVER_URL}/${owner}/${repo}` : 'file:///opt/Highwater';
@@ -33,7 +33,7 @@ export function packageOptions(env, platform, { homepage }) {
  * Removes empty signing variables. GitHub passes an unset secret as an empty string, which electron-builder would treat
  * as a signing key.
  */
-export function withoutEmptyKeys(/** @type {NodeJS.ProcessEnv} */ env) {
+export function dropEmptySigningVariables(/** @type {NodeJS.ProcessEnv} */ env) {
   return Object.fromEntries(
     Object.entries(env).filter(([name, value]) => value !== '' || !/^(WIN_)?CSC_|^APPLE_/.test(name)),
   );
@@ -66,7 +66,7 @@ export function addNativePackages(folder, system, cpu) {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const env = withoutEmptyKeys(process.env);
+  const env = dropEmptySigningVariables(process.env);
   const run = (/** @type {string[]} */ ...args) => {
     const { status } = spawnSync(process.execPath, args, { cwd: root, env, stdio: 'inherit' });
     if (status !== 0) process.exit(status ?? 1);
@@ -79,5 +79,5 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   }
   const builder = fileURLToPath(import.meta.resolve('electron-builder/cli.js'));
   const rest = given.filter((each) => each !== '--built');
-  run(builder, '--publish', 'never', ...packageOptions(env, process.platform, manifest), ...rest);
+  run(builder, '--publish', 'never', ...buildElectronBuilderOptions(env, process.platform, manifest), ...rest);
 }

@@ -1,31 +1,31 @@
 import { expect, test } from 'vitest';
-import { packageOptions, withoutEmptyKeys } from './package.mjs';
-import { releaseNotes } from './release-notes.mjs';
+import { buildElectronBuilderOptions, dropEmptySigningVariables } from './package.mjs';
+import { extractReleaseNotes } from './release-notes.mjs';
 
 test('only a build on GitHub uses the repository as its homepage and update source', () => {
   const github = { GITHUB_REPOSITORY: 'owner/name', GITHUB_SERVER_URL: 'https://git.example' };
-  expect(packageOptions(github, 'linux', {})).toEqual([
+  expect(buildElectronBuilderOptions(github, 'linux', {})).toEqual([
     '-c.extraMetadata.homepage=https://git.example/owner/name',
     '-c.publish.provider=github',
     '-c.publish.owner=owner',
     '-c.publish.repo=name',
   ]);
-  expect(packageOptions({}, 'linux', {})).toEqual(['-c.extraMetadata.homepage=file:///opt/Highwater']);
-  expect(packageOptions({}, 'win32', { homepage: 'https://highwater.example' })).toEqual([]);
+  expect(buildElectronBuilderOptions({}, 'linux', {})).toEqual(['-c.extraMetadata.homepage=file:///opt/Highwater']);
+  expect(buildElectronBuilderOptions({}, 'win32', { homepage: 'https://highwater.example' })).toEqual([]);
 });
 
 test('macOS builds are signed ad hoc without a certificate, and empty signing variables are dropped', () => {
   const adHoc = '-c.mac.identity=-';
-  expect(packageOptions({ CSC_LINK: '' }, 'darwin', {})).toContain(adHoc);
-  expect(packageOptions({ CSC_LINK: 'a key' }, 'darwin', {})).not.toContain(adHoc);
+  expect(buildElectronBuilderOptions({ CSC_LINK: '' }, 'darwin', {})).toContain(adHoc);
+  expect(buildElectronBuilderOptions({ CSC_LINK: 'a key' }, 'darwin', {})).not.toContain(adHoc);
   const env = { CSC_LINK: '', WIN_CSC_LINK: 'a key', APPLE_ID: '', PATH: '' };
-  expect(withoutEmptyKeys(env)).toEqual({ WIN_CSC_LINK: 'a key', PATH: '' });
+  expect(dropEmptySigningVariables(env)).toEqual({ WIN_CSC_LINK: 'a key', PATH: '' });
 });
 
 test("release notes are the version's section of the changelog", () => {
   const changelog =
     '# Changelog\n\n## Unreleased\n\n- soon\n\n## 0.2.0 (2030-01-01)\n\n### Added\n\n- this\n\n## 0.1.0\n';
-  expect(releaseNotes(changelog, '0.2.0')).toBe('### Added\n\n- this\n');
-  expect(() => releaseNotes(changelog, '0.1.0')).toThrow('no section "## 0.1.0"');
-  expect(() => releaseNotes(changelog, '0.2')).toThrow('no section');
+  expect(extractReleaseNotes(changelog, '0.2.0')).toBe('### Added\n\n- this\n');
+  expect(() => extractReleaseNotes(changelog, '0.1.0')).toThrow('no section "## 0.1.0"');
+  expect(() => extractReleaseNotes(changelog, '0.2')).toThrow('no section');
 });

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { installIfNeeded } from '../starting/install.mjs';
+import { installDependenciesIfNeeded } from '../starting/install.mjs';
 
 const root = realpathSync(join(dirname(fileURLToPath(import.meta.url)), '../..'));
 
@@ -19,7 +19,7 @@ function needsBuild() {
 }
 
 if (needsBuild()) {
-  installIfNeeded(root, { isQuiet: true });
+  installDependenciesIfNeeded(root, { isQuiet: true });
   const build = spawnSync(process.execPath, [join(root, 'build/building/build.mjs'), '--package'], {
     cwd: root,
     stdio: ['ignore', 2, 2],

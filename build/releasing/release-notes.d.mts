@@ -1,1 +1,1 @@
-export function releaseNotes(changelog: string, version: string): string;
+export function extractReleaseNotes(changelog: string, version: string): string;

@@ -10,7 +10,7 @@ import { root } from '../root.mjs';
  * @param {string} changelog
  * @param {string} version
  */
-export function releaseNotes(changelog, version) {
+export function extractReleaseNotes(changelog, version) {
   const sections = changelog.split(/^## /m).slice(1);
   const own = sections.find((section) => section.split(/[\s\]]/, 1)[0]?.replace('[', '') === version);
   const text = own?.slice(own.indexOf('\n')).trim() ?? '';
@@ -23,5 +23,5 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const { version } = JSON.parse(read('package.json'));
   const tag = process.argv[2];
   if (tag !== undefined && tag !== `v${version}`) throw new Error(`the tag is ${tag}, package.json says ${version}`);
-  process.stdout.write(releaseNotes(read('CHANGELOG.md'), version));
+  process.stdout.write(extractReleaseNotes(read('CHANGELOG.md'), version));
 }

@@ -4,10 +4,10 @@
 import { spawn } from 'node:child_process';
 import { watch } from 'node:fs';
 import { join } from 'node:path';
-import { installIfNeeded } from './install.mjs';
+import { installDependenciesIfNeeded } from './install.mjs';
 import { root } from '../root.mjs';
 
-installIfNeeded(root);
+installDependenciesIfNeeded(root);
 const { createServer } = await import('vite');
 const { bundle } = await import('../building/bundle.mjs');
 

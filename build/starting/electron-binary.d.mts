@@ -1,1 +1,1 @@
-export function electronBinary(): string | null;
+export function findElectronBinary(): string | null;

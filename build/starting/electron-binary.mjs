@@ -8,7 +8,7 @@ import { root } from '../root.mjs';
 const modules = join(root, 'node_modules/electron');
 const names = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' };
 
-export function electronBinary() {
+export function findElectronBinary() {
   const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH;
   const pathFile = join(modules, 'path.txt');
   // The installer writes path.txt last. Without that file, the binary may exist while other files are still missing.

@@ -1,3 +1,3 @@
-export function nodeProblem(version?: string): string | null;
-export function isInstalled(root: string): boolean;
-export function installIfNeeded(root: string, options?: { readonly isQuiet?: boolean }): void;
+export function checkNodeVersion(version?: string): string | null;
+export function areDependenciesInstalled(root: string): boolean;
+export function installDependenciesIfNeeded(root: string, options?: { readonly isQuiet?: boolean }): void;

@@ -12,7 +12,7 @@ const installedLockFile = 'node_modules/.package-lock.json';
 const oldestNode = [20, 19];
 
 /** Returns an error message if this version of Node.js is too old to build Highwater, and null otherwise. */
-export function nodeProblem(version = process.versions.node) {
+export function checkNodeVersion(version = process.versions.node) {
   const [major, minor] = version.split('.').map(Number);
   const [oldestMajor, oldestMinor] = oldestNode;
   if (major > oldestMajor || (major === oldestMajor && minor >= oldestMinor)) return null;
@@ -23,7 +23,7 @@ export function nodeProblem(version = process.versions.node) {
  * Whether `node_modules` in `root` matches the lock file, according to npm's own record of installed packages. Optional
  * packages may be missing, because they can be for other platforms.
  */
-export function isInstalled(root) {
+export function areDependenciesInstalled(root) {
   if (!existsSync(join(root, installedLockFile))) return false;
   const wanted = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')).packages;
   const present = JSON.parse(readFileSync(join(root, installedLockFile), 'utf8')).packages;
@@ -38,13 +38,13 @@ export function isInstalled(root) {
  * sends npm's output to stderr, and installs the build tools regardless of the options of the outer npm command, such
  * as `--omit=dev`.
  */
-export function installIfNeeded(root, { isQuiet = false } = {}) {
-  const problem = nodeProblem();
+export function installDependenciesIfNeeded(root, { isQuiet = false } = {}) {
+  const problem = checkNodeVersion();
   if (problem !== null) {
     console.error(problem);
     process.exit(1);
   }
-  if (isInstalled(root)) return;
+  if (areDependenciesInstalled(root)) return;
   // `npm ci` deletes node_modules before it downloads anything. `npm install` restores it if a download fails.
   const isUpdate = existsSync(join(root, installedLockFile));
   const command = isUpdate ? ['install', '--no-save'] : ['ci'];

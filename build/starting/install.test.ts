@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { isInstalled, nodeProblem } from './install.mjs';
+import { areDependenciesInstalled, checkNodeVersion } from './install.mjs';
 
 let root: string;
 beforeEach(() => {
@@ -27,22 +27,22 @@ function installed(packages: Record<string, { version: string }>): void {
 }
 
 test('a fresh clone needs its dependencies installed', () => {
-  expect(isInstalled(root)).toBe(false);
+  expect(areDependenciesInstalled(root)).toBe(false);
 });
 
 test('missing optional packages for other platforms do not trigger an install', () => {
   installed({ 'node_modules/a': { version: '1.2.3' } });
-  expect(isInstalled(root)).toBe(true);
+  expect(areDependenciesInstalled(root)).toBe(true);
 });
 
 test('a package with a different version than the lock file needs an install', () => {
   installed({ 'node_modules/a': { version: '1.2.2' } });
-  expect(isInstalled(root)).toBe(false);
+  expect(areDependenciesInstalled(root)).toBe(false);
 });
 
 test('a missing package needs an install', () => {
   installed({});
-  expect(isInstalled(root)).toBe(false);
+  expect(areDependenciesInstalled(root)).toBe(false);
 });
 
 test('a failed offline update keeps the installed packages and prints a message about it', async () => {
@@ -91,6 +91,6 @@ test('rejects Node.js versions older than the one in package.json, and names tha
     engines: { node: string };
   };
   const wanted = engines.node.replace('>=', '');
-  for (const old of ['18.19.1', '20.18.3', '9.0.0']) expect(nodeProblem(old)).toContain(`needs Node.js ${wanted}`);
-  for (const good of [`${wanted}.0`, '22.3.0', process.versions.node]) expect(nodeProblem(good)).toBeNull();
+  for (const old of ['18.19.1', '20.18.3', '9.0.0']) expect(checkNodeVersion(old)).toContain(`needs Node.js ${wanted}`);
+  for (const good of [`${wanted}.0`, '22.3.0', process.versions.node]) expect(checkNodeVersion(good)).toBeNull();
 });

@@ -3,9 +3,9 @@
 // packages.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
-import { electronBinary } from './electron-binary.mjs';
+import { findElectronBinary } from './electron-binary.mjs';
 import { downloadElectron } from './electron-download.mjs';
-import { installIfNeeded } from './install.mjs';
+import { installDependenciesIfNeeded } from './install.mjs';
 import { root } from '../root.mjs';
 
 /** Chromium exits within this time if its sandbox, its libraries or a display are unavailable. */
@@ -52,7 +52,7 @@ async function browserFallbackReason() {
     return 'no display was found';
   if (process.platform === 'linux' && process.getuid() === 0 && !args.includes(noSandboxFlag))
     return `Electron runs as root only with ${noSandboxFlag}`;
-  if (electronBinary() !== null) return null;
+  if (findElectronBinary() !== null) return null;
   const reason = await downloadElectron(root);
   if (reason === null) return null;
   return `Electron could not be downloaded (${reason}). For the desktop app run "npx install-electron", then "npm start"`;
@@ -69,14 +69,14 @@ function openBrowser() {
 async function openDesktop() {
   const { ELECTRON_RUN_AS_NODE: _, ...environment } = process.env;
   const beganMs = performance.now();
-  const ended = await run(electronBinary(), [root, ...args], environment);
+  const ended = await run(findElectronBinary(), [root, ...args], environment);
   const isBroken = ended.signal !== null || ended.code >= 126;
   if (!isBroken || isEnding || performance.now() - beganMs > startupFailureWindowMs) return ended;
   console.error('Opening the browser: Electron ended at once; its messages above say why.');
   return openBrowser();
 }
 
-installIfNeeded(root);
+installDependenciesIfNeeded(root);
 const [build, reason] = await Promise.all([
   run(process.execPath, [join(root, 'build/building/build.mjs')]),
   isBrowserWanted ? '' : browserFallbackReason(),

@@ -1,2 +1,2 @@
-export function changedFiles(root: string, since?: string): string[];
-export function testsOfFiles(root: string, changed: readonly string[]): string[];
+export function listChangedFiles(root: string, since?: string): string[];
+export function selectTestsForChangedFiles(root: string, changed: readonly string[]): string[];

@@ -23,7 +23,7 @@ function branchPoint(root) {
 }
 
 /** Lists the files that differ from the revision `since`, including uncommitted and untracked ones. */
-export function changedFiles(root, since = branchPoint(root)) {
+export function listChangedFiles(root, since = branchPoint(root)) {
   return [
     ...gitFiles(root, 'diff', '--name-only', since, '--'),
     ...gitFiles(root, 'ls-files', '--others', '--exclude-standard'),
@@ -35,7 +35,7 @@ export function changedFiles(root, since = branchPoint(root)) {
  * source file that no unit test imports, the unit tests in its folder. The tests under tests/ are slow, so they are
  * selected only when they have changed themselves.
  */
-export function testsOfFiles(root, changed) {
+export function selectTestsForChangedFiles(root, changed) {
   const unitTests = sourceFolders
     .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => join(folder, file)))
     .filter(isTest)

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { testsOfFiles } from './changed-files.mjs';
+import { selectTestsForChangedFiles } from './changed-files.mjs';
 
 const root = mkdtempSync(join(tmpdir(), 'highwater-changed-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -22,12 +22,15 @@ for (const [path, text] of Object.entries(files)) {
 }
 
 test('a source file selects the unit tests that import it, but no process test', () => {
-  expect(testsOfFiles(root, ['main/log/segment.ts'])).toEqual(['app/cli/dump.test.ts', 'main/log/segment.test.ts']);
-  expect(testsOfFiles(root, ['renderer/state/view.svelte.ts'])).toEqual(['renderer/state/view.test.ts']);
+  expect(selectTestsForChangedFiles(root, ['main/log/segment.ts'])).toEqual([
+    'app/cli/dump.test.ts',
+    'main/log/segment.test.ts',
+  ]);
+  expect(selectTestsForChangedFiles(root, ['renderer/state/view.svelte.ts'])).toEqual(['renderer/state/view.test.ts']);
 });
 
 test('a source file that no test imports selects the tests in its folder', () => {
-  expect(testsOfFiles(root, ['main/log/index.ts', 'main/log/cleaner.ts'])).toEqual([
+  expect(selectTestsForChangedFiles(root, ['main/log/index.ts', 'main/log/cleaner.ts'])).toEqual([
     'main/log/cleaner.test.ts',
     'main/log/segment.test.ts',
   ]);
@@ -35,5 +38,7 @@ test('a source file that no test imports selects the tests in its folder', () =>
 
 test('a changed test of any kind selects itself, and documentation selects nothing', () => {
   const changed = ['tests/e2e/topics.spec.ts', 'tests/processes/restart.test.ts'];
-  expect(testsOfFiles(root, [...changed, 'main/log/README.md', 'docs/examples/orders.test.ts'])).toEqual(changed);
+  expect(selectTestsForChangedFiles(root, [...changed, 'main/log/README.md', 'docs/examples/orders.test.ts'])).toEqual(
+    changed,
+  );
 });

@@ -2,18 +2,18 @@
 // and tests for the files that have changed since REV. By default, those are the changes that have not been pushed.
 import { parseArgs } from 'node:util';
 import { root } from '../root.mjs';
-import { installIfNeeded } from '../starting/install.mjs';
-import { changedFiles, testsOfFiles } from './changed-files.mjs';
+import { installDependenciesIfNeeded } from '../starting/install.mjs';
+import { listChangedFiles, selectTestsForChangedFiles } from './changed-files.mjs';
 import { sharedStages } from './shared-stages.mjs';
-import { playwright, runStages, vitest } from './stage-runner.mjs';
+import { runPlaywright, runStages, runVitest } from './stage-runner.mjs';
 
 /** Windows limits a command line to 8,191 characters. With a longer list, the tools check the whole tree. */
 const pathListLengthMax = 7000;
 
 const { values } = parseArgs({ options: { since: { type: 'string' } } });
-installIfNeeded(root);
-const changed = changedFiles(root, values.since);
-const tests = testsOfFiles(root, changed);
+installDependenciesIfNeeded(root);
+const changed = listChangedFiles(root, values.since);
+const tests = selectTestsForChangedFiles(root, changed);
 console.log(`Changed files: ${changed.length}. Test files to run: ${tests.length}.`);
 
 const paths = changed.join(' ').length > pathListLengthMax ? undefined : changed;
@@ -25,9 +25,9 @@ const stages = {
   ...sharedStages,
   format: () => sharedStages.format(paths),
   lint: () => sharedStages.lint(paths),
-  unit: () => vitest('unit tests', 'unit', [...unitTests, '--maxWorkers=100%']),
-  processes: () => vitest('real processes', 'processes', processTests),
-  pages: () => playwright('the app in a browser', 'pages', specs),
+  unit: () => runVitest('unit tests', 'unit', [...unitTests, '--maxWorkers=100%']),
+  processes: () => runVitest('real processes', 'processes', processTests),
+  pages: () => runPlaywright('the app in a browser', 'pages', specs),
 };
 const ifAny = (files, ...names) => (files.length > 0 ? names : []);
 await runStages(stages, [

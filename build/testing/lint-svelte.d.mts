@@ -1,1 +1,1 @@
-export function lint(source: string): { readonly line: number; readonly fault: string }[];
+export function lintSvelteSource(source: string): { readonly line: number; readonly fault: string }[];

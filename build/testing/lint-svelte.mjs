@@ -19,7 +19,7 @@ function violatedRule(node) {
 }
 
 /** Returns every violation with its line number. */
-export function lint(source) {
+export function lintSvelteSource(source) {
   const faults = [];
   const visit = (part) => {
     if (Array.isArray(part)) return part.forEach(visit);
@@ -37,7 +37,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const files = readdirSync(join(root, 'renderer'), { recursive: true }).filter((file) => file.endsWith('.svelte'));
   for (const file of files) {
     const path = join(root, 'renderer', file);
-    for (const { line, fault } of lint(readFileSync(path, 'utf8'))) {
+    for (const { line, fault } of lintSvelteSource(readFileSync(path, 'utf8'))) {
       console.log(`${relative(root, path)}:${line} ${fault}`);
       process.exitCode = 1;
     }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lint } from './lint-svelte.mjs';
+import { lintSvelteSource } from './lint-svelte.mjs';
 
 const script = (text: string) => `<script lang="ts">\n${text}\n</script>\n`;
 
@@ -18,10 +18,10 @@ test.each([
   ['a spread object literal', 'const all = { ...{ a: 1 } };', '{show({ ...{ b: 2 } })}'],
 ])('reports %s in scripts and in markup', (_, code, markup) => {
   const lines = code.split('\n').length + 1;
-  expect(lint(script(code) + markup).map(({ line }) => line)).toEqual([lines, lines + 2]);
+  expect(lintSvelteSource(script(code) + markup).map(({ line }) => line)).toEqual([lines, lines + 2]);
 });
 
 test('accepts code that follows the rules', () => {
   const code = 'let { value }: { value: unknown } = $props();\nconst isOne = value === 1 && !value;';
-  expect(lint(`${script(code)}<p class="any">any == {isOne !== true}!</p>`)).toEqual([]);
+  expect(lintSvelteSource(`${script(code)}<p class="any">any == {isOne !== true}!</p>`)).toEqual([]);
 });

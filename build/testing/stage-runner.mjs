@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync } 
 import { constants, freemem, setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../root.mjs';
-import { playwrightOutcome, vitestOutcome } from './test-outcomes.mjs';
+import { summarizePlaywrightReport, summarizeVitestReport } from './test-outcomes.mjs';
 
 /**
  * The maximum number of failures in the summary. CI keeps only the end of the output, and this many fit there with
@@ -32,7 +32,7 @@ function canUseSharedMemory() {
 }
 
 /** The command for an executable that a dependency installs. */
-export function binCommand(name) {
+export function resolveDependencyExecutable(name) {
   return join(root, 'node_modules/.bin', process.platform === 'win32' ? `${name}.cmd` : name);
 }
 
@@ -66,7 +66,7 @@ function fail(name) {
 }
 
 /** Runs a command in the background and counts it as one test. */
-export async function check(title, command, args) {
+export async function runCheckCommand(title, command, args) {
   if ((await run(title, command, args, { isBackground: true })) === 0) passed += 1;
   else fail(title);
 }
@@ -83,17 +83,17 @@ async function suite(title, command, args, reportFile, parseReport, options) {
   if (outcome.passed === 0) fail(`${title}: no test ran`);
 }
 
-export function vitest(title, reportName, args, { isBackground = false } = {}) {
+export function runVitest(title, reportName, args, { isBackground = false } = {}) {
   const report = join(results, `${reportName}.json`);
   const all = ['run', ...args, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  return suite(title, binCommand('vitest'), all, report, vitestOutcome, { isBackground });
+  return suite(title, resolveDependencyExecutable('vitest'), all, report, summarizeVitestReport, { isBackground });
 }
 
-export function playwright(title, reportName, args) {
+export function runPlaywright(title, reportName, args) {
   const report = join(results, `${reportName}.json`);
   const all = ['test', ...args, `--output=${join(results, reportName)}`, '--reporter=line,json'];
   const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report };
-  return suite(title, binCommand('playwright'), all, report, playwrightOutcome, { env });
+  return suite(title, resolveDependencyExecutable('playwright'), all, report, summarizePlaywrightReport, { env });
 }
 
 /**

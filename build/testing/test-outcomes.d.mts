@@ -1,6 +1,6 @@
-export type Outcome = {
+export type TestRunSummary = {
   readonly passed: number;
   readonly failures: readonly { readonly name: string; readonly cause: readonly string[] }[];
 };
-export function vitestOutcome(report: unknown, root: string): Outcome;
-export function playwrightOutcome(report: unknown): Outcome;
+export function summarizeVitestReport(report: unknown, root: string): TestRunSummary;
+export function summarizePlaywrightReport(report: unknown): TestRunSummary;

@@ -18,7 +18,7 @@ function causeOf(message) {
 /**
  * Summarizes a Vitest JSON report. A skipped test counts as failed, and so does a file that failed outside its tests.
  */
-export function vitestOutcome(report, root) {
+export function summarizeVitestReport(report, root) {
   const failures = report.testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = relative(root, name).replaceAll('\\', '/');
     const failed = assertionResults
@@ -33,7 +33,7 @@ export function vitestOutcome(report, root) {
 }
 
 /** Summarizes a Playwright JSON report. A test that was skipped, or that passed only on a retry, counts as failed. */
-export function playwrightOutcome(report) {
+export function summarizePlaywrightReport(report) {
   const specsOf = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsOf)];
   const failures = specsOf(report).flatMap(({ file, line, title, tests }) =>
     tests

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { playwrightOutcome, vitestOutcome } from './test-outcomes.mjs';
+import { summarizePlaywrightReport, summarizeVitestReport } from './test-outcomes.mjs';
 
 const root = resolve('project');
 const passing = { fullName: 'holds', status: 'passed', failureMessages: [] };
@@ -17,7 +17,7 @@ test('lists a failed test with its file and cause, without library frames', () =
     '    at new Promise (<anonymous>)',
   ].join('\n');
   const report = file('failed', '', passing, { fullName: 'adds', status: 'failed', failureMessages: [message] });
-  expect(vitestOutcome(report, root)).toEqual({
+  expect(summarizeVitestReport(report, root)).toEqual({
     passed: 1,
     failures: [{ name: 'main/a.test.ts: adds', cause: ['AssertionError: expected 1 to be 2', 'at a.test.ts:5:3'] }],
   });
@@ -25,14 +25,16 @@ test('lists a failed test with its file and cause, without library frames', () =
 
 test("a test that was skipped because a hook failed reports the hook's error", () => {
   const report = file('failed', 'no cluster', { fullName: 'adds', status: 'skipped', failureMessages: [] });
-  expect(vitestOutcome(report, root).failures).toEqual([{ name: 'main/a.test.ts: adds', cause: ['no cluster'] }]);
+  expect(summarizeVitestReport(report, root).failures).toEqual([
+    { name: 'main/a.test.ts: adds', cause: ['no cluster'] },
+  ]);
 });
 
 test('a file that fails outside its tests counts as a failure', () => {
-  expect(vitestOutcome(file('failed', 'no such module', passing), root).failures).toEqual([
+  expect(summarizeVitestReport(file('failed', 'no such module', passing), root).failures).toEqual([
     { name: 'main/a.test.ts', cause: ['no such module'] },
   ]);
-  expect(vitestOutcome(file('passed', '', passing), root).failures).toEqual([]);
+  expect(summarizeVitestReport(file('passed', '', passing), root).failures).toEqual([]);
 });
 
 test('lists failed, flaky and skipped browser tests, including those in nested suites', () => {
@@ -44,7 +46,7 @@ test('lists failed, flaky and skipped browser tests, including those in nested s
   });
   const inner = { specs: [spec('wavers', 'flaky', { error: { message: 'late' } }, {}), spec('rests', 'skipped')] };
   const specs = [spec('opens', 'expected', {}), spec('closes', 'unexpected', { error: { message: 'still open' } })];
-  expect(playwrightOutcome({ stats: { expected: 1 }, suites: [{ specs, suites: [inner] }] })).toEqual({
+  expect(summarizePlaywrightReport({ stats: { expected: 1 }, suites: [{ specs, suites: [inner] }] })).toEqual({
     passed: 1,
     failures: [
       { name: 'a.spec.ts:7: closes', cause: ['still open'] },

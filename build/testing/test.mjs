@@ -1,8 +1,8 @@
 // `npm test [-- STAGE…]`: runs every check and test, or only the named stages.
 import { root } from '../root.mjs';
-import { installIfNeeded } from '../starting/install.mjs';
+import { installDependenciesIfNeeded } from '../starting/install.mjs';
 import { sharedStages } from './shared-stages.mjs';
-import { binCommand, check, playwright, runStages, vitest } from './stage-runner.mjs';
+import { resolveDependencyExecutable, runCheckCommand, runPlaywright, runStages, runVitest } from './stage-runner.mjs';
 
 const requested = process.argv.slice(2);
 /**
@@ -20,30 +20,36 @@ const allCores = '--maxWorkers=100%';
 const stages = {
   ...sharedStages,
   imports: () =>
-    check('import rules (dependency-cruiser)', binCommand('depcruise'), [
+    runCheckCommand('import rules (dependency-cruiser)', resolveDependencyExecutable('depcruise'), [
       '--config',
       'build/testing/dependency-rules.cjs',
       'main',
       'app',
       'renderer',
     ]),
-  unused: () => check('dead code (knip)', binCommand('knip'), []),
+  unused: () => runCheckCommand('dead code (knip)', resolveDependencyExecutable('knip'), []),
   unit: () =>
-    vitest('unit and data-driven tests', 'unit', ['--project', 'unit', '--exclude', 'tests/simulation/**', allCores]),
-  renderer: () => vitest('renderer tests', 'renderer', ['--project', 'renderer', allCores]),
-  package: () => vitest('the installed npm package', 'package', ['--project', 'package']),
+    runVitest('unit and data-driven tests', 'unit', [
+      '--project',
+      'unit',
+      '--exclude',
+      'tests/simulation/**',
+      allCores,
+    ]),
+  renderer: () => runVitest('renderer tests', 'renderer', ['--project', 'renderer', allCores]),
+  package: () => runVitest('the installed npm package', 'package', ['--project', 'package']),
   // These tests mostly wait, so three clusters can run at once.
   processes: () =>
-    vitest('real processes', 'processes', ['--project', 'processes', '--fileParallelism', '--maxWorkers=3']),
+    runVitest('real processes', 'processes', ['--project', 'processes', '--fileParallelism', '--maxWorkers=3']),
   simulation: () =>
-    vitest('simulated clusters', 'simulation', ['--project', 'unit', 'tests/simulation/', allCores], {
+    runVitest('simulated clusters', 'simulation', ['--project', 'unit', 'tests/simulation/', allCores], {
       isBackground: true,
     }),
   // Run both projects in one Playwright process, because loading the specs' imports takes as long as several tests.
   pages: () => {
     const isWhole = requested.includes('pages');
     const projects = Object.entries(pageProjects).flatMap(([name, args]) => (isWhole || isRequested(name) ? args : []));
-    return playwright('the app in a browser', 'pages', [...projects, '--workers=2']);
+    return runPlaywright('the app in a browser', 'pages', [...projects, '--workers=2']);
   },
 };
 
@@ -66,7 +72,7 @@ if (unknown.length > 0) {
   console.error(`Unknown stage: ${unknown.join(', ')}. The stages are: ${stageNames.join(', ')}.`);
   process.exit(2);
 }
-installIfNeeded(root);
+installDependenciesIfNeeded(root);
 await runStages(
   stages,
   steps.map((lanes) => lanes.map((lane) => lane.filter(isRequested))),

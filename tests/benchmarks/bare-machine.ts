@@ -7,7 +7,7 @@ import { closeSync, ftruncateSync, mkdirSync, mkdtempSync, openSync, rmSync, wri
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { cpuSeconds } from './processes.ts';
+import { readCpuSeconds } from './processes.ts';
 
 const processCount = 3;
 const partitionCount = 10_000;
@@ -92,12 +92,12 @@ async function measure(): Promise<void> {
       } satisfies Task);
     }
     await new Promise((resolve) => setTimeout(resolve, restSeconds * 500));
-    const before = cpuSeconds(pids);
+    const before = readCpuSeconds(pids);
     await new Promise((resolve) => setTimeout(resolve, restSeconds * 1000));
-    const restPercent = ((cpuSeconds(pids) - before) / restSeconds) * 100;
+    const restPercent = ((readCpuSeconds(pids) - before) / restSeconds) * 100;
     console.log(`messages of three brokers at rest: ${restPercent.toFixed(2)} % of a core`);
 
-    const usedBefore = cpuSeconds(pids);
+    const usedBefore = readCpuSeconds(pids);
     const startedMs = performance.now();
     const done = told();
     for (const [index, worker] of workers.entries()) {
@@ -107,7 +107,7 @@ async function measure(): Promise<void> {
     }
     await done;
     const seconds = (performance.now() - startedMs) / 1000;
-    const cpu = cpuSeconds(pids) - usedBefore;
+    const cpu = readCpuSeconds(pids) - usedBefore;
     console.log(
       `files of ${partitionCount} partitions, three replicas: ${seconds.toFixed(1)} s, ${cpu.toFixed(1)} CPU s`,
     );

@@ -8,7 +8,7 @@ import { describeQuorumApi } from '../../main/wire/protocol/messages/describe-qu
 import { listOffsetsApi } from '../../main/wire/protocol/messages/list-offsets.ts';
 import { metadataApi, type MetadataResponse } from '../../main/wire/protocol/messages/metadata.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { pollUntil, type Node } from './clusters/cluster.ts';
+import { pollUntil, type NodeAddress } from './clusters/cluster.ts';
 
 export type TopicView = {
   readonly topicId: string;
@@ -36,15 +36,15 @@ export async function connectClient(node: { host: string; port: number }, timeou
 }
 
 export class ClusterObserver {
-  readonly #nodes: readonly Node[];
+  readonly #nodes: readonly NodeAddress[];
   readonly #connections = new Map<number, RpcClient>();
 
-  constructor(nodes: readonly Node[]) {
+  constructor(nodes: readonly NodeAddress[]) {
     this.#nodes = nodes;
   }
 
   /** Returns whether the node responds and lists `count` brokers. Never throws. */
-  static async seesAll(node: Node, count: number): Promise<boolean> {
+  static async seesAll(node: NodeAddress, count: number): Promise<boolean> {
     const observer = new ClusterObserver([node]);
     try {
       return (await observer.metadata(null, node.id)).brokers.length === count;
@@ -159,7 +159,7 @@ export class ClusterObserver {
     throw lastError;
   }
 
-  async #connection(node: Node): Promise<RpcClient> {
+  async #connection(node: NodeAddress): Promise<RpcClient> {
     const known = this.#connections.get(node.id);
     if (known?.isOpen === true) return known;
     const connection = await connectClient(node, requestTimeoutMs);
@@ -169,7 +169,9 @@ export class ClusterObserver {
 }
 
 /** Finds the active controller by sending DescribeQuorum to each controller listener. Only the active one succeeds. */
-export async function findActiveController(nodes: readonly Node[]): Promise<{ id: number; epoch: number } | null> {
+export async function findActiveController(
+  nodes: readonly NodeAddress[],
+): Promise<{ id: number; epoch: number } | null> {
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
   const answers = await Promise.all(
     nodes.map(async ({ host, controllerPort }) => {

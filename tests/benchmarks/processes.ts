@@ -7,7 +7,7 @@ import { pause } from './clusters/cluster.ts';
 const ticksPerSecond = 100;
 
 /** Returns the total user and system time of the processes, across all threads. */
-export function cpuSeconds(pids: Iterable<number>): number {
+export function readCpuSeconds(pids: Iterable<number>): number {
   let ticks = 0;
   for (const pid of pids) {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
@@ -20,7 +20,7 @@ export function cpuSeconds(pids: Iterable<number>): number {
 }
 
 /** Returns the total proportional set size (PSS), which divides each shared page among the processes that share it. */
-export function proportionalSetBytes(pids: Iterable<number>): number {
+export function readProportionalSetBytes(pids: Iterable<number>): number {
   let kilobytes = 0;
   for (const pid of pids) {
     const rollup = readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8');
@@ -33,7 +33,7 @@ export function proportionalSetBytes(pids: Iterable<number>): number {
  * Measures the whole machine's CPU use over an interval, in percent of one core. While the benchmark is idle, this is
  * the background load.
  */
-export async function machineCpuPercent(overMs: number): Promise<number> {
+export async function measureMachineCpuPercent(overMs: number): Promise<number> {
   const before = busyTicks();
   const startedMs = performance.now();
   await pause(overMs);

@@ -1,13 +1,13 @@
 // Formats benchmark results: the medians for Highwater and Kafka, and their ratio.
 
-import { median, type Metric, type Samples } from './parts/figures.ts';
-import type { ClusterName } from './clusters/cluster.ts';
+import { median, type BenchmarkMetric, type SamplesByMetric } from './parts/figures.ts';
+import type { ProductName } from './clusters/cluster.ts';
 
-export type Results = ReadonlyMap<ClusterName, Samples>;
+export type SamplesByProduct = ReadonlyMap<ProductName, SamplesByMetric>;
 
-const titles: Record<ClusterName, string> = { highwater: 'Highwater', kafka: 'Apache Kafka 4.3.1' };
+const titles: Record<ProductName, string> = { highwater: 'Highwater', kafka: 'Apache Kafka 4.3.1' };
 
-export function resultTable(figures: readonly Metric[], results: Results): string {
+export function formatResultTable(figures: readonly BenchmarkMetric[], results: SamplesByProduct): string {
   const names = [...results.keys()];
   const head = ['figure', 'unit', ...names.map((name) => titles[name]), ...(names.length > 1 ? ['ratio'] : [])];
   const body = figures
@@ -25,7 +25,7 @@ export function resultTable(figures: readonly Metric[], results: Results): strin
 }
 
 /** Formats how many times better or worse Highwater's median is than Kafka's. */
-function ratio({ key, better }: Metric, results: Results): string {
+function ratio({ key, better }: BenchmarkMetric, results: SamplesByProduct): string {
   if (key === 'others') return '';
   const ours = median(results.get('highwater')?.get(key) ?? []);
   const theirs = median(results.get('kafka')?.get(key) ?? []);
@@ -39,7 +39,7 @@ function show(value: number): string {
   return value >= 100 ? value.toFixed(0) : value >= 10 ? value.toFixed(1) : value.toFixed(2);
 }
 
-export function resultsAsJson(figures: readonly Metric[], results: Results): string {
+export function formatResultsAsJson(figures: readonly BenchmarkMetric[], results: SamplesByProduct): string {
   const rows = figures.map((figure) => ({
     ...figure,
     samples: Object.fromEntries([...results].map(([name, samples]) => [name, samples.get(figure.key) ?? []])),

@@ -7,12 +7,12 @@ import { parseArgs } from 'node:util';
 import { isProfileName, profiles, type ProfileName } from '../../main/cluster/supervisor/profiles.ts';
 import { startApacheKafka } from './clusters/apache-cluster.ts';
 import { writeReportResults } from '../support/reports.ts';
-import { type Cluster, type ClusterName } from './clusters/cluster.ts';
+import { type BenchmarkCluster, type ProductName } from './clusters/cluster.ts';
 import { startHighwater } from './clusters/highwater-cluster.ts';
 import { ClusterObserver } from './observer.ts';
 import { compactionBenchmark } from './parts/compaction.ts';
 import { failoverBenchmark } from './parts/failover.ts';
-import type { Metric, Benchmark, BenchmarkOptions, Samples } from './parts/figures.ts';
+import type { BenchmarkMetric, Benchmark, BenchmarkOptions, SamplesByMetric } from './parts/figures.ts';
 import { hostileClientsBenchmark } from './parts/hostile.ts';
 import { idleClusterBenchmark } from './parts/idle.ts';
 import { latencyBenchmark } from './parts/latency.ts';
@@ -23,8 +23,8 @@ import { messageSearchBenchmark } from './parts/search.ts';
 import { startupBenchmark } from './parts/start.ts';
 import { steadyLoadBenchmark } from './parts/steady.ts';
 import { throughputBenchmark } from './parts/throughput.ts';
-import { machineCpuPercent } from './processes.ts';
-import { resultsAsJson, resultTable } from './report.ts';
+import { measureMachineCpuPercent } from './processes.ts';
+import { formatResultsAsJson, formatResultTable } from './report.ts';
 
 // The benchmarks in the order in which they run on a cluster. Throughput runs before latency, so that the JVM is warm
 // for the latency measurement.
@@ -81,7 +81,7 @@ const optionTypes = {
  * The machine's background load, measured before each cluster starts. Load during only Highwater's or only Kafka's run
  * would invalidate the ratio.
  */
-const backgroundLoad: Metric = {
+const backgroundLoad: BenchmarkMetric = {
   key: 'others',
   title: 'CPU that others used, before each start',
   unit: '% of a core',
@@ -113,11 +113,11 @@ async function main(): Promise<number> {
     searchRecords: Number(values['search-records']),
   };
   const libs = values['kafka-libs'];
-  const products = new Map<ClusterName, (configs: Configs) => Promise<Cluster>>();
+  const products = new Map<ProductName, (configs: Configs) => Promise<BenchmarkCluster>>();
   if (values['without-highwater'] !== true) products.set('highwater', (configs) => startHighwater({ configs }));
   if (libs !== undefined) products.set('kafka', (configs) => startApacheKafka(resolve(libs), { configs }));
 
-  const results = new Map<ClusterName, Samples>([...products.keys()].map((name) => [name, new Map()]));
+  const results = new Map<ProductName, SamplesByMetric>([...products.keys()].map((name) => [name, new Map()]));
   let failures = 0;
   const rounds = Number(values.rounds);
   for (let round = 1; round <= rounds; round++) {
@@ -125,7 +125,7 @@ async function main(): Promise<number> {
     const order = round % 2 === 1 ? [...products] : [...products].reverse();
     for (const [name, start] of order) {
       const say = (text: string): void => console.error(`[${round}/${rounds} ${name}] ${text}`);
-      const samples: Samples = results.get(name) ?? new Map();
+      const samples: SamplesByMetric = results.get(name) ?? new Map();
       for (const each of ['kafka', 'laptop'] as const) {
         const now = chosen.filter((part) => (profile ?? part.profile) === each);
         if (now.length > 0) failures += await runOnce(() => start(profiles[each]), now, options, samples, say);
@@ -134,10 +134,10 @@ async function main(): Promise<number> {
   }
   const figures = [...chosen.flatMap((part) => part.figures), backgroundLoad];
   const circumstances = describeConditions(results, rounds, profile ?? null);
-  const table = resultTable(figures, results);
+  const table = formatResultTable(figures, results);
   console.log(`${circumstances}\n\n${table}`);
   if (failures > 0) console.log(`\n${failures} parts failed, see above`);
-  if (values.json !== undefined) writeFileSync(values.json, resultsAsJson(figures, results));
+  if (values.json !== undefined) writeFileSync(values.json, formatResultsAsJson(figures, results));
   const pages = new Set(chosen.map(({ report }) => report ?? 'benchmarks'));
   const report = pages.size === 1 ? ([...pages][0] ?? 'benchmarks') : 'benchmarks';
   if (values['write-docs'] === true)
@@ -158,18 +158,18 @@ function partsNamed(only: string | undefined): readonly Benchmark[] {
  * samples of the others.
  */
 async function runOnce(
-  start: () => Promise<Cluster>,
+  start: () => Promise<BenchmarkCluster>,
   chosen: readonly Benchmark[],
   options: BenchmarkOptions,
-  samples: Samples,
+  samples: SamplesByMetric,
   say: (text: string) => void,
 ): Promise<number> {
-  const note = (figure: Metric, value: number): void => {
+  const note = (figure: BenchmarkMetric, value: number): void => {
     samples.set(figure.key, [...(samples.get(figure.key) ?? []), value]);
     say(`${figure.title}: ${value.toFixed(2)} ${figure.unit}`);
   };
   let failures = 0;
-  note(backgroundLoad, await machineCpuPercent(othersSampleMs));
+  note(backgroundLoad, await measureMachineCpuPercent(othersSampleMs));
   const cluster = await start();
   const observer = new ClusterObserver(cluster.nodes);
   try {
@@ -199,7 +199,7 @@ function shownArguments(): string {
 
 /** Describes the rounds, the profile and the machine, with a warning if the background load was high. */
 function describeConditions(
-  results: ReadonlyMap<ClusterName, Samples>,
+  results: ReadonlyMap<ProductName, SamplesByMetric>,
   rounds: number,
   profile: ProfileName | null,
 ): string {

@@ -15,7 +15,7 @@ for (let left = Number(process.argv[1]); left > 0; left -= blockBytes) blocks.pu
  * Touches `bytes` of memory in a child process, whose exit leaves the pages free but backed by the host. Call it just
  * before measuring.
  */
-export function warmMemory(bytes: number): Promise<void> {
+export function pretouchMemoryPages(bytes: number): Promise<void> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, ['-e', touchPages, String(bytes)], {
       stdio: ['ignore', 'ignore', 'inherit'],

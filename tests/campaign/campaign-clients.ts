@@ -6,9 +6,9 @@ import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 import type { FinalLog } from '../../main/rehearsal/delivery-checks/history.ts';
-import { Fetcher } from '../simulation/clients/fetcher.ts';
-import { GroupMember } from '../simulation/clients/group-member.ts';
-import { Producer } from '../simulation/clients/producer.ts';
+import { TopicFetcher } from '../simulation/clients/fetcher.ts';
+import { ClassicGroupMember } from '../simulation/clients/group-member.ts';
+import { SimulatedProducer } from '../simulation/clients/producer.ts';
 import { SimulatedClient } from '../simulation/clients/simulated-client.ts';
 import { TailReader } from '../simulation/clients/tail-reader.ts';
 import { HistoryRecorder } from '../simulation/history-recorder.ts';
@@ -31,7 +31,7 @@ const pollIntervalMs = 50;
 export class CampaignClients {
   readonly #options: CampaignClientsOptions;
   readonly #watcher: SimulatedClient;
-  readonly #producers: Producer[] = [];
+  readonly #producers: SimulatedProducer[] = [];
   readonly #producerClients: SimulatedClient[] = [];
   readonly #readerClients: SimulatedClient[] = [];
   readonly #members: { client: SimulatedClient; done: Promise<void> }[] = [];
@@ -96,7 +96,7 @@ export class CampaignClients {
       deliveryTimeoutMs,
       recordCountMax: Infinity,
     } as const;
-    const producer = new Producer(client, options, this.#options.history);
+    const producer = new SimulatedProducer(client, options, this.#options.history);
     this.#producers.push(producer);
     void producer.run();
   }
@@ -104,7 +104,7 @@ export class CampaignClients {
   #startMember(): void {
     const client = this.#client(`member-${this.#memberCount++}`);
     const options = { topic: topics[0], group, sessionTimeoutMs: 6000, pauseMs: 30, pollsPerCommit: 3 };
-    this.#members.push({ client, done: new GroupMember(client, options, this.#options.history).run() });
+    this.#members.push({ client, done: new ClassicGroupMember(client, options, this.#options.history).run() });
   }
 
   async #churnMembers(): Promise<void> {
@@ -185,7 +185,7 @@ export class CampaignClients {
         () => undefined,
       );
       const options = { topic, reader: 'final', group: null, isolation: 'read_uncommitted', waitMs: 0 } as const;
-      const fetcher = new Fetcher(this.#watcher, options, own);
+      const fetcher = new TopicFetcher(this.#watcher, options, own);
       await this.#watcher.refresh(topic);
       const partitions = this.#watcher.partitionsOf(topic);
       for (const partition of partitions) fetcher.positions.set(partition, 0);

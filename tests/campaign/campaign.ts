@@ -14,7 +14,7 @@ import type { HistoryCounts } from '../../main/rehearsal/delivery-checks/history
 import { HistoryRecorder } from '../simulation/history-recorder.ts';
 import { CampaignClients } from './campaign-clients.ts';
 import { createRealClientEnvironment } from './real-world.ts';
-import { differingReplicas } from './replica-files.ts';
+import { describeDifferingReplicas } from './replica-files.ts';
 import { FaultInjector, type CampaignFaultKind } from './fault-injector.ts';
 
 export type CampaignOptions = {
@@ -166,7 +166,7 @@ class Campaign {
     }
     const topics = new Set(this.#history.logs.map((log) => log.topic));
     const logDirs = this.#brokerIds.map((id) => join(directory, `node-${id}`));
-    for (const line of differingReplicas(logDirs, topics)) this.#addViolation('replicas differ', line);
+    for (const line of describeDifferingReplicas(logDirs, topics)) this.#addViolation('replicas differ', line);
     return {
       counts: report.counts,
       troubles: this.#injector.counts,

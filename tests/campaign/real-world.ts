@@ -2,9 +2,9 @@
 // clients against real brokers.
 
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import type { ClientWorld } from '../simulation/clients/simulated-client.ts';
+import type { ClientEnvironment } from '../simulation/clients/simulated-client.ts';
 
-export type RealClientEnvironment = ClientWorld & { sleep(ms: number): Promise<void> };
+export type RealClientEnvironment = ClientEnvironment & { sleep(ms: number): Promise<void> };
 
 export function createRealClientEnvironment(
   brokers: readonly { id: number; host: string; port: number }[],

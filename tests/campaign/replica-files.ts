@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { batchesIn } from '../../main/wire/records/record-batch.ts';
 
 /** Returns a message for each replica that differs from the first replica of its partition. */
-export function differingReplicas(logDirs: readonly string[], topics: ReadonlySet<string>): string[] {
+export function describeDifferingReplicas(logDirs: readonly string[], topics: ReadonlySet<string>): string[] {
   const byPartition = new Map<string, { logDir: string; batches: Map<number, string> }[]>();
   for (const logDir of logDirs) {
     for (const name of readdirSync(logDir)) {

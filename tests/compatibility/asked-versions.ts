@@ -2,12 +2,12 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot } from '../benchmarks/clusters/cluster.ts';
+import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
 
 /** The requested versions, keyed by API name. */
 export type RequestedVersions = Readonly<Record<string, readonly number[]>>;
 
-const file = (): string => join(projectRoot(), 'tests/compatibility/asked-versions.json');
+const file = (): string => join(findProjectRoot(), 'tests/compatibility/asked-versions.json');
 
 /** Returns the requested versions, keyed by client name and version. */
 export function readRequestedVersions(): Readonly<Record<string, RequestedVersions>> {

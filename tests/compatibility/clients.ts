@@ -4,7 +4,7 @@
 import { execFile } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot } from '../benchmarks/clusters/cluster.ts';
+import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
 
 export const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 export type Codec = (typeof codecs)[number];
@@ -20,7 +20,7 @@ export type InstallOptions = {
   readonly schemaRegistry: string | null;
 };
 
-export type Client = {
+export type MatrixClient = {
   readonly name: string;
   readonly codecs: readonly Codec[];
   readonly canDelete: boolean;
@@ -52,9 +52,9 @@ export const pinnedVersions = {
 };
 
 const programOf = (name: string, file: string): string =>
-  join(projectRoot(), 'tests/compatibility/clients', name, file);
+  join(findProjectRoot(), 'tests/compatibility/clients', name, file);
 
-export const clients: readonly Client[] = [
+export const matrixClients: readonly MatrixClient[] = [
   { name: 'kcat', codecs, canDelete: false, prepare: prepareKcat },
   {
     name: 'confluent-kafka',
@@ -130,8 +130,15 @@ async function preparePython({ cache }: InstallOptions, name: string): Promise<C
   const done = join(directory, `installed-${pinnedVersions.python.join('-').replaceAll('=', '')}`);
   if (!existsSync(done)) {
     await requireCommand('python3', ['-m', 'venv', '--help'], 'apt-get install python3-venv');
-    await run('python3', ['-m', 'venv', '--clear', directory]);
-    await run(python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', ...pinnedVersions.python]);
+    await runCommand('python3', ['-m', 'venv', '--clear', directory]);
+    await runCommand(python, [
+      '-m',
+      'pip',
+      'install',
+      '--quiet',
+      '--disable-pip-version-check',
+      ...pinnedVersions.python,
+    ]);
     writeFileSync(done, '');
   }
   return { command: python, args: ['-u', programOf(name, 'client.py')] };
@@ -143,7 +150,7 @@ async function prepareJava({ cache, kafkaLibs }: InstallOptions): Promise<Client
   const jars = kafkaLibs ?? (await fetchJars(join(directory, `kafka-clients-${pinnedVersions.java}`)));
   const classes = join(directory, 'classes');
   mkdirSync(classes, { recursive: true });
-  await run('javac', ['-cp', `${jars}/*`, '-d', classes, programOf('java', 'Client.java')]);
+  await runCommand('javac', ['-cp', `${jars}/*`, '-d', classes, programOf('java', 'Client.java')]);
   return { command: 'java', args: ['-Xmx256m', '-cp', `${classes}:${jars}/*`, 'Client'] };
 }
 
@@ -163,7 +170,7 @@ async function fetchJars(directory: string): Promise<string> {
   ];
   writeFileSync(join(directory, 'pom.xml'), project.join('\n'));
   const goal = ['-q', '-B', 'dependency:copy-dependencies', `-DoutputDirectory=${jars}`];
-  await run('mvn', goal, directory);
+  await runCommand('mvn', goal, directory);
   return jars;
 }
 
@@ -172,7 +179,7 @@ async function prepareGo({ cache }: InstallOptions, name: string): Promise<Clien
   const directory = join(cache, name);
   mkdirSync(directory, { recursive: true });
   for (const file of ['go.mod', 'go.sum', 'main.go']) copyFileSync(programOf(name, file), join(directory, file));
-  await run('go', ['build', '-o', 'client', '.'], directory);
+  await runCommand('go', ['build', '-o', 'client', '.'], directory);
   return { command: join(directory, 'client'), args: [] };
 }
 
@@ -187,7 +194,11 @@ async function preparePlatformatic({ cache }: InstallOptions): Promise<ClientCom
   const done = join(directory, `installed-${version}`);
   if (!existsSync(done)) {
     writeFileSync(join(directory, 'package.json'), '{"private":true,"type":"module"}\n');
-    await run('npm', ['install', '--silent', '--no-audit', '--no-fund', `@platformatic/kafka@${version}`], directory);
+    await runCommand(
+      'npm',
+      ['install', '--silent', '--no-audit', '--no-fund', `@platformatic/kafka@${version}`],
+      directory,
+    );
     writeFileSync(done, '');
   }
   copyFileSync(programOf('platformatic', 'client.mjs'), join(directory, 'client.mjs'));
@@ -199,13 +210,13 @@ async function preparePlatformatic({ cache }: InstallOptions): Promise<ClientCom
  */
 export async function requireCommand(command: string, args: readonly string[], advice: string): Promise<void> {
   try {
-    await run(command, args);
+    await runCommand(command, args);
   } catch {
     throw new MissingPrerequisiteError(advice);
   }
 }
 
-export function run(command: string, args: readonly string[], cwd?: string): Promise<string> {
+export function runCommand(command: string, args: readonly string[], cwd?: string): Promise<string> {
   const options = { ...(cwd === undefined ? {} : { cwd }), maxBuffer: 1 << 26, timeout: 600_000 };
   return new Promise((resolve, reject) => {
     execFile(command, args, options, (error, stdout, stderr) => {

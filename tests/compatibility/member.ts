@@ -5,7 +5,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { ClientCommand } from './clients.ts';
 
-export type ReadRecord = {
+export type ConsumedRecord = {
   readonly partition: number;
   readonly offset: number;
   readonly key: string;
@@ -33,7 +33,7 @@ export async function runClientSubcommand(
 }
 
 export class GroupMemberProcess {
-  readonly records: ReadRecord[] = [];
+  readonly records: ConsumedRecord[] = [];
   /** The assigned partitions, or null before the first assignment. */
   assigned: ReadonlySet<number> | null = null;
   /** Output lines that are not part of the program contract in README.md. */

@@ -8,7 +8,7 @@ import { RawClient } from '../support/raw-client.ts';
 
 type Ranges = ReadonlyMap<number, string>;
 
-export async function protocolTable(clientAddress: string, controllerAddress: string): Promise<string> {
+export async function renderProtocolTable(clientAddress: string, controllerAddress: string): Promise<string> {
   const onClient = await advertised(clientAddress);
   const onController = await advertised(controllerAddress);
   const kafka = { client: kafkaRanges('broker'), controller: kafkaRanges('controller') };

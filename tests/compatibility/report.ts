@@ -1,23 +1,23 @@
 // Formats the client matrix for the terminal and for docs/reports/clients.md.
 
-import { provenanceLine } from '../support/reports.ts';
-import type { Difference } from './programs/differences.ts';
+import { formatProvenanceLine } from '../support/reports.ts';
+import type { OutputDifference } from './programs/differences.ts';
 import type { ProgramResult } from './programs/program.ts';
-import { steps, type Outcome, type Outcomes } from './scenario.ts';
+import { clientMatrixSteps, type StepOutcome, type OutcomesByStep } from './scenario.ts';
 
 export type ClientMatrixRow =
-  | { readonly name: string; readonly version: string; readonly outcomes: Outcomes }
+  | { readonly name: string; readonly version: string; readonly outcomes: OutcomesByStep }
   | { readonly name: string; readonly version: null; readonly missing: string };
 
-const words: Record<Outcome['is'], string> = { ok: 'ok', failed: 'FAILED', without: '–', 'not-reached': '…' };
+const words: Record<StepOutcome['is'], string> = { ok: 'ok', failed: 'FAILED', without: '–', 'not-reached': '…' };
 
 function cells(row: ClientMatrixRow): string[] {
-  if ('missing' in row) return [row.name, 'not here', ...steps.map(() => '')];
-  return [row.name, row.version, ...steps.map((step) => words[row.outcomes[step].is])];
+  if ('missing' in row) return [row.name, 'not here', ...clientMatrixSteps.map(() => '')];
+  return [row.name, row.version, ...clientMatrixSteps.map((step) => words[row.outcomes[step].is])];
 }
 
-export function matrixTable(rows: readonly ClientMatrixRow[]): string {
-  const lines = [['client', 'version', ...steps], ...rows.map(cells)];
+export function formatClientMatrixTable(rows: readonly ClientMatrixRow[]): string {
+  const lines = [['client', 'version', ...clientMatrixSteps], ...rows.map(cells)];
   const widths = lines[0]?.map((_, column) => Math.max(...lines.map((line) => line[column]?.length ?? 0))) ?? [];
   const format = (line: readonly string[]): string =>
     `| ${line.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join(' | ')} |`;
@@ -31,7 +31,7 @@ export type ClientReportData = {
   readonly rows: readonly ClientMatrixRow[];
   readonly results: readonly ProgramResult[];
   /** Null when the programs were not run against Apache Kafka. */
-  readonly differences: readonly Difference[] | null;
+  readonly differences: readonly OutputDifference[] | null;
   /** Number of cases that ran against both Highwater and Kafka. */
   readonly comparedCases: number;
   readonly product: string;
@@ -42,7 +42,7 @@ export function renderReport({ rows, results, differences, comparedCases, produc
   const failures = [...rows.flatMap(failuresOfRow), ...results.flatMap(failuresOfProgram)];
   return `# Clients
 
-${provenanceLine('npm run clients -- --against kafka --write-docs')}
+${formatProvenanceLine('npm run clients -- --against kafka --write-docs')}
 
 Run against ${product}. How to run it, and what each step asserts: \`tests/compatibility/README.md\`.
 
@@ -52,7 +52,7 @@ Each client creates a topic with replication factor 3, produces with acks=all an
 reads alone, shares the partitions with a second member that joins later, commits, restarts and resumes without a
 duplicate or a gap, commits and aborts transactions, and deletes the topic.
 
-${matrixTable(rows)}
+${formatClientMatrixTable(rows)}
 
 \`–\` not supported by the client; \`…\` not reached, because an earlier step failed.
 
@@ -64,14 +64,14 @@ ${results.map(programTable).join('\n\n')}
 
 ## Differences from Apache Kafka 4.3.1
 
-${differences === null ? 'Not compared in this run.' : `Both products ran ${comparedCases} of the ${cases} cases.\n\n${differenceList(differences)}`}
+${differences === null ? 'Not compared in this run.' : `Both products ran ${comparedCases} of the ${cases} cases.\n\n${formatDifferenceList(differences)}`}
 ${failures.length === 0 ? '' : `\n## Failures\n\n${failures.join('\n')}\n`}`;
 }
 
 /** Maximum number of lines shown for a difference that has a known reason. */
 const explainedLinesMax = 4;
 
-export function differenceList(differences: readonly Difference[]): string {
+export function formatDifferenceList(differences: readonly OutputDifference[]): string {
   if (differences.length === 0) return 'There were no differences in the output.';
   return differences
     .map(({ program, case: name, ours, kafkas, reason }) => {
@@ -101,7 +101,7 @@ function failuresOfProgram(result: ProgramResult): string[] {
 
 function failuresOfRow(row: ClientMatrixRow): string[] {
   if ('missing' in row) return [`- **${row.name}** is not here: ${oneLine(row.missing)}`];
-  return steps.flatMap((step) => {
+  return clientMatrixSteps.flatMap((step) => {
     const outcome = row.outcomes[step];
     return outcome.is === 'failed' ? [`- **${row.name}, ${step}**: ${oneLine(outcome.why)}`] : [];
   });

@@ -5,22 +5,28 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { projectRoot, type Cluster } from '../benchmarks/clusters/cluster.ts';
+import { findProjectRoot, type BenchmarkCluster } from '../benchmarks/clusters/cluster.ts';
 import { ClusterObserver } from '../benchmarks/observer.ts';
 import { profiles } from '../../main/cluster/supervisor/profiles.ts';
-import { clients, MissingPrerequisiteError, type InstallOptions } from './clients.ts';
+import { matrixClients, MissingPrerequisiteError, type InstallOptions } from './clients.ts';
 import { runClientSubcommand } from './member.ts';
-import { comparedCount, compareResults, type Difference } from './programs/differences.ts';
-import { kafkaJars } from './programs/jvm.ts';
-import type { Program, ProgramResult } from './programs/program.ts';
-import { allCasesPassed, mergeResults, programs, programSettings, runProgram } from './programs/run-programs.ts';
-import { differenceList, renderReport, matrixTable, type ClientMatrixRow } from './report.ts';
-import { runSteps, type MatrixContext } from './scenario.ts';
+import { countComparedCases, compareResults, type OutputDifference } from './programs/differences.ts';
+import { ensureKafkaJars } from './programs/jvm.ts';
+import type { ThirdPartyProgram, ProgramResult } from './programs/program.ts';
+import {
+  allCasesPassed,
+  mergeResults,
+  thirdPartyPrograms,
+  programBrokerConfigs,
+  runProgram,
+} from './programs/run-programs.ts';
+import { formatDifferenceList, renderReport, formatClientMatrixTable, type ClientMatrixRow } from './report.ts';
+import { runClientMatrixSteps, type ClientMatrixContext } from './scenario.ts';
 import { saveRequestedVersions } from './asked-versions.ts';
 import { VersionRecordingProxy } from './tap.ts';
 import { attachToRunningCluster, startTargetCluster, type BrokerImplementation, type TargetCluster } from './target.ts';
 
-const names = [...clients, ...programs].map(({ name }) => name);
+const names = [...matrixClients, ...thirdPartyPrograms].map(({ name }) => name);
 const usage = `usage: npm run clients -- [options]
   --bootstrap HOST:PORT,…  run only the client matrix, against a running cluster of three brokers
                            (kcat needs num.partitions 4 and replication factor 3)
@@ -71,23 +77,23 @@ async function main(): Promise<number> {
   const earlier = (values.with?.split(',') ?? []).map(readOutcomes);
   const walked = await walkMatrix(only, setting, product, values.bootstrap ?? null, values.versions);
   const rows = lastOfEach([...earlier.flatMap((each) => each.rows), ...walked]);
-  const save = (results: readonly ProgramResult[], differences: readonly Difference[] | null = null): void => {
+  const save = (results: readonly ProgramResult[], differences: readonly OutputDifference[] | null = null): void => {
     if (values.json === undefined) return;
     writeFileSync(values.json, `${JSON.stringify({ product, rows, results, differences }, null, 2)}\n`);
   };
   const answers = async (whose: BrokerImplementation): Promise<readonly ProgramResult[]> => {
-    const wanted = programs.filter(({ name }) => only.includes(name));
+    const wanted = thirdPartyPrograms.filter(({ name }) => only.includes(name));
     if (values.bootstrap !== undefined) return [];
     const found: ProgramResult[] = [];
     for (const program of wanted) {
       // Each program gets a fresh cluster, because some make irreversible changes such as upgrading kraft.version.
-      const target = await start(whose, setting, programSettings);
+      const target = await start(whose, setting, programBrokerConfigs);
       try {
         if (target.cluster === null) return [];
         // Save after every case, so that an interrupted run keeps its results.
         const keep = whose === product ? (own: ProgramResult) => save([...found, own]) : () => {};
         const options = { cases: new RegExp(values.cases ?? ''), log: (line: string) => console.log(line), keep };
-        const run = (cluster: Cluster) => runProgram(program, cluster, setting, options);
+        const run = (cluster: BenchmarkCluster) => runProgram(program, cluster, setting, options);
         found.push(await (values.versions ? noteVersions(program, target.cluster, run) : run(target.cluster)));
       } finally {
         await target.stop();
@@ -96,7 +102,7 @@ async function main(): Promise<number> {
     return found;
   };
   const results = mergeResults([...earlier.flatMap((each) => each.results), ...(await answers(product))]);
-  let differences: readonly Difference[] | null = null;
+  let differences: readonly OutputDifference[] | null = null;
   let comparedCases = 0;
   if (values.against !== undefined) {
     console.log('\nThe same against Apache Kafka:');
@@ -104,14 +110,14 @@ async function main(): Promise<number> {
     const kafkas =
       files.length > 0 ? files.flatMap((file) => readOutcomes(file).results) : await answers('Apache Kafka');
     differences = compareResults(results, mergeResults(kafkas));
-    comparedCases = comparedCount(results, mergeResults(kafkas));
-    console.log(`\n${differenceList(differences)}`);
+    comparedCases = countComparedCases(results, mergeResults(kafkas));
+    console.log(`\n${formatDifferenceList(differences)}`);
   }
-  if (rows.length > 0) console.log(`\nAgainst ${values.bootstrap ?? product}:\n\n${matrixTable(rows)}`);
+  if (rows.length > 0) console.log(`\nAgainst ${values.bootstrap ?? product}:\n\n${formatClientMatrixTable(rows)}`);
   save(results, differences);
   if (values['write-docs'] === true)
     writeFileSync(
-      join(projectRoot(), 'docs/reports/clients.md'),
+      join(findProjectRoot(), 'docs/reports/clients.md'),
       renderReport({ rows, results, differences, comparedCases, product }),
     );
   const areSame = differences?.every(({ reason }) => reason !== null) ?? true;
@@ -123,9 +129,9 @@ async function main(): Promise<number> {
  * compared with other runs.
  */
 async function noteVersions(
-  program: Program,
-  cluster: Cluster,
-  run: (cluster: Cluster) => Promise<ProgramResult>,
+  program: ThirdPartyProgram,
+  cluster: BenchmarkCluster,
+  run: (cluster: BenchmarkCluster) => Promise<ProgramResult>,
 ): Promise<ProgramResult> {
   const tap = await VersionRecordingProxy.before(cluster.nodes);
   try {
@@ -153,7 +159,7 @@ async function walkMatrix(
   bootstrap: string | null,
   notesVersions: boolean,
 ): Promise<ClientMatrixRow[]> {
-  const wanted = clients.filter(({ name }) => only.includes(name));
+  const wanted = matrixClients.filter(({ name }) => only.includes(name));
   if (wanted.length === 0) return [];
   const configs = { ...profiles.laptop, 'num.partitions': '4' };
   const target = bootstrap === null ? await start(product, setting, configs) : await attachToRunningCluster(bootstrap);
@@ -187,19 +193,19 @@ async function start(
   setting: InstallOptions,
   configs: Readonly<Record<string, string>>,
 ): Promise<TargetCluster> {
-  return startTargetCluster(product, product === 'Highwater' ? null : await kafkaJars(setting), configs);
+  return startTargetCluster(product, product === 'Highwater' ? null : await ensureKafkaJars(setting), configs);
 }
 
 async function rowOf(
-  client: (typeof clients)[number],
+  client: (typeof matrixClients)[number],
   setting: InstallOptions,
-  around: Omit<MatrixContext, 'suffix'>,
+  around: Omit<ClientMatrixContext, 'suffix'>,
 ): Promise<ClientMatrixRow> {
   try {
     const program = await client.prepare(setting);
     const version = await runClientSubcommand(program, ['version']);
     const suffix = String(Date.now() % 1_000_000_000);
-    return { name: client.name, version, outcomes: await runSteps(client, program, { ...around, suffix }) };
+    return { name: client.name, version, outcomes: await runClientMatrixSteps(client, program, { ...around, suffix }) };
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     return {

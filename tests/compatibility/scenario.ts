@@ -3,14 +3,23 @@
 import { Kafka, logLevel } from 'kafkajs';
 import { pollUntil } from '../benchmarks/clusters/cluster.ts';
 import type { ClusterObserver } from '../benchmarks/observer.ts';
-import { codecs, type Client, type Codec, type ClientCommand } from './clients.ts';
-import { GroupMemberProcess, runClientSubcommand, type ReadRecord } from './member.ts';
+import { codecs, type MatrixClient, type Codec, type ClientCommand } from './clients.ts';
+import { GroupMemberProcess, runClientSubcommand, type ConsumedRecord } from './member.ts';
 import { checkTransactions } from './transactions.ts';
 
-export const steps = ['create', ...codecs, 'read', 'join', 'commit', 'resume', 'transactions', 'delete'] as const;
-export type Step = (typeof steps)[number];
+export const clientMatrixSteps = [
+  'create',
+  ...codecs,
+  'read',
+  'join',
+  'commit',
+  'resume',
+  'transactions',
+  'delete',
+] as const;
+export type ClientMatrixStep = (typeof clientMatrixSteps)[number];
 
-export type Outcome =
+export type StepOutcome =
   | { readonly is: 'ok' }
   | { readonly is: 'failed'; readonly why: string }
   /** The client does not support this feature. */
@@ -18,14 +27,14 @@ export type Outcome =
   /** An earlier step failed. */
   | { readonly is: 'not-reached' };
 
-export type Outcomes = Record<Step, Outcome>;
+export type OutcomesByStep = Record<ClientMatrixStep, StepOutcome>;
 
 const partitionCount = 4;
 const recordsPerProduce = 200;
 const patienceMs = 60_000;
 const padding = '0'.repeat(200);
 
-export type MatrixContext = {
+export type ClientMatrixContext = {
   readonly bootstrap: string;
   /** The bootstrap address given to the client program: the brokers themselves, or a proxy in front of them. */
   readonly programBootstrap: string;
@@ -34,11 +43,15 @@ export type MatrixContext = {
   readonly suffix: string;
 };
 
-export async function runSteps(client: Client, program: ClientCommand, around: MatrixContext): Promise<Outcomes> {
-  const outcomes = Object.fromEntries(steps.map((step) => [step, { is: 'not-reached' }])) as Outcomes;
+export async function runClientMatrixSteps(
+  client: MatrixClient,
+  program: ClientCommand,
+  around: ClientMatrixContext,
+): Promise<OutcomesByStep> {
+  const outcomes = Object.fromEntries(clientMatrixSteps.map((step) => [step, { is: 'not-reached' }])) as OutcomesByStep;
   const journey = new Journey(client, program, around);
   /** Runs a step, records its outcome, and returns whether it passed. */
-  const attempt = async (step: Step, action: () => Promise<void>): Promise<boolean> => {
+  const attempt = async (step: ClientMatrixStep, action: () => Promise<void>): Promise<boolean> => {
     try {
       await action();
       outcomes[step] = { is: 'ok' };
@@ -79,14 +92,14 @@ class Journey {
   readonly topic: string;
   readonly #group: string;
   readonly #program: ClientCommand;
-  readonly #around: MatrixContext;
+  readonly #around: ClientMatrixContext;
   readonly #members: GroupMemberProcess[] = [];
   /** The codec that each record number was written with. */
   readonly #written = new Map<number, Codec>();
   #nextNumber = 0;
   #partitions = partitionCount;
 
-  constructor({ name }: Client, program: ClientCommand, around: MatrixContext) {
+  constructor({ name }: MatrixClient, program: ClientCommand, around: ClientMatrixContext) {
     this.topic = `matrix-${name}-${around.suffix}`;
     this.#group = `group-of-${this.topic}`;
     this.#program = program;
@@ -225,7 +238,7 @@ class Journey {
   }
 
   /** Checks that every record numbered `first` or later was read once, unchanged, and without gaps in its partition. */
-  #checkContents(records: readonly ReadRecord[], first: number): void {
+  #checkContents(records: readonly ConsumedRecord[], first: number): void {
     const expected = [...this.#written].filter(([n]) => n >= first);
     const seen = new Set<number>();
     for (const { partition, offset, key, value, header } of records) {
@@ -244,8 +257,8 @@ class Journey {
   }
 }
 
-function checkOrder(records: readonly ReadRecord[]): void {
-  const byPartition = new Map<number, ReadRecord[]>();
+function checkOrder(records: readonly ConsumedRecord[]): void {
+  const byPartition = new Map<number, ConsumedRecord[]>();
   for (const record of records) {
     const list = byPartition.get(record.partition) ?? [];
     list.push(record);

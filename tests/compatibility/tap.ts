@@ -2,7 +2,7 @@
 // in responses are replaced with the proxy's ports, so the client stays on the proxy whichever broker it contacts.
 
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import type { Node } from '../benchmarks/clusters/cluster.ts';
+import type { NodeAddress } from '../benchmarks/clusters/cluster.ts';
 import { findApi } from '../../main/wire/protocol/api-keys.ts';
 import { FrameSplitter } from '../../main/wire/protocol/framing.ts';
 import { encodeResponse, peekCorrelationId, readResponseHeader } from '../../main/wire/protocol/headers.ts';
@@ -25,11 +25,11 @@ export class VersionRecordingProxy {
   readonly #asked = new Map<string, Set<number>>();
   readonly #sockets = new Set<Socket>();
 
-  private constructor(nodes: readonly Node[]) {
+  private constructor(nodes: readonly NodeAddress[]) {
     this.#servers = nodes.map((node) => createServer((client) => this.#join(client, node)));
   }
 
-  static async before(nodes: readonly Node[]): Promise<VersionRecordingProxy> {
+  static async before(nodes: readonly NodeAddress[]): Promise<VersionRecordingProxy> {
     const tap = new VersionRecordingProxy(nodes);
     for (const [index, server] of tap.#servers.entries()) {
       await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -54,7 +54,7 @@ export class VersionRecordingProxy {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  #join(client: Socket, { host, port }: Node): void {
+  #join(client: Socket, { host, port }: NodeAddress): void {
     const broker = connect(port, host);
     const waiting = new Map<number, Asked>();
     const requests = new FrameSplitter({ frameBytesMax });

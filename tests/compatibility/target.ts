@@ -2,16 +2,16 @@
 // running.
 
 import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
-import type { Cluster, Node } from '../benchmarks/clusters/cluster.ts';
+import type { BenchmarkCluster, NodeAddress } from '../benchmarks/clusters/cluster.ts';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';
 import { ClusterObserver } from '../benchmarks/observer.ts';
 
 export type TargetCluster = {
   readonly label: string;
-  readonly nodes: readonly Node[];
+  readonly nodes: readonly NodeAddress[];
   readonly bootstrap: string;
   /** Null for a cluster that was already running, whose nodes cannot be killed. */
-  readonly cluster: Cluster | null;
+  readonly cluster: BenchmarkCluster | null;
   stop(): Promise<void>;
 };
 
@@ -22,7 +22,7 @@ export async function startTargetCluster(
   jars: string | null,
   configs: Readonly<Record<string, string>>,
 ): Promise<TargetCluster> {
-  const started = async (): Promise<Cluster> => {
+  const started = async (): Promise<BenchmarkCluster> => {
     if (product === 'Highwater') return startHighwater({ configs });
     if (jars === null) throw new Error('Apache Kafka needs its jars');
     return startApacheKafka(jars, { configs });
@@ -41,7 +41,7 @@ export async function attachToRunningCluster(bootstrap: string): Promise<TargetC
   return { label: bootstrap, bootstrap, nodes: await nodesOf(bootstrap), cluster: null, stop: async () => {} };
 }
 
-async function nodesOf(bootstrap: string): Promise<Node[]> {
+async function nodesOf(bootstrap: string): Promise<NodeAddress[]> {
   const seeds = bootstrap.split(',').map((address, index) => {
     const [host = '', port = ''] = address.split(':');
     return { id: -1 - index, host, port: Number(port), controllerPort: 0 };

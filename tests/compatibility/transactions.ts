@@ -6,7 +6,7 @@ import { Kafka, logLevel } from 'kafkajs';
 import { pollUntil } from '../benchmarks/clusters/cluster.ts';
 import type { ClientCommand } from './clients.ts';
 import { runClientSubcommand } from './member.ts';
-import type { MatrixContext } from './scenario.ts';
+import type { ClientMatrixContext } from './scenario.ts';
 
 const patienceMs = 60_000;
 const abortedTransactions = ['t1', 't4', 't7'];
@@ -16,7 +16,7 @@ const committedOffsets = '0:10 1:-1 2:9';
 
 export async function checkTransactions(
   program: ClientCommand,
-  { bootstrap, programBootstrap, observer, topic }: MatrixContext & { readonly topic: string },
+  { bootstrap, programBootstrap, observer, topic }: ClientMatrixContext & { readonly topic: string },
 ): Promise<void> {
   const kafka = new Kafka({ brokers: bootstrap.split(','), logLevel: logLevel.NOTHING });
   const admin = kafka.admin();

@@ -3,7 +3,7 @@
 
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { protocolTable } from './protocol-table.ts';
+import { renderProtocolTable } from './protocol-table.ts';
 
 const args = ['dist/cli/main.js', 'up', '--json', '--ephemeral', '--brokers', '1', '--port', '0'];
 const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -15,6 +15,6 @@ const { brokers } = JSON.parse(line) as { brokers: { port: number; controllerPor
 const [broker] = brokers;
 writeFileSync(
   'docs/reports/protocol.md',
-  await protocolTable(`127.0.0.1:${broker?.port}`, `127.0.0.1:${broker?.controllerPort}`),
+  await renderProtocolTable(`127.0.0.1:${broker?.port}`, `127.0.0.1:${broker?.controllerPort}`),
 );
 child.kill('SIGTERM');

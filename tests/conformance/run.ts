@@ -3,7 +3,7 @@
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { suites } from './suites.ts';
+import { conformanceSuites } from './suites.ts';
 
 const failuresShownMax = 200;
 
@@ -16,7 +16,7 @@ function main(): number {
   const directory = resolve(given);
   let passed = 0;
   let failed = 0;
-  for (const suite of suites) {
+  for (const suite of conformanceSuites) {
     const before = { passed, failed };
     const startedMs = performance.now();
     try {

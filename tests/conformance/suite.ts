@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 
 export type CaseReporter = (ok: boolean, name: string, detail?: string) => void;
 
-export type Suite = { readonly name: string; run(directory: string, report: CaseReporter): void };
+export type ConformanceSuite = { readonly name: string; run(directory: string, report: CaseReporter): void };
 
 /** A JSON value in which integers beyond ±(2^53−1) are bigint. */
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject;
@@ -36,20 +36,20 @@ export function readGzippedJsonLines(path: string): readonly JsonObject[] {
 }
 
 /** Deep equality of JSON values; a number equals the bigint of the same value. */
-export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
+export function isSameJson(a: Json | undefined, b: Json | undefined): boolean {
   if (typeof a === 'bigint' && typeof b === 'number') return Number.isInteger(b) && a === BigInt(b);
-  if (typeof a === 'number' && typeof b === 'bigint') return sameJson(b, a);
+  if (typeof a === 'number' && typeof b === 'bigint') return isSameJson(b, a);
   if (a === b || a === undefined || b === undefined || a === null || b === null) return a === b;
   if (typeof a !== 'object' || typeof b !== 'object') return Object.is(a, b);
   if (Array.isArray(a) || Array.isArray(b)) {
     if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false;
-    return a.every((value, index) => sameJson(value as Json, b[index] as Json));
+    return a.every((value, index) => isSameJson(value as Json, b[index] as Json));
   }
   const [left, right] = [a as JsonObject, b as JsonObject];
   const names = Object.keys(left);
   return (
     names.length === Object.keys(right).length &&
-    names.every((name) => name in right && sameJson(left[name], right[name]))
+    names.every((name) => name in right && isSameJson(left[name], right[name]))
   );
 }
 

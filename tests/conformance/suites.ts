@@ -1,20 +1,20 @@
 // All conformance suites, in the order in which they run. Add the suite for a new vector folder here.
 
-import { datadirSuite } from './log/datadir-suite.ts';
+import { createDataDirectorySuite } from './log/datadir-suite.ts';
 import { logSuites } from './log/suite.ts';
 import { metadataSuite } from './metadata/suite.ts';
 import { partitioningSuite } from './partitioning/suite.ts';
 import { recordSuites } from './records/suite.ts';
-import type { Suite } from './suite.ts';
+import type { ConformanceSuite } from './suite.ts';
 import { wireSuite } from './wire/suite.ts';
 
-export type { CaseReporter, Suite } from './suite.ts';
+export type { CaseReporter, ConformanceSuite } from './suite.ts';
 
-export const suites: readonly Suite[] = [
+export const conformanceSuites: readonly ConformanceSuite[] = [
   wireSuite,
   partitioningSuite,
   ...recordSuites,
   ...logSuites,
-  datadirSuite(),
+  createDataDirectorySuite(),
   metadataSuite,
 ];

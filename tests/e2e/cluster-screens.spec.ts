@@ -4,7 +4,7 @@
 import { expect, test as base, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { ShareMember } from '../support/share-member.ts';
 
 /** All tests share one cluster, since each covers a different screen. */
@@ -12,7 +12,7 @@ const test = base.extend<{ app: Page }, { cluster: TestCluster }>({
   cluster: [
     async ({}, use) => {
       const cluster = await TestCluster.up('--ui', '--ephemeral');
-      const admin = kafkaFor(cluster.ready.bootstrap).admin();
+      const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
       await admin.connect();
       await admin.createTopics({ topics: [{ topic: 'orders', numPartitions: 6, replicationFactor: 3 }] });
       await admin.disconnect();
@@ -82,7 +82,7 @@ test('a groupâ€™s offsets can be reset and the group deleted only once it has no
   await dialog.getByLabel('Go to').selectOption('earliest');
   await dialog.getByRole('button', { name: 'Reset 6 partitions' }).click();
   await expect(dialog).toBeHidden();
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   // A topic named `orders` already exists, so the demo workload uses the prefix `demo-`.
   const [offsets] = await admin.fetchOffsets({ groupId: 'demo-billing', topics: ['demo-orders'] });
@@ -127,7 +127,7 @@ test('a rebalance shows the member that joined, the moved partitions and how lon
   cluster,
 }) => {
   const join = async (clientId: string) => {
-    const consumer = kafkaFor(cluster.ready.bootstrap, clientId).consumer({ groupId: 'shipping' });
+    const consumer = createKafkaJsClient(cluster.ready.bootstrap, clientId).consumer({ groupId: 'shipping' });
     const assigned = new Promise<readonly number[]>((resolve) =>
       consumer.on('consumer.group_join', ({ payload }) => resolve(payload.memberAssignment['orders'] ?? [])),
     );
@@ -185,7 +185,7 @@ test('the broker page validates and saves a config change, and shows the brokerâ
   await dialog.getByRole('button', { name: 'Set', exact: true }).click();
   await expect(dialog).toBeHidden();
   await expect(app.getByRole('grid', { name: /Configs/ })).toContainText('this broker');
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   const told = await admin.describeConfigs({
     includeSynonyms: false,
@@ -274,7 +274,7 @@ test('measures a producer preset and shows client code for the cluster', async (
 });
 
 test('shows an open transaction and fences its producer', async ({ app, cluster }) => {
-  const producer = kafkaFor(cluster.ready.bootstrap).producer({
+  const producer = createKafkaJsClient(cluster.ready.bootstrap).producer({
     transactionalId: 'settlement',
     idempotent: true,
     maxInFlightRequests: 1,

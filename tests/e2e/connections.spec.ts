@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, test as base } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { cliPath, eventually, TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const password = 'pa,ss=w"ord';
@@ -17,7 +17,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
   theirs: async ({}, use) => {
     const options = ['--ephemeral', '--brokers', '1', '--tls', '--schema-registry', '--user', `alice:${password}`];
     const cluster = await TestCluster.up(...options);
-    await createTopic(kafkaFor(cluster.ready.bootstrap), 'invoices', 2, 1);
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'invoices', 2, 1);
     await use(cluster);
     await cluster.down();
   },
@@ -115,7 +115,7 @@ test('a connection to a production cluster can be tested and added, and guards a
   await expect(generate).toContainText(/This writes to the external cluster Shop at .*:\d+\./);
   await generate.getByRole('button', { name: 'Start' }).click();
   await expect(generate).toContainText('this connection is read-only: nothing was changed');
-  const admin = kafkaFor(theirs.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(theirs.ready.bootstrap).admin();
   await admin.connect();
   expect(await admin.listTopics()).toContain('invoices');
   await admin.disconnect();

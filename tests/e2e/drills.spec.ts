@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test as base, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { cliPath, eventually } from '../support/cluster.ts';
-import { kafkaFor, readAll } from '../support/kafkajs.ts';
+import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 type App = { readonly url: string; readonly bootstrap: string };
 
@@ -108,7 +108,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   const [acknowledged, , lost] = (await quick.allTextContents())
     .slice(1)
     .map((cell) => Number(cell.replace(/\D/g, '')));
-  const records = await readAll(kafkaFor(app.bootstrap), 'drill-payments');
+  const records = await readAllRecords(createKafkaJsClient(app.bootstrap), 'drill-payments');
   const names = records
     .map(({ value }) => value.slice(0, value.indexOf(';')))
     .filter((name) => name.startsWith('quick'));

@@ -7,14 +7,14 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
-import { eventually, temporaryDirectory } from '../support/cluster.ts';
-import { launchDouble, type ShellApp } from '../support/electron-double/launch.ts';
+import { eventually, createTemporaryDirectory } from '../support/cluster.ts';
+import { launchOnElectronDouble, type RunningDesktopApp } from '../support/electron-double/launch.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-const temporary = temporaryDirectory();
+const temporary = createTemporaryDirectory();
 const userData = join(temporary.path, 'user-data');
 const data = join(temporary.path, 'rehearsal');
-let app: ShellApp;
+let app: RunningDesktopApp;
 let page: Page;
 
 test.describe.configure({ mode: 'serial' });
@@ -25,7 +25,7 @@ test.beforeAll(async () => {
   const place = { bounds: { x: 40, y: 50, width: 1300, height: 820 }, maximized: true };
   writeFileSync(join(userData, 'shell.json'), JSON.stringify({ window: place }));
   const cluster = [`--data=${data}`, '--cluster-port=0', '--brokers=1', '--no-demo'];
-  app = await launchDouble({ args: [`--user-data-dir=${userData}`, ...cluster] });
+  app = await launchOnElectronDouble({ args: [`--user-data-dir=${userData}`, ...cluster] });
   page = await app.window();
   await expect(new ClusterPage(page).header()).toContainText('Ready');
 });
@@ -92,7 +92,7 @@ test('the menu navigates, copies the bootstrap address and opens the data and lo
 
 test('a second instance passes its link or drill file to the first one and exits', async () => {
   const start = async (...args: string[]) => {
-    const second = await launchDouble({ args: [`--user-data-dir=${userData}`, ...args] });
+    const second = await launchOnElectronDouble({ args: [`--user-data-dir=${userData}`, ...args] });
     expect(await second.exited).toBe(0);
     expect(second.output()).toContain('Highwater is already running');
   };
@@ -208,7 +208,7 @@ test('menu actions apply to the focused window’s cluster, and tray actions to 
 test('shows an error box with advice and exits when the cluster cannot be prepared', async () => {
   const file = join(temporary.path, 'a-file');
   writeFileSync(file, '');
-  const failing = await launchDouble({
+  const failing = await launchOnElectronDouble({
     args: [`--user-data-dir=${join(temporary.path, 'other-user')}`, `--data=${file}`],
   });
   expect(await failing.exited).toBe(1);
@@ -221,7 +221,9 @@ test('offers free ports when the cluster’s ports are in use', async () => {
   await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
   const { port } = other.address() as AddressInfo;
   const cluster = [`--data=${join(temporary.path, 'moved')}`, `--cluster-port=${port}`, '--brokers=1', '--no-demo'];
-  const asking = await launchDouble({ args: [`--user-data-dir=${join(temporary.path, 'third-user')}`, ...cluster] });
+  const asking = await launchOnElectronDouble({
+    args: [`--user-data-dir=${join(temporary.path, 'third-user')}`, ...cluster],
+  });
   await expect
     .poll(() => asking.evaluate(({ double }) => double.questions.map(({ box }) => box.buttons)))
     .toEqual([[expect.stringMatching(/^Start on port \d+$/), 'Quit']]);

@@ -4,14 +4,14 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
-import { temporaryDirectory } from '../support/cluster.ts';
-import { launchDouble, type ShellApp } from '../support/electron-double/launch.ts';
+import { createTemporaryDirectory } from '../support/cluster.ts';
+import { launchOnElectronDouble, type RunningDesktopApp } from '../support/electron-double/launch.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-const temporary = temporaryDirectory();
+const temporary = createTemporaryDirectory();
 const packagedMain = fileURLToPath(new URL('../../dist/electron/main.cjs', import.meta.url));
 const small = ['--cluster-port=0', '--brokers=1', '--no-demo'];
-let app: ShellApp | null = null;
+let app: RunningDesktopApp | null = null;
 
 test.afterEach(async () => {
   await app?.dispose();
@@ -26,7 +26,7 @@ async function startFromLauncher(name: string, profile: string) {
   writeFileSync(join(home, '.profile'), profile);
   // Set the fake HOME only for the login shell, because the Electron double needs the real HOME to find Chromium.
   writeFileSync(join(home, 'shell'), `#!/bin/sh\nHOME='${home}' exec /bin/sh "$@"\n`, { mode: 0o755 });
-  const started = await launchDouble({
+  const started = await launchOnElectronDouble({
     packagedMain,
     args: [`--user-data-dir=${join(home, 'user-data')}`, `--data=${join(home, 'data')}`, ...small],
     env: { TERM: '', SHELL: join(home, 'shell') },

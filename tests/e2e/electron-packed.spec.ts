@@ -3,8 +3,8 @@
 
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { temporaryDirectory } from '../support/cluster.ts';
-import { launchDouble } from '../support/electron-double/launch.ts';
+import { createTemporaryDirectory } from '../support/cluster.ts';
+import { launchOnElectronDouble } from '../support/electron-double/launch.ts';
 import { packApp } from '../support/packaged-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
@@ -28,7 +28,7 @@ const allowed = /^(package\.json$|dist\/(electron|broker|drills|renderer)\/|node
 const foreign = /\.(map|ts|mts|cts|md)$|(^|\/)(test|tests|__tests__)\/|dist\/cli|snappyjs|valibot/;
 
 test('the package contains only the required files, and starts', async () => {
-  const temporary = temporaryDirectory();
+  const temporary = createTemporaryDirectory();
   try {
     const packaged = await packApp(temporary.path);
     const all = [...packaged.packed, ...packaged.unpacked];
@@ -49,7 +49,7 @@ test('the package contains only the required files, and starts', async () => {
       grantFileProtocolExtraPrivileges: false,
     });
 
-    const app = await launchDouble({
+    const app = await launchOnElectronDouble({
       packagedMain: packaged.main,
       args: [
         `--user-data-dir=${join(temporary.path, 'user-data')}`,

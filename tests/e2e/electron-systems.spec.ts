@@ -9,13 +9,13 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
-import { isAlive, temporaryDirectory } from '../support/cluster.ts';
-import { launchDouble, type ShellApp } from '../support/electron-double/launch.ts';
+import { isAlive, createTemporaryDirectory } from '../support/cluster.ts';
+import { launchOnElectronDouble, type RunningDesktopApp } from '../support/electron-double/launch.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-const temporary = temporaryDirectory();
+const temporary = createTemporaryDirectory();
 const small = ['--cluster-port=0', '--brokers=1', '--no-demo'];
-let app: ShellApp | null = null;
+let app: RunningDesktopApp | null = null;
 
 test.setTimeout(120_000);
 test.afterEach(async () => {
@@ -26,7 +26,7 @@ test.afterAll(() => temporary.remove());
 
 async function start(name: string, args: readonly string[], env: Readonly<Record<string, string>> = {}) {
   const userData = join(temporary.path, name);
-  const started = await launchDouble({ args: [`--user-data-dir=${userData}`, ...small, ...args], env });
+  const started = await launchOnElectronDouble({ args: [`--user-data-dir=${userData}`, ...small, ...args], env });
   app = started;
   const page = await started.window();
   return { app: started, page, userData };
@@ -97,13 +97,13 @@ async function startInstalled(
   releases: Server,
   env: Readonly<Record<string, string>>,
   args: readonly string[] = [],
-): Promise<ShellApp> {
+): Promise<RunningDesktopApp> {
   const { port } = releases.address() as AddressInfo;
   const resources = join(temporary.path, `${name}-resources`);
   mkdirSync(resources);
   const source = { provider: 'generic', url: `http://127.0.0.1:${port}/`, updaterCacheDirName: 'highwater-updater' };
   writeFileSync(join(resources, 'app-update.yml'), JSON.stringify(source));
-  app = await launchDouble({
+  app = await launchOnElectronDouble({
     packagedMain: fileURLToPath(new URL('../../dist/electron/main.cjs', import.meta.url)),
     args: [
       `--user-data-dir=${join(temporary.path, name)}`,

@@ -4,16 +4,16 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { eventually, isAlive, temporaryDirectory } from '../support/cluster.ts';
-import { launcherForProject, type ShellApp } from '../support/electron-double/launch.ts';
+import { eventually, isAlive, createTemporaryDirectory } from '../support/cluster.ts';
+import { selectLauncherForProject, type RunningDesktopApp } from '../support/electron-double/launch.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-const temporary = temporaryDirectory();
+const temporary = createTemporaryDirectory();
 const userData = join(temporary.path, 'user-data');
 const data = join(temporary.path, 'rehearsal');
 const args = [`--user-data-dir=${userData}`, `--data=${data}`, '--cluster-port=0', '--brokers=1', '--no-demo'];
 const place = { bounds: { x: 40, y: 50, width: 1300, height: 820 }, maximized: true };
-let app: ShellApp;
+let app: RunningDesktopApp;
 let page: Page;
 
 test.describe.configure({ mode: 'serial' });
@@ -22,7 +22,7 @@ test.setTimeout(120_000);
 test.beforeAll(async ({}, testInfo) => {
   mkdirSync(userData);
   writeFileSync(join(userData, 'shell.json'), JSON.stringify({ window: place }));
-  app = await launcherForProject(testInfo.project.name)({ args });
+  app = await selectLauncherForProject(testInfo.project.name)({ args });
   page = await app.window();
   await expect(new ClusterPage(page).header()).toContainText('Ready');
 });
@@ -124,7 +124,7 @@ test('restores the window’s bounds and maximized state, and quits on SIGTERM w
   await quit();
   expect(remembered()).toEqual(place);
 
-  app = await launcherForProject(testInfo.project.name)({ args });
+  app = await selectLauncherForProject(testInfo.project.name)({ args });
   await expect(new ClusterPage(await app.window()).header()).toContainText('Ready');
   await expect.poll(isMaximized).toEqual([true]);
   const smaller = { x: 70, y: 80, width: 1000, height: 700 };

@@ -7,13 +7,13 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { eventually, isAlive, temporaryDirectory } from '../support/cluster.ts';
-import { launcherForProject, type ShellApp } from '../support/electron-double/launch.ts';
+import { eventually, isAlive, createTemporaryDirectory } from '../support/cluster.ts';
+import { selectLauncherForProject, type RunningDesktopApp } from '../support/electron-double/launch.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-const temporary = temporaryDirectory();
+const temporary = createTemporaryDirectory();
 const data = join(temporary.path, 'cluster');
-let app: ShellApp;
+let app: RunningDesktopApp;
 let page: Page;
 /** A server on another origin that would accept the page's requests. */
 const otherOrigin = createServer((_, response) => response.setHeader('access-control-allow-origin', '*').end());
@@ -25,7 +25,7 @@ test.setTimeout(120_000);
 
 test.beforeAll(async ({}, testInfo) => {
   const userData = join(temporary.path, 'user-data');
-  app = await launcherForProject(testInfo.project.name)({
+  app = await selectLauncherForProject(testInfo.project.name)({
     args: [`--user-data-dir=${userData}`, `--data=${data}`, '--cluster-port=0'],
   });
   page = await app.window();

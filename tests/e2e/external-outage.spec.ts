@@ -4,13 +4,13 @@
 import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
 import { cliPath, eventually, TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const test = base.extend<{ url: string; theirs: TestCluster }>({
   theirs: async ({}, use) => {
     const cluster = await TestCluster.up('--ephemeral', '--profile', 'kafka');
-    await createTopic(kafkaFor(cluster.ready.bootstrap), 'invoices', 3);
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'invoices', 3);
     await use(cluster);
     await cluster.down();
   },

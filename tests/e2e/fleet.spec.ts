@@ -4,13 +4,13 @@
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 test('an added broker receives its share of the replicas, which move away again when it is removed', async ({
   page,
 }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral');
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   await admin.createTopics({ topics: [{ topic: 'orders', numPartitions: 12, replicationFactor: 3 }] });
   await page.goto(cluster.ready.uiUrl ?? '');

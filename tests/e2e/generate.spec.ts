@@ -4,7 +4,7 @@
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
 const order = JSON.stringify({
@@ -22,7 +22,7 @@ test('generates messages from a schema or a template at the requested rate until
   try {
     const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];
     await registerSchema(registry, 'orders-value', { schema: order });
-    const kafka = kafkaFor(cluster.ready.bootstrap);
+    const kafka = createKafkaJsClient(cluster.ready.bootstrap);
     for (const topic of ['orders', 'notes']) await createTopic(kafka, topic, 3, 1);
 
     await page.goto(`${ui}#/messages/orders`);

@@ -10,7 +10,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test as base } from '@playwright/test';
 import { avroFile, avroValues } from '../../main/serde/import/avro-container.test-kit.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 const test = base.extend<{ cluster: TestCluster }>({
   cluster: async ({}, use) => {
@@ -33,7 +33,7 @@ test('imports every record of a large file exactly once across a stop and a cont
   const folder = mkdtempSync(join(tmpdir(), 'highwater-import-'));
   const file = join(folder, 'orders.jsonl');
   await pipeline(Readable.from(orders()), createWriteStream(file));
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'imported', numPartitions: 4 }] });
 
@@ -114,7 +114,7 @@ function* orders(): Generator<string> {
 }
 
 test('imports a compressed Avro file, and names a format that it cannot read', async ({ cluster, page }) => {
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'binary', numPartitions: 1 }] });
   await admin.disconnect();

@@ -5,14 +5,14 @@ import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { countFrames } from '../support/count-frames.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
 test('_schemas is never the default topic, and writing to it requires confirmation', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'other-value', { schema: '"string"' });
-    await createTopic(kafkaFor(cluster.ready.bootstrap), 'invoices', 1, 1);
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'invoices', 1, 1);
     const produced = countFrames(page, '"messages.produce"');
 
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/topics`);

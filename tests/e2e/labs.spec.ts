@@ -8,14 +8,14 @@
 import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { test } from '../support/ui-cluster.ts';
 
 test('the key skew lab predicts a skew, reproduces it on the cluster and fixes it during the run', async ({
   cluster,
   page,
 }) => {
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   const admin = kafka.admin();
   await admin.connect();
   await page.goto(cluster.ready.uiUrl ?? '');
@@ -78,7 +78,7 @@ test('the delivery lab shows that lost responses cause duplicates without idempo
   const [sent, once, twice] = [...name.matchAll(/([\d,]+) (?:sent|once|twice)/g)].map((part) =>
     Number((part[1] ?? '').replace(',', '')),
   );
-  const records = await readAll(kafkaFor(cluster.ready.bootstrap), 'drill-payments');
+  const records = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'drill-payments');
   const counts = new Map<string, number>();
   for (const { value } of records.filter((record) => record.value.startsWith('retries#'))) {
     const record = value.slice(0, value.indexOf(';'));
@@ -121,7 +121,7 @@ test('the compaction lab keeps the latest update of each key', async ({ cluster,
   }
   await expect(page.getByRole('status')).toContainText('A cleaning ran since', { timeout: 60_000 });
   await expectAccessible(page, 'cleaned');
-  const left = await readAll(kafkaFor(cluster.ready.bootstrap), 'lab-compaction');
+  const left = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'lab-compaction');
   // Closed segments keep only the latest record per key. The active segment, which holds half of the last 1,000
   // updates, is not compacted.
   expect(new Set(left.map(({ key }) => key)).size).toBe(20);
@@ -130,9 +130,9 @@ test('the compaction lab keeps the latest update of each key', async ({ cluster,
 });
 
 test('the retention lab deletes its oldest segments and leaves other topics alone', async ({ cluster, page }) => {
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'fixtures', 1);
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   await producer.send({ topic: 'fixtures', messages: [{ value: 'from 2020', timestamp: `${Date.UTC(2020, 0)}` }] });
   await producer.disconnect();
 
@@ -144,8 +144,8 @@ test('the retention lab deletes its oldest segments and leaves other topics alon
   }
   const status = page.getByRole('status').filter({ hasText: 'Old segments were deleted' });
   await expect(status).toContainText(/The log begins at offset [1-9][\d,]* now/, { timeout: 60_000 });
-  const left = await readAll(kafka, 'lab-retention');
+  const left = await readAllRecords(kafka, 'lab-retention');
   expect(left.length).toBeLessThan(4000);
   expect(left.at(-1)?.value).toContain('"update":3999');
-  expect(await readAll(kafka, 'fixtures')).toMatchObject([{ value: 'from 2020' }]);
+  expect(await readAllRecords(kafka, 'fixtures')).toMatchObject([{ value: 'from 2020' }]);
 });

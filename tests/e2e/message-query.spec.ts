@@ -3,18 +3,18 @@
 import { expect, test } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
 import { countFrames } from '../support/count-frames.ts';
-import { createTopic, durableProducer, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient } from '../support/kafkajs.ts';
 
 test('a live query keeps its rows and stays paused across cluster updates and a selection', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   try {
     await createTopic(kafka, 'orders', 1, 1);
     const starts = countFrames(page, '"messages.positions"');
     const reads = countFrames(page, '"messages.read"');
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/orders?from=live`);
     await expect.poll(() => reads.sent).toBeGreaterThan(0);
-    const producer = await durableProducer(kafka);
+    const producer = await connectDurableProducer(kafka);
     await producer.send({ topic: 'orders', messages: [{ value: 'first order' }] });
     await producer.disconnect();
 

@@ -6,7 +6,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { decodeJson } from '../../main/serde/records/record-text.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
 const test = base.extend<{ cluster: TestCluster }>({
   cluster: async ({}, use) => {
@@ -42,7 +42,7 @@ test('messages of 10 bytes, 1 MB and 15 MB stay intact when produced, read, expo
   cluster,
   page,
 }) => {
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   const configEntries = [{ name: 'max.message.bytes', value: '16000000' }];
   const topics = ['large', 'target'].map((topic) => ({ topic, numPartitions: 1, configEntries }));
@@ -94,7 +94,7 @@ test('messages of 10 bytes, 1 MB and 15 MB stay intact when produced, read, expo
 });
 
 test('exports a hundred messages of 90 KB without truncation', async ({ cluster, page }) => {
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'reports', 3, 1);
   const messages = Array.from({ length: 100 }, () => ({ value: randomBytes(90_000) }));
   const producer = kafka.producer();
@@ -108,7 +108,7 @@ test('exports a hundred messages of 90 KB without truncation', async ({ cluster,
 });
 
 test('the list and an export continue past deleted records and report them', async ({ cluster, page }) => {
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   const [admin, producer] = [kafka.admin(), kafka.producer()];
   await Promise.all([admin.connect(), producer.connect()]);
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'trimmed', numPartitions: 1 }] });

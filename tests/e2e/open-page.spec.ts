@@ -6,13 +6,13 @@ import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'no
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
-import { cliPath, eventually, temporaryDirectory } from '../support/cluster.ts';
+import { cliPath, eventually, createTemporaryDirectory } from '../support/cluster.ts';
 
 test('the browser is authorized once through an owner-only file, and the token is never exposed', async ({
   page,
   browser,
 }) => {
-  const directory = temporaryDirectory();
+  const directory = createTemporaryDirectory();
   const opened = join(directory.path, 'opened');
   const program = join(directory.path, process.platform === 'darwin' ? 'open' : 'xdg-open');
   writeFileSync(program, `#!/bin/sh\nprintf '%s\\n' "$*" > ${opened}.part && mv ${opened}.part ${opened}\n`);

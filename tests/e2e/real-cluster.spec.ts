@@ -4,7 +4,7 @@
 import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
 import { cliPath, eventually, isAlive } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 type App = { readonly url: string; readonly bootstrap: string };
@@ -59,7 +59,7 @@ test('killing a leader shows a new leader, a higher epoch and a smaller ISR, and
 
   // kafkajs must see the same leader.
   const shown = Number(/^Broker (\d+)/.exec((await cluster.leader(row).getAttribute('aria-label')) ?? '')?.[1]);
-  const admin = kafkaFor(app.bootstrap).admin();
+  const admin = createKafkaJsClient(app.bootstrap).admin();
   await admin.connect();
   const told = async () => {
     const { topics } = await admin.fetchTopicMetadata({ topics: ['orders'] });
@@ -86,7 +86,7 @@ test('a topic created on the page is visible to clients, and a duplicate name sh
   await dialog.getByRole('button', { name: 'Create topic' }).click();
   await expect(cluster.partition('from-the-page', 0)).toBeVisible();
   await expect(dialog).toBeHidden();
-  const admin = kafkaFor(app.bootstrap).admin();
+  const admin = createKafkaJsClient(app.bootstrap).admin();
   await admin.connect();
   // The broker that kafkajs queries may lag briefly behind the one that the page uses.
   await expect.poll(() => admin.listTopics()).toContain('from-the-page');

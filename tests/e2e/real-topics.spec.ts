@@ -3,7 +3,7 @@
 
 import { expect, test as base } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 /** Both tests share one cluster, and each uses its own topic. */
 const test = base.extend<object, { cluster: TestCluster }>({
@@ -23,7 +23,7 @@ test('a reassignment made on the page is visible to clients, and its throttle is
   cluster,
   page,
 }) => {
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   await admin.createTopics({
     waitForLeaders: true,
@@ -87,7 +87,7 @@ test('a topic, config and record created on the page are visible to clients, and
   await page.getByLabel('Value', { exact: true }).fill('7200000');
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('row', { name: /^retention\.ms 7200000 2 h this topic/ })).toBeVisible();
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   const admin = kafka.admin();
   await admin.connect();
   const described = await admin.describeConfigs({

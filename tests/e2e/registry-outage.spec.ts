@@ -4,7 +4,7 @@ import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test as base, type Page } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
@@ -51,7 +51,7 @@ const test = base.extend<{ cluster: TestCluster; door: RegistryProxy }>({
   cluster: async ({}, use) => {
     const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'orders-value', { schema: JSON.stringify(order) });
-    await createTopic(kafkaFor(cluster.ready.bootstrap), 'orders', 1, 1);
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'orders', 1, 1);
     await use(cluster);
     await cluster.down();
   },

@@ -5,7 +5,7 @@ import { expect, test as base } from '@playwright/test';
 import { electLeadersApi } from '../../main/wire/protocol/messages/elect-leaders.ts';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 const topic = 'parcels';
@@ -17,7 +17,7 @@ const test = base.extend<{ sender: Sender }, { cluster: TestCluster }>({
   cluster: [
     async ({}, use) => {
       const cluster = await TestCluster.up('--ui', '--ephemeral');
-      await createTopic(kafkaFor(cluster.ready.bootstrap), topic, 1);
+      await createTopic(createKafkaJsClient(cluster.ready.bootstrap), topic, 1);
       await use(cluster);
       await cluster.down();
     },
@@ -34,7 +34,7 @@ test.setTimeout(150_000);
 
 /** Starts a producer that sends one record at a time, waiting for each acknowledgement. */
 async function startSender(bootstrap: string, clientId = 'parcel-service'): Promise<Sender> {
-  const producer = kafkaFor(bootstrap, clientId).producer();
+  const producer = createKafkaJsClient(bootstrap, clientId).producer();
   await producer.connect();
   let isOver = false;
   const sending = (async () => {

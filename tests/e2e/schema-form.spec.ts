@@ -4,7 +4,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
 const order = JSON.stringify({
@@ -33,7 +33,7 @@ test('the form and the JSON editor of a value stay in sync', async ({ page }) =>
   try {
     const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];
     await registerSchema(registry, 'orders-value', { schema: order });
-    const kafka = kafkaFor(cluster.ready.bootstrap);
+    const kafka = createKafkaJsClient(cluster.ready.bootstrap);
     for (const topic of ['orders', 'plain']) await createTopic(kafka, topic, 1, 1);
 
     const dialog = await openProduce(page, ui, 'orders');
@@ -85,7 +85,7 @@ test('the form and the JSON editor of a value stay in sync', async ({ page }) =>
 test('encodes messages with a pasted schema when there is no registry', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1');
   try {
-    await createTopic(kafkaFor(cluster.ready.bootstrap), 'plain', 1, 1);
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'plain', 1, 1);
     const dialog = await openProduce(page, cluster.ready.uiUrl ?? '', 'plain');
     await dialog.getByRole('combobox', { name: 'Value as' }).selectOption('Paste a schema…');
     const schemas = page.getByRole('dialog', { name: 'Manage saved schemas' });

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
 const avro = JSON.stringify({
@@ -74,7 +74,7 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
     await registerSchema(registry, 'orders-key', { schema: '"string"' });
     await registerSchema(registry, 'payments-value', { schema: proto, schemaType: 'PROTOBUF' });
     await registerSchema(registry, 'parcels-value', { schema: json, schemaType: 'JSON' });
-    const kafka = kafkaFor(cluster.ready.bootstrap);
+    const kafka = createKafkaJsClient(cluster.ready.bootstrap);
     for (const topic of ['orders', 'payments', 'parcels']) await createTopic(kafka, topic, 1, 1);
 
     await page.goto(`${ui}#/messages/orders`);

@@ -1,9 +1,9 @@
 // Produces with schemas that have references and with one that cannot be used, and reads formats without a schema.
 
 import { expect, test, type Locator } from '@playwright/test';
-import { schemaFixture } from '../support/schema-fixtures.ts';
+import { readSchemaFixture } from '../support/schema-fixtures.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
 const reference = (name: string, subject = name) => ({ name, subject, version: 1 });
@@ -18,15 +18,15 @@ test('produces with schemas that have references, and asks before producing with
       schema: '["Placed","Cancelled"]',
       references: [reference('Placed'), reference('Cancelled')],
     });
-    await registerSchema(registry, 'customer', { schemaType: 'JSON', schema: schemaFixture('customer.json') });
+    await registerSchema(registry, 'customer', { schemaType: 'JSON', schema: readSchemaFixture('customer.json') });
     await registerSchema(registry, 'orders-value', {
       schemaType: 'JSON',
-      schema: schemaFixture('order.json'),
+      schema: readSchemaFixture('order.json'),
       references: [reference('customer.json', 'customer')],
     });
     await registerSchema(registry, 'unusable-value', { schemaType: 'PROTOBUF', schema: 'enum Only { A = 0; }' });
     for (const topic of ['events', 'orders', 'unusable']) {
-      await createTopic(kafkaFor(cluster.ready.bootstrap), topic, 1, 1);
+      await createTopic(createKafkaJsClient(cluster.ready.bootstrap), topic, 1, 1);
     }
 
     const dialog = page.getByRole('dialog');
@@ -80,7 +80,7 @@ test('Import and Send to ask before writing records without the topic’s schema
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'pay-value', { schema: record('Pay') });
-    await createTopic(kafkaFor(cluster.ready.bootstrap), 'pay', 1, 1);
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'pay', 1, 1);
     const dialog = page.getByRole('dialog');
     const consent = dialog.getByLabel('Send without a schema');
     const records = dialog.getByRole('textbox', { name: 'Records', exact: true });
@@ -116,7 +116,7 @@ test('Import and Send to ask before writing records without the topic’s schema
 test('shows and filters MessagePack, CBOR and JSON in Glue’s framing', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1');
   try {
-    const kafka = kafkaFor(cluster.ready.bootstrap);
+    const kafka = createKafkaJsClient(cluster.ready.bootstrap);
     await createTopic(kafka, 'packs', 1, 1);
     const values = {
       msgpack: '82a463697479a44f736c6fa16e05',

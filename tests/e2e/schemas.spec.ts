@@ -4,7 +4,7 @@
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
 const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Order', fields });
 const id = { name: 'id', type: 'long' };
@@ -42,7 +42,7 @@ test('a schema can be registered, evolved compatibly and used to decode messages
     await expect(page.getByText('orders-value follows the default now.')).toBeVisible();
     await expect(level).toHaveValue('default');
 
-    const kafka = kafkaFor(cluster.ready.bootstrap);
+    const kafka = createKafkaJsClient(cluster.ready.bootstrap);
     await createTopic(kafka, 'orders', 1, 1);
     const producer = kafka.producer();
     await producer.connect();

@@ -5,7 +5,7 @@ import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../support/accessible.ts';
 import { cliPath, eventually } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
 const test = base.extend<{ url: string }>({
@@ -23,14 +23,14 @@ const test = base.extend<{ url: string }>({
 });
 
 async function produce(bootstrap: string, topic: string, count: number): Promise<void> {
-  const producer = kafkaFor(bootstrap).producer();
+  const producer = createKafkaJsClient(bootstrap).producer();
   await producer.connect();
   await producer.send({ topic, messages: Array.from({ length: count }, (_, index) => ({ value: `${index}` })) });
   await producer.disconnect();
 }
 
 async function endOf(bootstrap: string, topic: string): Promise<number> {
-  const admin = kafkaFor(bootstrap).admin();
+  const admin = createKafkaJsClient(bootstrap).admin();
   await admin.connect();
   const offsets = await admin.fetchTopicOffsets(topic);
   await admin.disconnect();

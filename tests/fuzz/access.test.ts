@@ -8,7 +8,7 @@ import { CloseConnection } from '../../main/wire/net/router.ts';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { randomStruct } from './schema-values.ts';
+import { generateRandomStruct } from './schema-values.ts';
 
 const rights: readonly (readonly string[])[] = [
   [],
@@ -31,7 +31,7 @@ it.each(cases)(
     const random = seededRandom(7, `access ${name} ${listener}`);
     const make = (side: 'request' | 'response', version: number): unknown => {
       const message = api[side];
-      const value = randomStruct(message.fields, version, random, words) as never;
+      const value = generateRandomStruct(message.fields, version, random, words) as never;
       return message.decodeFrom(message.encodeToBuffer(version, value), version);
     };
     for (const acls of rights) {

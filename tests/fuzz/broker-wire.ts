@@ -22,9 +22,9 @@ import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts'
 import { clientPortOf, controllerPortOf } from '../simulation/ports.ts';
 import { SimulatedBrokers } from '../simulation/simulated-brokers.ts';
 import { singleBrokerSettings } from './answers/single-broker.ts';
-import { Finding, oneOf, type FuzzTarget } from './fuzz-target.ts';
-import { mutate } from './mutate.ts';
-import { randomStruct, type KnownFieldValues } from './schema-values.ts';
+import { FuzzFinding, pickRandom, type FuzzTarget } from './fuzz-target.ts';
+import { mutateBytes } from './mutate.ts';
+import { generateRandomStruct, type KnownFieldValues } from './schema-values.ts';
 
 const brokerId = 1;
 const goodNode = 50;
@@ -53,9 +53,9 @@ class RequestFrames {
 
   next(vocabulary: KnownFieldValues): Buffer {
     const random = this.#random;
-    const api = oneOf(random, attackable);
+    const api = pickRandom(random, attackable);
     const version = api.versions.min + random.below(latestStableVersion(api) - api.versions.min + 1);
-    const value = randomStruct(api.request.fields, version, random, vocabulary);
+    const value = generateRandomStruct(api.request.fields, version, random, vocabulary);
     const header = { correlationId: random.below(1000), clientId: 'hostile' };
     return Buffer.concat(encodeRequest(api, version, header, value as never).chunks);
   }
@@ -140,10 +140,10 @@ class HostileSession {
       await this.#attack();
       await this.#checkNormalClient(round);
       if (this.#troubles.length > 0) {
-        throw new Finding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
+        throw new FuzzFinding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
       }
     }
-    if (this.answers < this.#sent / 4) throw new Finding(`${this.#sent} frames got ${this.answers} answers`);
+    if (this.answers < this.#sent / 4) throw new FuzzFinding(`${this.#sent} frames got ${this.answers} answers`);
     return this.#sent;
   }
 
@@ -211,9 +211,9 @@ class HostileSession {
     const random = this.#random;
     if (isController || random.below(3) === 0) return this.#randomBytes();
     const request = this.#frames.next(this.vocabulary);
-    if (random.below(2) === 0) return mutate(request, random);
+    if (random.below(2) === 0) return mutateBytes(request, random);
     // Use a correct length prefix, so that the corrupted body reaches the decoder.
-    const body = mutate(request.subarray(4), random);
+    const body = mutateBytes(request.subarray(4), random);
     const length = Buffer.alloc(4);
     length.writeInt32BE(body.length);
     return Buffer.concat([length, body]);
@@ -259,8 +259,8 @@ class HostileSession {
     }
   }
 
-  #disturbed(text: string): Finding {
-    return new Finding(`${text}; ${this.#troubles.join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
+  #disturbed(text: string): FuzzFinding {
+    return new FuzzFinding(`${text}; ${this.#troubles.join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
   }
 }
 

@@ -20,9 +20,9 @@ import { ProtocolError } from '../../main/wire/protocol/protocol-error.ts';
 import { Message } from '../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
-import { cpuMs, Finding, oneOf, type FuzzTarget } from './fuzz-target.ts';
-import { mutate } from './mutate.ts';
-import { randomStruct } from './schema-values.ts';
+import { readProcessCpuMs, FuzzFinding, pickRandom, type FuzzTarget } from './fuzz-target.ts';
+import { mutateBytes } from './mutate.ts';
+import { generateRandomStruct } from './schema-values.ts';
 
 const recordModules = [
   controlRecords,
@@ -55,28 +55,28 @@ const mutationsPerMessage = 12;
 
 /** Returns null on ProtocolError. Any other error, or exceeding the time limit, is a finding. */
 export function tryDecode<T>(what: string, bytes: Buffer, decode: () => T): T | null {
-  const startMs = cpuMs();
+  const startMs = readProcessCpuMs();
   try {
     return decode();
   } catch (error) {
     if (error instanceof ProtocolError) return null;
-    throw new Finding(`${what}: ${String(error)} for ${bytes.toString('hex').slice(0, 400)}`, { cause: error });
+    throw new FuzzFinding(`${what}: ${String(error)} for ${bytes.toString('hex').slice(0, 400)}`, { cause: error });
   } finally {
-    const tookMs = cpuMs() - startMs;
-    if (tookMs > decodeMsMax) throw new Finding(`${what}: ${bytes.length} bytes took ${Math.round(tookMs)} ms`);
+    const tookMs = readProcessCpuMs() - startMs;
+    if (tookMs > decodeMsMax) throw new FuzzFinding(`${what}: ${bytes.length} bytes took ${Math.round(tookMs)} ms`);
   }
 }
 
 function roundTrip(message: Message<unknown>, version: number, random: Random): Buffer {
-  const value = randomStruct(message.fields, version, random);
+  const value = generateRandomStruct(message.fields, version, random);
   const bytes = message.encodeToBuffer(version, value);
   const decoded = message.decodeFrom(bytes, version);
   const what = `${message.name} version ${version}`;
   if (!isDeepStrictEqual(plain(decoded), plain(value))) {
-    throw new Finding(`${what}: ${show(value)} decodes to ${show(decoded)}`);
+    throw new FuzzFinding(`${what}: ${show(value)} decodes to ${show(decoded)}`);
   }
   if (!message.encodeToBuffer(version, decoded as object).equals(bytes)) {
-    throw new Finding(`${what}: encodes differently after decoding: ${bytes.toString('hex')}`);
+    throw new FuzzFinding(`${what}: encodes differently after decoding: ${bytes.toString('hex')}`);
   }
   return bytes;
 }
@@ -108,10 +108,10 @@ function decodeCorrupted(message: Message<unknown>, version: number, bytes: Buff
   if (value === null) return;
   // Any value that decodes must also encode, and must then decode to the same value.
   const again = tryDecode(what, bytes, () => message.encodeToBuffer(version, value));
-  if (again === null) throw new Finding(`${what}: what was decoded can't be encoded: ${bytes.toString('hex')}`);
+  if (again === null) throw new FuzzFinding(`${what}: what was decoded can't be encoded: ${bytes.toString('hex')}`);
   const second = message.decodeFrom(again, version);
   if (!isDeepStrictEqual(plain(second), plain(value))) {
-    throw new Finding(`${what}: ${show(value)} becomes ${show(second)}`);
+    throw new FuzzFinding(`${what}: ${show(value)} becomes ${show(second)}`);
   }
 }
 
@@ -129,7 +129,7 @@ const wireMessages: FuzzTarget = {
       const bytes = roundTrip(message, version, random);
       const donor = roundTrip(message, versionOf(message, random), random);
       for (let count = 0; count < mutationsPerMessage; count++) {
-        decodeCorrupted(message, version, count === 0 ? donor : mutate(bytes, random, donor));
+        decodeCorrupted(message, version, count === 0 ? donor : mutateBytes(bytes, random, donor));
       }
       cases += 2 + mutationsPerMessage;
     }
@@ -140,7 +140,7 @@ const wireMessages: FuzzTarget = {
 const everyVersion: FuzzTarget = {
   name: 'decode:every-version',
   run: (random) => {
-    const message = oneOf(random, messages);
+    const message = pickRandom(random, messages);
     let cases = 0;
     for (let version = message.versions.min; version <= message.versions.max; version++) {
       const bytes = roundTrip(message, version, random);
@@ -173,28 +173,31 @@ const recordFrames: FuzzTarget = {
     let cases = 0;
     for (const schema of metadataRecords.metadataRecords) {
       const version = versionOf(schema as Message<unknown>, random);
-      const body = (schema as Message<unknown>).encodeToBuffer(version, randomStruct(schema.fields, version, random));
+      const body = (schema as Message<unknown>).encodeToBuffer(
+        version,
+        generateRandomStruct(schema.fields, version, random),
+      );
       const frame = Buffer.concat([Buffer.from([1, schema.key, version]), body]);
-      for (const bytes of [frame, mutate(frame, random), mutate(frame, random)]) {
+      for (const bytes of [frame, mutateBytes(frame, random), mutateBytes(frame, random)]) {
         tryDecode('metadata record', bytes, () => decodeMetadataRecord(bytes));
         cases++;
       }
     }
     for (const family of families) {
-      const type = oneOf(random, family.types);
+      const type = pickRandom(random, family.types);
       const version = versionOf(type.value, random);
       const key = Buffer.concat([
         Buffer.from([0, type.key.key]),
-        type.key.encodeToBuffer(0, randomStruct(type.key.fields, 0, random)),
+        type.key.encodeToBuffer(0, generateRandomStruct(type.key.fields, 0, random)),
       ]);
       const value = Buffer.concat([
         Buffer.from([0, version]),
-        type.value.encodeToBuffer(version, randomStruct(type.value.fields, version, random)),
+        type.value.encodeToBuffer(version, generateRandomStruct(type.value.fields, version, random)),
       ]);
       for (const [first, second] of [
         [key, value],
-        [mutate(key, random), value],
-        [key, mutate(value, random)],
+        [mutateBytes(key, random), value],
+        [key, mutateBytes(value, random)],
       ] as const) {
         tryDecode(type.name, second, () => family.decode(first, second));
         cases++;
@@ -223,14 +226,14 @@ const framing: FuzzTarget = {
       splitter.push(Buffer.from(stream.subarray(at, end)), (frame) => received.push(Buffer.from(frame)));
       at = end;
     }
-    if (!isDeepStrictEqual(received, sent)) throw new Finding('frames differ after having been cut');
-    const hostile = mutate(stream, random);
+    if (!isDeepStrictEqual(received, sent)) throw new FuzzFinding('frames differ after having been cut');
+    const hostile = mutateBytes(stream, random);
     const before = process.memoryUsage().arrayBuffers;
     tryDecode('framing', hostile, () =>
       new FrameSplitter({ frameBytesMax: 0x7fffffff }).push(hostile, () => undefined),
     );
     const grown = process.memoryUsage().arrayBuffers - before;
-    if (grown > 16 * 1024 * 1024) throw new Finding(`framing took ${grown} bytes for ${hostile.toString('hex')}`);
+    if (grown > 16 * 1024 * 1024) throw new FuzzFinding(`framing took ${grown} bytes for ${hostile.toString('hex')}`);
     return 2;
   },
 };

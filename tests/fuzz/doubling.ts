@@ -11,7 +11,7 @@ import type { Random } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { clientPortOf } from '../simulation/ports.ts';
 import { SimulatedBrokers } from '../simulation/simulated-brokers.ts';
-import { cpuMs, Finding, type FuzzTarget } from './fuzz-target.ts';
+import { readProcessCpuMs, FuzzFinding, type FuzzTarget } from './fuzz-target.ts';
 
 const brokerId = 1;
 const clientNode = 60;
@@ -113,13 +113,13 @@ class LoneBroker {
       isAnswered = true;
     };
     connection.handle({ onData: answered, onClose: answered, onDrain: () => undefined });
-    const startMs = cpuMs();
+    const startMs = readProcessCpuMs();
     this.#world.runtimeFor(clientNode).clock.soon(() => connection.write(chunks));
     await this.#world.runUntil(() => isAnswered, 60_000).catch(() => undefined);
-    const tookMs = cpuMs() - startMs;
+    const tookMs = readProcessCpuMs() - startMs;
     connection.destroy();
     if (this.#troubles.length > 0)
-      throw new Finding(`${api.name} ${path.join('.')} × ${count}: ${this.#troubles.join('; ')}`);
+      throw new FuzzFinding(`${api.name} ${path.join('.')} × ${count}: ${this.#troubles.join('; ')}`);
     return tookMs;
   }
 }
@@ -137,7 +137,9 @@ async function judge(broker: LoneBroker, list: List): Promise<number> {
       asked += 2;
       if (whole > half * growthMax && whole > measurableMsMin) {
         const what = `${list.api.name} ${list.path.join('.')}`;
-        throw new Finding(`${what}: ${count / 2} take ${Math.round(half)} ms, ${count} take ${Math.round(whole)} ms`);
+        throw new FuzzFinding(
+          `${what}: ${count / 2} take ${Math.round(half)} ms, ${count} take ${Math.round(whole)} ms`,
+        );
       }
     }
     if (tookMs > measurableMsMin * 4) break;

@@ -10,14 +10,14 @@ export type FuzzTarget = {
   run(random: Random): number | Promise<number>;
 };
 
-export class Finding extends Error {
+export class FuzzFinding extends Error {
   override readonly name = 'Finding';
 }
 
 /**
  * Whether an error indicates a bug in the code under test. Invalid external input must never cause these error types.
  */
-export function isBug(error: unknown): boolean {
+export function isProgrammingError(error: unknown): boolean {
   if (!(error instanceof Error)) return true;
   return (
     error instanceof RangeError ||
@@ -28,14 +28,14 @@ export function isBug(error: unknown): boolean {
   );
 }
 
-export function oneOf<T>(random: Random, values: readonly T[]): T {
+export function pickRandom<T>(random: Random, values: readonly T[]): T {
   const value = values[random.below(values.length)];
   if (value === undefined) throw new Error('nothing to choose from');
   return value;
 }
 
 /** The CPU time used by this process. Unlike wall time, it gives stable limits on a busy machine. */
-export function cpuMs(): number {
+export function readProcessCpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 }

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { targets } from './targets.ts';
+import { fuzzTargets } from './targets.ts';
 
 /** The number of seeds per target. Expensive targets get fewer. */
 const seedsOf: Readonly<Record<string, number>> = {
@@ -22,7 +22,7 @@ const seedsDefault = 4;
 
 describe('fuzz targets', () => {
   // Skip the targets that compare timings, which are unreliable while other tests are running.
-  for (const target of targets.filter(({ name }) => !name.startsWith('cost:'))) {
+  for (const target of fuzzTargets.filter(({ name }) => !name.startsWith('cost:'))) {
     const seeds = seedsOf[target.name] ?? seedsDefault;
     test(`${target.name} has no findings in ${seeds} seeds`, async () => {
       let cases = 0;

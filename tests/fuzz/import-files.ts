@@ -6,14 +6,14 @@ import { avroFile, avroValues } from '../../main/serde/import/avro-container.tes
 import { readBatches, scanFile, type ScanResult } from '../../main/serde/import/import-job.ts';
 import { UnreadableFile } from '../../main/serde/import/unreadable-file.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
-import { Finding, oneOf, type FuzzTarget } from './fuzz-target.ts';
-import { mutate } from './mutate.ts';
+import { FuzzFinding, pickRandom, type FuzzTarget } from './fuzz-target.ts';
+import { mutateBytes } from './mutate.ts';
 
 const casesPerSeed = 30;
 const fixtures = new URL('../../main/serde/import/fixtures/', import.meta.url);
 
 function anyFixture(random: Random): Buffer {
-  return readFileSync(new URL(oneOf(random, readdirSync(fixtures).sort()), fixtures));
+  return readFileSync(new URL(pickRandom(random, readdirSync(fixtures).sort()), fixtures));
 }
 
 function corruptedAvro(random: Random): Buffer {
@@ -25,9 +25,13 @@ function corruptedAvro(random: Random): Buffer {
   const record = Buffer.from(avroValues(1, 'k', 1_767_225_600_000, 1, 'colors', 2, 'red', 'blue', 0, 0));
   // Corrupting a record before compression gets past the codec's own checks.
   const isInside = random.below(2) === 0;
-  const blocks = [record, isInside ? mutate(record, random) : record].map((bytes) => ({ count: 1, bytes }));
-  const file = avroFile({ type: 'record', name: 'R', fields }, oneOf(random, ['null', 'deflate', 'snappy']), blocks);
-  return isInside ? file : mutate(file, random);
+  const blocks = [record, isInside ? mutateBytes(record, random) : record].map((bytes) => ({ count: 1, bytes }));
+  const file = avroFile(
+    { type: 'record', name: 'R', fields },
+    pickRandom(random, ['null', 'deflate', 'snappy']),
+    blocks,
+  );
+  return isInside ? file : mutateBytes(file, random);
 }
 
 async function importFile(bytes: Buffer): Promise<void> {
@@ -37,14 +41,14 @@ async function importFile(bytes: Buffer): Promise<void> {
     for await (const each of scanFile(source, {})) scan = each;
   } catch (error) {
     if (error instanceof UnreadableFile) return;
-    throw new Finding(`${String(error)} for ${bytes.toString('base64')}`, { cause: error });
+    throw new FuzzFinding(`${String(error)} for ${bytes.toString('base64')}`, { cause: error });
   }
-  if (scan?.isComplete !== true) throw new Finding(`the scan did not complete for ${bytes.toString('base64')}`);
+  if (scan?.isComplete !== true) throw new FuzzFinding(`the scan did not complete for ${bytes.toString('base64')}`);
   let records = 0;
   const plan = { begin: 0, limits: { records: 100, bytes: 100_000 }, partitionCount: 1 };
   for await (const { indexes } of readBatches(source, scan.view, plan)) records += indexes.length;
   if (records !== scan.records) {
-    throw new Finding(`counted ${scan.records} records but sent ${records} for ${bytes.toString('base64')}`);
+    throw new FuzzFinding(`counted ${scan.records} records but sent ${records} for ${bytes.toString('base64')}`);
   }
 }
 
@@ -59,7 +63,7 @@ function importTarget(name: string, corrupted: (random: Random) => Buffer): Fuzz
 }
 
 export const importTargets: readonly FuzzTarget[] = [
-  importTarget('import:text', (random) => mutate(anyFixture(random), random, anyFixture(random))),
-  importTarget('import:gzip', (random) => mutate(gzipSync(anyFixture(random)), random)),
+  importTarget('import:text', (random) => mutateBytes(anyFixture(random), random, anyFixture(random))),
+  importTarget('import:gzip', (random) => mutateBytes(gzipSync(anyFixture(random)), random)),
   importTarget('import:avro', corruptedAvro),
 ];

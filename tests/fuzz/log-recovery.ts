@@ -15,8 +15,8 @@ import { RecordsError } from '../../main/wire/records/errors.ts';
 import { batchesIn } from '../../main/wire/records/record-batch.ts';
 import { DiskError, type Disk, type Random, type Runtime } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { Finding, isBug, oneOf, type FuzzTarget } from './fuzz-target.ts';
-import { mutateOnce } from './mutate.ts';
+import { FuzzFinding, isProgrammingError, pickRandom, type FuzzTarget } from './fuzz-target.ts';
+import { mutateBytesOnce } from './mutate.ts';
 
 const root = '/data';
 const topics = ['plain', 'compacted', 'transactional'] as const;
@@ -77,7 +77,7 @@ function fill(log: PartitionLog, random: Random, nowMs: number, batches: number)
     const rows = Array.from({ length: 1 + random.below(4) }, () => row(random, nowMs));
     const isProducer = log.topic !== 'compacted' && random.below(2) === 0;
     const isTransactional = log.topic === 'transactional' && isProducer;
-    const compression = random.below(4) === 0 ? oneOf(random, ['gzip', 'snappy', 'lz4', 'zstd'] as const) : 'none';
+    const compression = random.below(4) === 0 ? pickRandom(random, ['gzip', 'snappy', 'lz4', 'zstd'] as const) : 'none';
     const owner = isProducer
       ? { producerId: isTransactional ? 8 : 7, producerEpoch: 0, baseSequence: producer.sequence, isTransactional }
       : {};
@@ -122,11 +122,11 @@ function readAll(log: PartitionLog, maxBytes: number, visit: (bytes: Buffer, bas
     if (records.length === 0) return;
     const before = offset;
     for (const batch of records.flatMap((chunk) => [...batchesIn(chunk)])) {
-      if (batch.lastOffset < offset) throw new Finding(`${log.name}: asked for ${offset}, got ${batch.lastOffset}`);
+      if (batch.lastOffset < offset) throw new FuzzFinding(`${log.name}: asked for ${offset}, got ${batch.lastOffset}`);
       offset = batch.nextOffset;
       visit(Buffer.from(batch.bytes), batch.baseOffset);
     }
-    if (offset === before) throw new Finding(`${log.name}: a read at ${offset} brings nobody further`);
+    if (offset === before) throw new FuzzFinding(`${log.name}: a read at ${offset} brings nobody further`);
   }
 }
 
@@ -161,20 +161,20 @@ export type FileCorruption = { readonly path: string; readonly how: string };
 /** Corrupts or removes one file, or swaps it with another. */
 export function corruptFile(disk: Disk, path: string, random: Random): FileCorruption {
   const files = listFilesRecursively(disk, path);
-  const target = oneOf(random, files);
+  const target = pickRandom(random, files);
   switch (random.below(12)) {
     case 0:
       disk.remove(target);
       return { path: target, how: 'removed' };
     case 1: {
-      const other = oneOf(random, files);
+      const other = pickRandom(random, files);
       const [a, b] = [disk.readFile(target), disk.readFile(other)];
       overwriteFile(disk, target, b);
       overwriteFile(disk, other, a);
       return { path: target, how: `swapped with ${other}` };
     }
     default: {
-      const { how, bytes } = mutateOnce(Buffer.from(disk.readFile(target)), random);
+      const { how, bytes } = mutateBytesOnce(Buffer.from(disk.readFile(target)), random);
       overwriteFile(disk, target, bytes);
       return { path: target, how };
     }
@@ -192,24 +192,27 @@ function isExpected(error: unknown): boolean {
 /** Checks what a log serves after its directory was opened with corrupted files. */
 function examine(log: PartitionLog, written: Written, corruption: FileCorruption, random: Random): void {
   if (log.logStartOffset > log.logEndOffset || log.highWatermark > log.logEndOffset) {
-    throw new Finding(`${log.name}: ${log.logStartOffset} ≤ ${log.highWatermark} ≤ ${log.logEndOffset} does not hold`);
+    throw new FuzzFinding(
+      `${log.name}: ${log.logStartOffset} ≤ ${log.highWatermark} ≤ ${log.logEndOffset} does not hold`,
+    );
   }
   const known = written.bodies.get(log.topic);
   const served = new Set<string>();
   let position = -1;
   try {
-    readAll(log, oneOf(random, [0, 100, 400, 3000]), (bytes, baseOffset) => {
+    readAll(log, pickRandom(random, [0, 100, 400, 3000]), (bytes, baseOffset) => {
       const [batch] = [...batchesIn(bytes)];
       if (batch === undefined || !batch.isValid) return;
       const body = bodyOf(bytes);
       const at = known?.get(body);
       // After two segment files were swapped, each log holds valid batches that belong to the other.
       if (at === undefined && corruption.how.startsWith('swapped')) return;
-      if (at === undefined) throw new Finding(`${log.name}: serves a batch at ${baseOffset} that was never written`);
+      if (at === undefined)
+        throw new FuzzFinding(`${log.name}: serves a batch at ${baseOffset} that was never written`);
       if (at !== baseOffset && !isLogDamage(corruption)) {
-        throw new Finding(`${log.name}: serves the batch of ${at} at ${baseOffset}`);
+        throw new FuzzFinding(`${log.name}: serves the batch of ${at} at ${baseOffset}`);
       }
-      if (baseOffset <= position) throw new Finding(`${log.name}: ${baseOffset} follows ${position}`);
+      if (baseOffset <= position) throw new FuzzFinding(`${log.name}: ${baseOffset} follows ${position}`);
       position = baseOffset;
       served.add(body);
     });
@@ -221,7 +224,7 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
   const lost = (written.order.get(log.topic) ?? []).filter(
     (body) => !served.has(body) && (known?.get(body) ?? 0) >= log.logStartOffset,
   );
-  if (isWhole && lost.length > 0) throw new Finding(`${log.name}: ${lost.length} batches are not served any more`);
+  if (isWhole && lost.length > 0) throw new FuzzFinding(`${log.name}: ${lost.length} batches are not served any more`);
 }
 
 /** Uses the recovered log as a broker would: lookups, a truncation and an append. */
@@ -250,18 +253,21 @@ function use(log: PartitionLog, random: Random, nowMs: number): void {
       leaderEpoch: toLeaderEpoch(epoch),
       origin: 'client',
     });
-    if (firstOffset !== end) throw new Finding(`${log.name}: the end was ${end}, the append landed at ${firstOffset}`);
+    if (firstOffset !== end)
+      throw new FuzzFinding(`${log.name}: the end was ${end}, the append landed at ${firstOffset}`);
     log.updateHighWatermark(log.logEndOffset);
     const { records } = log.read(firstOffset, 1000, 'log-end', true);
     const [batch] = records.flatMap((chunk) => [...batchesIn(chunk)]);
     if (batch?.baseOffset !== firstOffset) {
-      throw new Finding(`${log.name}: what was appended at ${firstOffset} reads as ${batch?.baseOffset ?? 'nothing'}`);
+      throw new FuzzFinding(
+        `${log.name}: what was appended at ${firstOffset} reads as ${batch?.baseOffset ?? 'nothing'}`,
+      );
     }
   });
 }
 
 function refusal(error: unknown): void {
-  if (error instanceof LogDirectoryError && !isBug(error.cause) && error.message.includes(root)) return;
+  if (error instanceof LogDirectoryError && !isProgrammingError(error.cause) && error.message.includes(root)) return;
   if (error instanceof LogDirectoryError && error.cause === undefined && error.message.includes(root)) return;
   throw error;
 }
@@ -271,7 +277,7 @@ function runOnce(random: Random): number {
   const world = new SimulatedWorld({ seed: random.below(1e9) });
   const runtime = world.runtimeFor(1);
   const nowMs = runtime.clock.wallMs();
-  const segmentBytes = oneOf(random, [600, 1500, 6000]);
+  const segmentBytes = pickRandom(random, [600, 1500, 6000]);
   formatLogDirectory({
     disk: runtime.disk,
     path: root,
@@ -332,7 +338,7 @@ function openAndExamine(
     // The end offset may change on reopening only if a log segment was corrupted. Corruption in the middle of a segment
     // can go undetected until the index entry after it is gone.
     if (end !== log.logEndOffset && !isLogDamage(corruption))
-      throw new Finding(`${log.name}: closed at ${end}, opened at ${log.logEndOffset}`);
+      throw new FuzzFinding(`${log.name}: closed at ${end}, opened at ${log.logEndOffset}`);
   }
   again.abandon();
 }

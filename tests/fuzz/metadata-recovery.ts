@@ -6,7 +6,7 @@ import { LogDirectoryError, LogError } from '../../main/broker/log/log-error.ts'
 import { RaftGroup, type RaftGroupMember } from '../../main/broker/raft/raft-group.test-kit.ts';
 import { RecordsError } from '../../main/wire/records/errors.ts';
 import type { Disk, Random } from '../../main/runtime/runtime.ts';
-import { Finding, isBug, oneOf, type FuzzTarget } from './fuzz-target.ts';
+import { FuzzFinding, isProgrammingError, pickRandom, type FuzzTarget } from './fuzz-target.ts';
 import { corruptFile, listFilesRecursively, overwriteFile, type FileCorruption } from './log-recovery.ts';
 
 const root = '/data';
@@ -61,15 +61,15 @@ function put(disk: Disk, files: Made['files']): void {
 
 function refusal(error: unknown): void {
   const isTyped = error instanceof LogDirectoryError || error instanceof LogError || error instanceof RecordsError;
-  const isOwn = isTyped || (error instanceof Error && !isBug(error));
+  const isOwn = isTyped || (error instanceof Error && !isProgrammingError(error));
   if (isOwn && error.message.includes(root)) return;
   throw error;
 }
 
 async function runOnce(random: Random): Promise<number> {
   const config = {
-    segmentBytes: oneOf(random, [600, 1500, 8000]),
-    retentionBytes: oneOf(random, [400, 2000, -1]),
+    segmentBytes: pickRandom(random, [600, 1500, 8000]),
+    retentionBytes: pickRandom(random, [400, 2000, -1]),
   };
   const { files, committed } = await make(random, config);
   let corruption: FileCorruption | null = null;
@@ -109,18 +109,18 @@ async function startAndExamine(group: RaftGroup, committed: Committed, errors: r
   const end = listener.nextOffset;
   for (const [offset, record] of listener.records) {
     if (committed.get(offset) === record) continue;
-    throw new Finding(`offset ${offset} is served as ${record}, was ${committed.get(offset) ?? 'nothing'}`);
+    throw new FuzzFinding(`offset ${offset} is served as ${record}, was ${committed.get(offset) ?? 'nothing'}`);
   }
   // Exclude the last offset, which holds the leader-change record written by this start.
   for (const [offset, record] of committed) {
     if (offset < end - 1 && !listener.records.has(offset)) {
-      throw new Finding(`${record} at offset ${offset} is missing below ${end}`);
+      throw new FuzzFinding(`${record} at offset ${offset} is missing below ${end}`);
     }
   }
   const last = group.append(group.member(nodeId), 'after');
   await group.world.runUntil(() => errors.length > 0 || listener.nextOffset > last, waitMs);
   if (errors.length > 0) throw errors[0];
-  if (listener.records.get(last) !== 'after') throw new Finding(`what was appended at ${last} is not there`);
+  if (listener.records.get(last) !== 'after') throw new FuzzFinding(`what was appended at ${last} is not there`);
 }
 
 export const metadataRecoveryTarget: FuzzTarget = { name: 'recovery:metadata', run: runOnce };

@@ -1,7 +1,7 @@
 // Corrupts bytes with bit flips, extreme lengths, truncation, repetition, splicing and zeroed pages.
 
 import type { Random } from '../../main/runtime/runtime.ts';
-import { oneOf } from './fuzz-target.ts';
+import { pickRandom } from './fuzz-target.ts';
 
 const boundaryBytes = [0x00, 0x01, 0x7f, 0x80, 0xfe, 0xff];
 const boundaryInts = [0, 1, -1, 0x7fffffff, -0x80000000, 0x7ffffff0, 0x10000, 0xffff];
@@ -22,13 +22,13 @@ const mutations: Readonly<Record<string, Mutation>> = {
   },
   byte: (bytes, random) => {
     const copy = Buffer.from(bytes);
-    if (copy.length > 0) copy[at(bytes, random)] = oneOf(random, boundaryBytes);
+    if (copy.length > 0) copy[at(bytes, random)] = pickRandom(random, boundaryBytes);
     return copy;
   },
   int: (bytes, random) => {
     if (bytes.length < 4) return bytes;
     const copy = Buffer.from(bytes);
-    copy.writeInt32BE(oneOf(random, boundaryInts), random.below(bytes.length - 3));
+    copy.writeInt32BE(pickRandom(random, boundaryInts), random.below(bytes.length - 3));
     return copy;
   },
   cut: (bytes, random) => Buffer.from(bytes.subarray(0, random.below(bytes.length + 1))),
@@ -56,16 +56,16 @@ const mutations: Readonly<Record<string, Mutation>> = {
 const names = Object.keys(mutations);
 
 /** Applies one to three mutations. Splices take their bytes from `donor`. */
-export function mutate(bytes: Buffer, random: Random, donor: Buffer = bytes): Buffer {
+export function mutateBytes(bytes: Buffer, random: Random, donor: Buffer = bytes): Buffer {
   let result = bytes;
   for (let count = 1 + random.below(3); count > 0; count--) {
-    result = mutations[oneOf(random, names)]?.(result, random, donor) ?? result;
+    result = mutations[pickRandom(random, names)]?.(result, random, donor) ?? result;
   }
   return result;
 }
 
 /** Applies one mutation and returns its name for the report. */
-export function mutateOnce(bytes: Buffer, random: Random): { readonly how: string; readonly bytes: Buffer } {
-  const how = oneOf(random, names);
+export function mutateBytesOnce(bytes: Buffer, random: Random): { readonly how: string; readonly bytes: Buffer } {
+  const how = pickRandom(random, names);
   return { how, bytes: mutations[how]?.(bytes, random, bytes) ?? bytes };
 }

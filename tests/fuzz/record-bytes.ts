@@ -17,8 +17,8 @@ import {
 import { batchFields } from '../../main/cluster/inspection/batch-fields.ts';
 import { ProtocolError } from '../../main/wire/protocol/protocol-error.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
-import { cpuMs, Finding, oneOf, type FuzzTarget } from './fuzz-target.ts';
-import { mutate } from './mutate.ts';
+import { readProcessCpuMs, FuzzFinding, pickRandom, type FuzzTarget } from './fuzz-target.ts';
+import { mutateBytes } from './mutate.ts';
 
 const codecs = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 const outputBytesMax = 1024 * 1024;
@@ -71,7 +71,7 @@ function legacyMessages(random: Random, magic: number): Buffer {
   );
   const codec = random.below(4);
   if (codec === 0) return Buffer.concat(plain);
-  return one(compress(oneOf(random, ['gzip', 'snappy', 'lz4']), Buffer.concat(plain)), codec, plain.length - 1);
+  return one(compress(pickRandom(random, ['gzip', 'snappy', 'lz4']), Buffer.concat(plain)), codec, plain.length - 1);
 }
 
 function someBytes(random: Random): Buffer {
@@ -87,23 +87,23 @@ function someBytes(random: Random): Buffer {
       coordinatorEpoch: 1,
     });
   }
-  return Buffer.from(buildBatch({ compression: oneOf(random, codecs) }, someRecords(random)));
+  return Buffer.from(buildBatch({ compression: pickRandom(random, codecs) }, someRecords(random)));
 }
 
 /**
  * Checks that `action` finishes in time and throws only RecordsError (or ProtocolError, from a control record's body).
  */
 function checkSafe(what: string, bytes: Buffer, action: () => void): void {
-  const startMs = cpuMs();
+  const startMs = readProcessCpuMs();
   try {
     action();
   } catch (error) {
     if (!(error instanceof RecordsError) && !(error instanceof ProtocolError)) {
-      throw new Finding(`${what}: ${String(error)} for ${bytes.toString('hex').slice(0, 600)}`, { cause: error });
+      throw new FuzzFinding(`${what}: ${String(error)} for ${bytes.toString('hex').slice(0, 600)}`, { cause: error });
     }
   }
-  const tookMs = cpuMs() - startMs;
-  if (tookMs > takesMsMax) throw new Finding(`${what}: ${bytes.length} bytes took ${Math.round(tookMs)} ms`);
+  const tookMs = readProcessCpuMs() - startMs;
+  if (tookMs > takesMsMax) throw new FuzzFinding(`${what}: ${bytes.length} bytes took ${Math.round(tookMs)} ms`);
 }
 
 /** Repairs the length, magic and checksum of a mutated batch, so that the code after those checks is exercised. */
@@ -140,19 +140,20 @@ function appendAsLeader(bytes: Buffer, random: Random): void {
     const result = validateForLeader(Buffer.from(bytes), {
       ...settings,
       origin: 'client',
-      compressionType: oneOf(random, ['producer', ...codecs]),
+      compressionType: pickRandom(random, ['producer', ...codecs]),
       isCompacted: random.below(4) === 0,
-      timestampType: oneOf(random, ['CreateTime', 'LogAppendTime']),
+      timestampType: pickRandom(random, ['CreateTime', 'LogAppendTime']),
     });
     if (!result.ok || result.recordCount === 0) return;
     let count = 0;
     for (const batch of batchesIn(result.records)) {
       batch.ensureValid();
       // Check only the base offset, because a client's irregular offset deltas are preserved, as in Kafka.
-      if (batch.baseOffset !== settings.nextOffset) throw new Finding(`base offset ${batch.baseOffset}`);
+      if (batch.baseOffset !== settings.nextOffset) throw new FuzzFinding(`base offset ${batch.baseOffset}`);
       count += [...recordsOf(batch)].length;
     }
-    if (count !== result.recordCount) throw new Finding(`${result.recordCount} records announced, ${count} are there`);
+    if (count !== result.recordCount)
+      throw new FuzzFinding(`${result.recordCount} records announced, ${count} are there`);
   });
 }
 
@@ -162,7 +163,7 @@ const batches: FuzzTarget = {
     await prepareCompression('zstd');
     for (let count = 0; count < 40; count++) {
       const whole = someBytes(random);
-      const corrupted = count === 0 ? whole : mutate(whole, random, someBytes(random));
+      const corrupted = count === 0 ? whole : mutateBytes(whole, random, someBytes(random));
       for (const bytes of [corrupted, withChecksum(corrupted)]) {
         readEverything(bytes);
         appendAsLeader(bytes, random);
@@ -186,14 +187,14 @@ const compression: FuzzTarget = {
     );
     for (const codec of codecs) {
       const packed = compress(codec, plain);
-      if (!decompress(codec, packed).equals(plain)) throw new Finding(`${codec} gives other bytes back`);
+      if (!decompress(codec, packed).equals(plain)) throw new FuzzFinding(`${codec} gives other bytes back`);
       for (let count = 0; count < 20; count++) {
-        const corrupted = mutate(packed, random);
+        const corrupted = mutateBytes(packed, random);
         checkSafe(codec, corrupted, () => {
-          const bound = oneOf(random, [100, 10_000, outputBytesMax]);
+          const bound = pickRandom(random, [100, 10_000, outputBytesMax]);
           const output = decompress(codec, corrupted, { outputBytesMax: bound, legacyLz4: random.below(2) === 0 });
           if (codec !== 'none' && output.length > bound)
-            throw new Finding(`${codec}: ${output.length} bytes, ${bound} allowed`);
+            throw new FuzzFinding(`${codec}: ${output.length} bytes, ${bound} allowed`);
         });
       }
     }
@@ -219,9 +220,9 @@ const bombs: FuzzTarget = {
           throw error;
         }
       });
-      if (!refused) throw new Finding(`${codec}: 8 MiB passed a bound of 64 KiB`);
+      if (!refused) throw new FuzzFinding(`${codec}: 8 MiB passed a bound of 64 KiB`);
       const grown = process.memoryUsage().arrayBuffers - before;
-      if (grown > plain.length / 2) throw new Finding(`${codec}: ${grown} bytes were taken before it was refused`);
+      if (grown > plain.length / 2) throw new FuzzFinding(`${codec}: ${grown} bytes were taken before it was refused`);
     }
     return 4;
   },

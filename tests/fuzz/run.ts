@@ -3,7 +3,7 @@
 
 import { parseArgs } from 'node:util';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { targets } from './targets.ts';
+import { fuzzTargets } from './targets.ts';
 
 const progressEveryMs = 10_000;
 const findingsShownMax = 20;
@@ -12,10 +12,10 @@ const { values } = parseArgs({
   options: { seeds: { type: 'string' }, target: { type: 'string' }, minutes: { type: 'string' } },
 });
 const range = /^(\d+)(?:\.\.(\d+))?$/.exec(values.seeds ?? '1..200');
-const chosen = targets.filter(({ name }) => name.startsWith(values.target ?? ''));
+const chosen = fuzzTargets.filter(({ name }) => name.startsWith(values.target ?? ''));
 if (range === null || chosen.length === 0) {
   console.error('usage: npm run fuzz -- [--seeds A..B] [--target NAME] [--minutes N]');
-  console.error(`targets: ${targets.map(({ name }) => name).join(', ')}`);
+  console.error(`targets: ${fuzzTargets.map(({ name }) => name).join(', ')}`);
   process.exit(2);
 }
 

@@ -4,7 +4,7 @@ import { fieldDefault } from '../../main/wire/protocol/codec.ts';
 import type { Field, Fields } from '../../main/wire/protocol/fields.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 import { includesVersion, parseVersions } from '../../main/wire/protocol/versions.ts';
-import { oneOf } from './fuzz-target.ts';
+import { pickRandom } from './fuzz-target.ts';
 
 const arrayLengthMax = 3;
 const deepestArrays = 4;
@@ -15,7 +15,7 @@ function existsIn(versions: string | null, version: number): boolean {
 }
 
 function integer(random: Random, least: number, most: number): number {
-  return oneOf(random, [0, 1, least, most, least + random.below(100), Math.floor(random.next() * most)]);
+  return pickRandom(random, [0, 1, least, most, least + random.below(100), Math.floor(random.next() * most)]);
 }
 
 const primitives: Readonly<Record<string, (random: Random) => unknown>> = {
@@ -27,10 +27,10 @@ const primitives: Readonly<Record<string, (random: Random) => unknown>> = {
   uint32: (random) => integer(random, 0, 4_294_967_295),
   int64: (random) => integer(random, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
   int64Saturating: (random) => integer(random, -(2 ** 50), 2 ** 50),
-  int64Exact: (random) => oneOf(random, [0n, 1n, -1n, 2n ** 63n - 1n, -(2n ** 63n)]),
-  float64: (random) => oneOf(random, [0, 1.5, -2.25, 1e300]),
+  int64Exact: (random) => pickRandom(random, [0n, 1n, -1n, 2n ** 63n - 1n, -(2n ** 63n)]),
+  float64: (random) => pickRandom(random, [0, 1.5, -2.25, 1e300]),
   uuid: (random) => Buffer.from(random.bytes(16)).toString('base64url'),
-  string: (random) => oneOf(random, texts),
+  string: (random) => pickRandom(random, texts),
   bytes: (random) => Buffer.from(random.bytes(random.below(40))),
   records: (random) => Buffer.from(random.bytes(random.below(90))),
 };
@@ -45,7 +45,7 @@ export type KnownFieldValues = {
 
 const noWords: KnownFieldValues = { texts: [], uuids: [], blobs: [] };
 
-export function randomStruct(
+export function generateRandomStruct(
   fields: Fields,
   version: number,
   random: Random,
@@ -74,12 +74,13 @@ function randomValue(field: Field, version: number, random: Random, words: Known
 
 function randomElement(field: Field, version: number, random: Random, words: KnownFieldValues, depth: number): unknown {
   const { element, kind } = field;
-  if (element !== null && typeof element !== 'string') return randomStruct(element, version, random, words, depth);
+  if (element !== null && typeof element !== 'string')
+    return generateRandomStruct(element, version, random, words, depth);
   const wanted = element ?? kind;
   if (words.texts.length > 0 && random.below(3) > 0) {
-    if (wanted === 'string') return oneOf(random, words.texts);
-    if (wanted === 'uuid' && words.uuids.length > 0) return oneOf(random, words.uuids);
-    if ((wanted === 'bytes' || wanted === 'records') && words.blobs.length > 0) return oneOf(random, words.blobs);
+    if (wanted === 'string') return pickRandom(random, words.texts);
+    if (wanted === 'uuid' && words.uuids.length > 0) return pickRandom(random, words.uuids);
+    if ((wanted === 'bytes' || wanted === 'records') && words.blobs.length > 0) return pickRandom(random, words.blobs);
     if (wanted === 'int32' || wanted === 'int8' || wanted === 'int16') return random.below(4) - 1;
   }
   return primitives[wanted]?.(random);

@@ -13,12 +13,12 @@ import { importTargets } from './import-files.ts';
 import { logRecoveryTarget } from './log-recovery.ts';
 import { metadataRecoveryTarget } from './metadata-recovery.ts';
 import { recordTargets } from './record-bytes.ts';
-import { textTargets } from './text-forms.ts';
+import { textParserTargets } from './text-forms.ts';
 
-export const targets: readonly FuzzTarget[] = [
+export const fuzzTargets: readonly FuzzTarget[] = [
   ...decoderTargets,
   ...recordTargets,
-  ...textTargets,
+  ...textParserTargets,
   ...importTargets,
   logRecoveryTarget,
   metadataRecoveryTarget,

@@ -30,35 +30,35 @@ import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { readElectionFile } from '../../main/broker/raft/election-state-file.ts';
 import type { Disk, Random } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { cpuMs, Finding, isBug, oneOf, type FuzzTarget } from './fuzz-target.ts';
-import { mutate } from './mutate.ts';
+import { readProcessCpuMs, FuzzFinding, isProgrammingError, pickRandom, type FuzzTarget } from './fuzz-target.ts';
+import { mutateBytes } from './mutate.ts';
 
 const takesMsMax = 1000;
 const inputsPerSeed = 40;
 
 /** Checks that `read` finishes in time and throws only errors that `isRefusal` accepts. */
 function checkParser(what: string, text: string, isRefusal: (error: unknown) => boolean, read: () => unknown): void {
-  const startMs = cpuMs();
+  const startMs = readProcessCpuMs();
   try {
     read();
   } catch (error) {
     if (!isRefusal(error)) {
-      throw new Finding(`${what}: ${String(error)} for ${JSON.stringify(text.slice(0, 300))}`, { cause: error });
+      throw new FuzzFinding(`${what}: ${String(error)} for ${JSON.stringify(text.slice(0, 300))}`, { cause: error });
     }
   }
-  const tookMs = cpuMs() - startMs;
+  const tookMs = readProcessCpuMs() - startMs;
   if (tookMs > takesMsMax)
-    throw new Finding(`${what}: ${Math.round(tookMs)} ms for ${JSON.stringify(text.slice(0, 300))}`);
+    throw new FuzzFinding(`${what}: ${Math.round(tookMs)} ms for ${JSON.stringify(text.slice(0, 300))}`);
 }
 
 /** Joins random words, repeating some of them many times, and sometimes corrupts the result. */
 function sentence(random: Random, words: readonly string[], separator: string): string {
   const chosen = Array.from({ length: 1 + random.below(12) }, () => {
-    const word = oneOf(random, words);
+    const word = pickRandom(random, words);
     return random.below(12) === 0 ? word.repeat(1 + random.below(3000)) : word;
   });
   const text = chosen.join(separator);
-  return random.below(3) === 0 ? mutate(Buffer.from(text), random).toString('utf8') : text;
+  return random.below(3) === 0 ? mutateBytes(Buffer.from(text), random).toString('utf8') : text;
 }
 
 const drillText = `title: A leader dies
@@ -96,7 +96,7 @@ const drillFiles: FuzzTarget = {
     for (let count = 0; count < inputsPerSeed; count++) {
       const text =
         random.below(2) === 0
-          ? mutate(Buffer.from(drillText), random).toString('utf8')
+          ? mutateBytes(Buffer.from(drillText), random).toString('utf8')
           : sentence(random, drillWords, '\n');
       checkParser(
         'drill file',
@@ -248,9 +248,9 @@ const configValues: FuzzTarget = {
   name: 'text:config-values',
   run: (random) => {
     const tables = [brokerConfigs, topicConfigs, groupConfigs, clientMetricsConfigs];
-    const definitions = [...oneOf(random, tables).values()];
+    const definitions = [...pickRandom(random, tables).values()];
     for (const definition of definitions) {
-      const text = sentence(random, configWords, oneOf(random, ['', ',']));
+      const text = sentence(random, configWords, pickRandom(random, ['', ',']));
       checkParser(
         definition.name,
         text,
@@ -290,7 +290,7 @@ const links: FuzzTarget = {
         () => false,
         () => {
           const link = parseDeepLink(text);
-          if (link !== null && !/^#\/[a-z]/.test(link.hash)) throw new Finding(`${text} leads to ${link.hash}`);
+          if (link !== null && !/^#\/[a-z]/.test(link.hash)) throw new FuzzFinding(`${text} leads to ${link.hash}`);
         },
       );
     }
@@ -307,7 +307,7 @@ type SmallFile = {
 
 /** Accepts an error only if it names the file, which a user needs to know in order to repair or remove it. */
 const namesFile = (name: string) => (error: unknown) =>
-  !isBug(error) && error instanceof Error && error.message.includes(name);
+  !isProgrammingError(error) && error instanceof Error && error.message.includes(name);
 
 const smallFiles: readonly SmallFile[] = [
   {
@@ -381,12 +381,12 @@ const jsonWords = ['null', '{}', '[]', '"x"', '-1', '1e999', '{"__proto__":{"a":
 
 function corruptText(text: string | Buffer, random: Random): Buffer {
   const isJson = typeof text === 'string' && text.startsWith('{');
-  if (!isJson || random.below(2) === 0) return mutate(Buffer.from(text), random);
+  if (!isJson || random.below(2) === 0) return mutateBytes(Buffer.from(text), random);
   // Replace a whole JSON value with one of another type, which byte mutations rarely produce.
   const fields = [...text.matchAll(/:("[^"]*"|-?\d+|null|\[[^\]]*\]|\{\})/g)];
-  const field = oneOf(random, fields);
+  const field = pickRandom(random, fields);
   return Buffer.from(
-    `${text.slice(0, field.index)}:${oneOf(random, jsonWords)}${text.slice(field.index + field[0].length)}`,
+    `${text.slice(0, field.index)}:${pickRandom(random, jsonWords)}${text.slice(field.index + field[0].length)}`,
   );
 }
 
@@ -411,4 +411,4 @@ const files: FuzzTarget = {
   },
 };
 
-export const textTargets: readonly FuzzTarget[] = [drillFiles, filters, regexes, configValues, links, files];
+export const textParserTargets: readonly FuzzTarget[] = [drillFiles, filters, regexes, configValues, links, files];

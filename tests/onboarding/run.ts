@@ -5,7 +5,7 @@
 
 import { spawn } from 'node:child_process';
 import { chromium, type Page } from '@playwright/test';
-import { chromiumArguments, chromiumPath } from '../support/chromium.ts';
+import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
 import { writeReportResults } from '../support/reports.ts';
 
@@ -38,9 +38,9 @@ const app = spawn('npm', ['start', '--', '--no-open', '--ephemeral', '--cluster-
 });
 let output = '';
 app.stdout.on('data', (part: Buffer) => (output += part.toString()));
-const executablePath = chromiumPath();
+const executablePath = findChromiumPath();
 const browser = await chromium.launch({
-  args: chromiumArguments(),
+  args: buildChromiumArguments(),
   ...(executablePath === undefined ? {} : { executablePath }),
 });
 try {

@@ -6,7 +6,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-export const checkout = fileURLToPath(new URL('../..', import.meta.url));
+export const checkoutRoot = fileURLToPath(new URL('../..', import.meta.url));
 export const moduleResolutions = ['node16', 'nodenext', 'bundler'] as const;
 
 /**
@@ -25,7 +25,7 @@ type LockFile = { readonly packages: Readonly<Record<string, { readonly dev?: bo
  * The environment for a command in `directory`. It drops the variables through which `npm run` would point a child at
  * this checkout, and keeps the user's npm settings, such as the registry and the cache.
  */
-export function commandEnvironment(directory: string, node: string): NodeJS.ProcessEnv {
+export function buildCommandEnvironment(directory: string, node: string): NodeJS.ProcessEnv {
   const ofCheckout = /^npm_(?!config_)|^npm_config_local_prefix$|^NODE_PATH$|^INIT_CWD$/i;
   const inherited = Object.entries(process.env).filter(([name]) => !ofCheckout.test(name));
   return {
@@ -36,14 +36,19 @@ export function commandEnvironment(directory: string, node: string): NodeJS.Proc
 }
 
 /** Returns the command's standard output. If it fails, the error includes both of its outputs. */
-export async function run(
+export async function runCommand(
   cwd: string,
   command: string,
   args: readonly string[],
   node = process.execPath,
 ): Promise<string> {
   try {
-    const options = { cwd, env: commandEnvironment(cwd, node), timeout: commandTimeoutMs, maxBuffer: 64 * 2 ** 20 };
+    const options = {
+      cwd,
+      env: buildCommandEnvironment(cwd, node),
+      timeout: commandTimeoutMs,
+      maxBuffer: 64 * 2 ** 20,
+    };
     return (await promisify(execFile)(command, args, options)).stdout.trim();
   } catch (cause) {
     const { stdout = '' } = cause as { stdout?: string };
@@ -52,8 +57,8 @@ export async function run(
 }
 
 /** Runs `npm pack` in `source`, which builds its dist/. Throws if the package is too large or has stray files. */
-export async function pack(source: string): Promise<Tarball> {
-  const [{ filename, size, files }] = JSON.parse(await run(source, 'npm', ['pack', '--json'])) as [
+export async function packTarball(source: string): Promise<Tarball> {
+  const [{ filename, size, files }] = JSON.parse(await runCommand(source, 'npm', ['pack', '--json'])) as [
     { filename: string; size: number; files: { path: string }[] },
   ];
   const paths = files.map(({ path }) => path);
@@ -65,7 +70,7 @@ export async function pack(source: string): Promise<Tarball> {
 
 /** Creates a project without dependencies that contains the programs in `project/`. */
 export function createProject(directory: string): string {
-  cpSync(join(checkout, 'tests/package/project'), directory, { recursive: true });
+  cpSync(join(checkoutRoot, 'tests/package/project'), directory, { recursive: true });
   const manifest = { name: 'some-service', version: '1.0.0', private: true };
   writeFileSync(join(directory, 'package.json'), JSON.stringify(manifest));
   return directory;
@@ -76,14 +81,14 @@ export function createProject(directory: string): string {
  * cache, and a new release of one cannot change a test's result. npm drops the entries that the package does not need.
  */
 export function pinDependencies(project: string): void {
-  const packages = Object.entries(readLockFile(checkout).packages).filter(([path, { dev }]) => path !== '' && !dev);
+  const packages = Object.entries(readLockFile(checkoutRoot).packages).filter(([path, { dev }]) => path !== '' && !dev);
   const lockFile = { lockfileVersion: 3, packages: { '': {}, ...Object.fromEntries(packages) } };
   writeFileSync(join(project, 'package-lock.json'), JSON.stringify(lockFile));
 }
 
 /** Installs a tarball or a git URL. Throws if that also installs a package that is already in the bundles. */
-export async function install(project: string, source: string): Promise<void> {
-  await run(project, 'npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', source]);
+export async function installPackage(project: string, source: string): Promise<void> {
+  await runCommand(project, 'npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', source]);
   const { packages } = readLockFile(project);
   const duplicates = bundledPackages.filter((name) => `node_modules/${name}` in packages);
   if (duplicates.length > 0) throw new Error(`Bundled packages were installed again: ${duplicates.join(', ')}`);
@@ -96,7 +101,7 @@ function readLockFile(directory: string): LockFile {
 export const drillArguments = ['drill', 'run', 'leader-crash', '--json'];
 
 /** Returns the summary from the output of `drillArguments`. Throws if the drill did not pass. */
-export function drillSummary(output: string): string {
+export function extractDrillSummary(output: string): string {
   const { verdict } = JSON.parse(output) as { verdict: { passed: boolean; summary: string } };
   if (!verdict.passed) throw new Error(`The drill failed: ${verdict.summary}`);
   return verdict.summary;
@@ -108,6 +113,6 @@ export function checkTypes(
   compiler: 'typescript' | '@typescript/native',
   resolution: (typeof moduleResolutions)[number],
 ): Promise<string> {
-  const tsc = join(checkout, 'node_modules', compiler, 'bin/tsc');
-  return run(project, process.execPath, [tsc, '-p', `tsconfig.${resolution}.json`]);
+  const tsc = join(checkoutRoot, 'node_modules', compiler, 'bin/tsc');
+  return runCommand(project, process.execPath, [tsc, '-p', `tsconfig.${resolution}.json`]);
 }

@@ -6,16 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
-  checkout,
+  checkoutRoot,
   checkTypes,
   createProject,
   drillArguments,
-  drillSummary,
-  install,
+  extractDrillSummary,
+  installPackage,
   moduleResolutions,
-  pack,
+  packTarball,
   pinDependencies,
-  run,
+  runCommand,
   type Tarball,
 } from './consumer.ts';
 
@@ -29,11 +29,11 @@ let tarball: Tarball;
 beforeAll(async () => {
   const source = join(directory, 'source');
   for (const name of [...sourceFolders, ...sourceFiles])
-    cpSync(join(checkout, name), join(source, name), { recursive: true });
-  symlinkSync(join(checkout, 'node_modules'), join(source, 'node_modules'), 'junction');
-  tarball = await pack(source);
+    cpSync(join(checkoutRoot, name), join(source, name), { recursive: true });
+  symlinkSync(join(checkoutRoot, 'node_modules'), join(source, 'node_modules'), 'junction');
+  tarball = await packTarball(source);
   pinDependencies(createProject(project));
-  await install(project, tarball.path);
+  await installPackage(project, tarball.path);
 });
 
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -47,15 +47,17 @@ test('the package includes the page, its license and notice, and the licenses of
 });
 
 test('the installed command passes a drill that kills a leader', async () => {
-  expect(drillSummary(await run(project, 'npx', ['--no', 'highwater', ...drillArguments]))).toMatch(/lost/);
+  expect(extractDrillSummary(await runCommand(project, 'npx', ['--no', 'highwater', ...drillArguments]))).toMatch(
+    /lost/,
+  );
 });
 
 test('an ES module starts a cluster and produces a record', async () => {
-  expect(await run(project, process.execPath, ['import.mjs'])).toContain('a record at offset 0');
+  expect(await runCommand(project, process.execPath, ['import.mjs'])).toContain('a record at offset 0');
 });
 
 test('a CommonJS module starts a cluster', async () => {
-  expect(await run(project, process.execPath, ['require.cjs'])).toMatch(/^1 broker at \S+:\d+$/);
+  expect(await runCommand(project, process.execPath, ['require.cjs'])).toMatch(/^1 broker at \S+:\d+$/);
 });
 
 test.each(moduleResolutions)('the types compile with moduleResolution %s', async (resolution) => {

@@ -9,21 +9,21 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import {
-  checkout,
+  checkoutRoot,
   checkTypes,
   createProject,
   drillArguments,
-  drillSummary,
-  commandEnvironment,
-  install,
+  extractDrillSummary,
+  buildCommandEnvironment,
+  installPackage,
   moduleResolutions,
-  pack,
-  run,
+  packTarball,
+  runCommand,
 } from './consumer.ts';
 
 const { values } = parseArgs({ options: { node: { type: 'string', multiple: true } } });
 const nodes = [process.execPath, ...(values.node ?? []).map((path) => resolve(path))];
-const repository = pathToFileURL(resolve(checkout)).href;
+const repository = pathToFileURL(resolve(checkoutRoot)).href;
 const folder = mkdtempSync(join(tmpdir(), 'highwater-package-'));
 let passed = 0;
 const failures: string[] = [];
@@ -51,7 +51,7 @@ async function whileRunning(
 ): Promise<string> {
   const child = spawn(node, [join(cwd, 'node_modules/highwater/dist/cli/main.js'), ...args], {
     cwd,
-    env: commandEnvironment(cwd, node),
+    env: buildCommandEnvironment(cwd, node),
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const exited = new Promise<number | null>((resolve) => child.on('exit', resolve));
@@ -74,8 +74,8 @@ async function whileRunning(
 }
 
 async function useInstalledPackage(project: string, node: string): Promise<void> {
-  const on = `Node ${await run(project, node, ['--version'])}`;
-  const highwater = (args: readonly string[]) => run(project, 'npx', ['--no', 'highwater', ...args], node);
+  const on = `Node ${await runCommand(project, node, ['--version'])}`;
+  const highwater = (args: readonly string[]) => runCommand(project, 'npx', ['--no', 'highwater', ...args], node);
   await check(`${on}: npx highwater version`, () => highwater(['version']));
   await check(`${on}: highwater up`, () =>
     whileRunning(project, node, ['up', '--json', '--ephemeral', '--port', '0'], /^(\{.*\})\n/m, (line) => {
@@ -92,21 +92,21 @@ async function useInstalledPackage(project: string, node: string): Promise<void>
       return 'the page is served';
     }),
   );
-  await check(`${on}: highwater drill run`, async () => drillSummary(await highwater(drillArguments)));
-  await check(`${on}: startCluster() by import`, () => run(project, node, ['import.mjs'], node));
-  await check(`${on}: startCluster() by require`, () => run(project, node, ['require.cjs'], node));
+  await check(`${on}: highwater drill run`, async () => extractDrillSummary(await highwater(drillArguments)));
+  await check(`${on}: startCluster() by import`, () => runCommand(project, node, ['import.mjs'], node));
+  await check(`${on}: startCluster() by require`, () => runCommand(project, node, ['require.cjs'], node));
 }
 
 async function checkInstall(name: string, source: string, nodesToUse: readonly string[]): Promise<void> {
   const project = createProject(join(folder, name));
-  await check(`npm install from ${name}`, () => install(project, source));
+  await check(`npm install from ${name}`, () => installPackage(project, source));
   for (const node of nodesToUse) await useInstalledPackage(project, node);
   for (const resolution of moduleResolutions)
     await check(`types under ${resolution}`, () => checkTypes(project, 'typescript', resolution));
 }
 
 async function checkSingleExecutable(clone: string): Promise<string> {
-  await run(clone, process.execPath, ['build/releasing/binary.mjs', '--built']);
+  await runCommand(clone, process.execPath, ['build/releasing/binary.mjs', '--built']);
   const binary = join(clone, 'release', `highwater-${process.platform}-${process.arch}`);
   const env = { PATH: join(folder, 'nothing'), HOME: folder };
   const output = execFileSync(binary, drillArguments, { env, encoding: 'utf8' });
@@ -115,17 +115,17 @@ async function checkSingleExecutable(clone: string): Promise<string> {
     const file = join(programs, readdirSync(programs)[0] ?? '', name);
     if (!readFileSync(file, 'utf8').includes('Apache License')) throw new Error(`${file} does not name the license`);
   }
-  return drillSummary(output);
+  return extractDrillSummary(output);
 }
 
 try {
   const clone = join(folder, 'clone');
   let tarball = '';
   await check('git clone into an empty folder', () =>
-    run(folder, 'git', ['clone', '-q', '--depth=1', repository, clone]),
+    runCommand(folder, 'git', ['clone', '-q', '--depth=1', repository, clone]),
   );
   await check('npm pack', async () => {
-    const { path, bytes, files } = await pack(clone);
+    const { path, bytes, files } = await packTarball(clone);
     tarball = path;
     return `${(bytes / 1e6).toFixed(2)} MB, ${files.length} files`;
   });

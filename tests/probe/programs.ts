@@ -4,9 +4,9 @@
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DeliveryGuarantee } from '../../main/contract/probe-views.ts';
-import { projectRoot } from '../benchmarks/clusters/cluster.ts';
-import { clients, requireCommand, run, type InstallOptions } from '../compatibility/clients.ts';
-import { kafkaJars } from '../compatibility/programs/jvm.ts';
+import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
+import { matrixClients, requireCommand, runCommand, type InstallOptions } from '../compatibility/clients.ts';
+import { ensureKafkaJars } from '../compatibility/programs/jvm.ts';
 
 export type SampleProgram = {
   readonly client: keyof typeof commands;
@@ -39,7 +39,7 @@ export const samplePrograms: readonly SampleProgram[] = [
   { client: 'franz-go', way: 'after', promise: once, cause: null },
 ];
 
-const folder = join(projectRoot(), 'tests/probe/programs');
+const folder = join(findProjectRoot(), 'tests/probe/programs');
 const bootstrap = '{bootstrap}';
 
 type Command = (way: string, setting: InstallOptions) => Promise<readonly string[]>;
@@ -54,7 +54,7 @@ const commands = {
   'franz-go': async (way, setting) => [await goProgram(setting), bootstrap, way],
 } satisfies Readonly<Record<string, Command>>;
 
-export function sampleProgramCommand(
+export function prepareSampleProgramCommand(
   { client, way }: SampleProgram,
   setting: InstallOptions,
 ): Promise<readonly string[]> {
@@ -62,16 +62,16 @@ export function sampleProgramCommand(
 }
 
 async function python(file: string, way: string, setting: InstallOptions): Promise<readonly string[]> {
-  const installed = await clients.find(({ name }) => name === 'confluent-kafka')?.prepare(setting);
+  const installed = await matrixClients.find(({ name }) => name === 'confluent-kafka')?.prepare(setting);
   return [installed?.command ?? 'python3', '-u', join(folder, file), bootstrap, way];
 }
 
 async function java(name: string, way: string, setting: InstallOptions): Promise<readonly string[]> {
-  const jars = `${await kafkaJars(setting)}/*`;
+  const jars = `${await ensureKafkaJars(setting)}/*`;
   await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
   const classes = join(setting.cache, 'probe', 'classes');
   mkdirSync(classes, { recursive: true });
-  await run('javac', ['-cp', jars, '-d', classes, join(folder, `${name}.java`)]);
+  await runCommand('javac', ['-cp', jars, '-d', classes, join(folder, `${name}.java`)]);
   const flags = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
   return ['java', ...flags, '-cp', `${classes}:${jars}`, name, bootstrap, way];
 }
@@ -83,6 +83,6 @@ async function goProgram({ cache }: InstallOptions): Promise<string> {
   const client = join(folder, '../../compatibility/clients/franz-go');
   for (const file of ['go.mod', 'go.sum']) copyFileSync(join(client, file), join(directory, file));
   copyFileSync(join(folder, 'go/main.go'), join(directory, 'main.go'));
-  await run('go', ['build', '-mod=mod', '-o', 'service', '.'], directory);
+  await runCommand('go', ['build', '-mod=mod', '-o', 'service', '.'], directory);
   return join(directory, 'service');
 }

@@ -8,8 +8,8 @@ import { parseArgs } from 'node:util';
 import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { MissingPrerequisiteError, type InstallOptions } from '../compatibility/clients.ts';
 import { cliPath } from '../support/cluster.ts';
-import { rowKey, readReportRows, writeReportResults } from '../support/reports.ts';
-import { sampleProgramCommand, samplePrograms, type SampleProgram } from './programs.ts';
+import { extractRowKey, readReportRows, writeReportResults } from '../support/reports.ts';
+import { prepareSampleProgramCommand, samplePrograms, type SampleProgram } from './programs.ts';
 
 const { values } = parseArgs({
   options: {
@@ -23,7 +23,7 @@ type Outcome = { readonly isRight: boolean; readonly found: string; readonly fig
 
 async function probe(program: SampleProgram, setting: InstallOptions): Promise<Outcome> {
   const what = ['--in', 'orders', '--out', 'invoices', '--expect', program.promise, '--for', values.for, '--json'];
-  const command = await sampleProgramCommand(program, setting);
+  const command = await prepareSampleProgramCommand(program, setting);
   const report = await probed([cliPath, 'probe', ...what, '--', ...command]);
   const found = report.findings.map(({ cause }) => cause).join(', ');
   return {
@@ -57,7 +57,7 @@ for (const program of samplePrograms.filter(({ client, way }) => `${client} ${wa
     console.log(`${isRight ? '✓' : '✗'} ${name}: ${found} (${figures})`);
     const { client, way, promise, cause } = program;
     const row = `| ${client} | ${way} | ${promise} | ${cause ?? 'sound'} | ${isRight ? found : `**${found}**`} | ${figures} |`;
-    rows.set(rowKey(row, keyColumns), row);
+    rows.set(extractRowKey(row, keyColumns), row);
   } catch (error) {
     if (!(error instanceof MissingPrerequisiteError)) throw error;
     console.log(`· ${name}: not here: ${error.message}`);

@@ -9,8 +9,8 @@ import { defaultPrincipalData } from '../../main/wire/protocol/messages/embedded
 import { envelopeApi } from '../../main/wire/protocol/messages/envelope.ts';
 import { encodeRequest, readResponseHeader } from '../../main/wire/protocol/headers.ts';
 import { WireReader } from '../../main/wire/protocol/wire-reader.ts';
-import { eventually, highwater, TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { eventually, runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 // Node's CommonJS interop does not detect these as named exports.
@@ -24,7 +24,7 @@ let kafka: Kafka;
 
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral', '--config', authorizer);
-  kafka = kafkaFor(cluster.ready.bootstrap);
+  kafka = createKafkaJsClient(cluster.ready.bootstrap);
 });
 
 afterAll(async () => {
@@ -67,10 +67,10 @@ const entry = {
 
 test('with an authorizer, replication works and the super user can produce and consume', async () => {
   await createTopic(kafka, 'plain', 2);
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   await producer.send({ topic: 'plain', acks: -1, messages: [{ value: 'one' }, { value: 'two' }] });
   await producer.disconnect();
-  const read = await readAll(kafka, 'plain');
+  const read = await readAllRecords(kafka, 'plain');
   expect(read.map(({ value }) => value).sort()).toEqual(['one', 'two']);
 });
 
@@ -93,11 +93,11 @@ test('ACLs survive a broker kill and restart', async () => {
   await admin.connect();
   await admin.createAcls({ acl: [entry] });
   await admin.disconnect();
-  const killed = await highwater('broker', 'kill', '1', '--data', cluster.ready.dataDir);
+  const killed = await runHighwaterCli('broker', 'kill', '1', '--data', cluster.ready.dataDir);
   expect(killed.code).toBe(0);
-  const started = await highwater('broker', 'start', '1', '--data', cluster.ready.dataDir);
+  const started = await runHighwaterCli('broker', 'start', '1', '--data', cluster.ready.dataDir);
   expect(started.code).toBe(0);
-  const own = kafkaFor(cluster.brokerAddresses[0] ?? '').admin();
+  const own = createKafkaJsClient(cluster.brokerAddresses[0] ?? '').admin();
   await own.connect();
   const { resources } = await own.describeAcls({ ...entry, principal: 'User:alice' });
   expect(resources).toMatchObject([{ resourceName: 'orders', acls: [{ principal: 'User:alice', host: '10.0.0.1' }] }]);
@@ -105,7 +105,7 @@ test('ACLs survive a broker kill and restart', async () => {
 });
 
 test('refuses to start when super.users would lock the nodes out', async () => {
-  const failed = await highwater(
+  const failed = await runHighwaterCli(
     'up',
     '--ephemeral',
     '--brokers',
@@ -133,7 +133,7 @@ test('authenticated users can do exactly what their ACLs allow', async () => {
     'bob:b',
   );
   try {
-    const admin = kafkaFor(secured.ready.bootstrap).admin();
+    const admin = createKafkaJsClient(secured.ready.bootstrap).admin();
     await admin.connect();
     for (const topic of ['orders', 'bills']) {
       await admin.createTopics({ topics: [{ topic, numPartitions: 1, replicationFactor: 3 }], waitForLeaders: true });

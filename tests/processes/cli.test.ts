@@ -1,4 +1,4 @@
-// Tests the behavior that scripts rely on in `highwater`: the ready line, resuming a data directory, errors that name
+// Tests the behavior that scripts rely on in `runHighwaterCli`: the ready line, resuming a data directory, errors that name
 // the cause and the remedy, and leaving no orphan processes.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -6,8 +6,15 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { connectToRunningCluster } from '../../app/cli/running.ts';
-import { eventually, highwater, isAlive, type Status, temporaryDirectory, TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import {
+  eventually,
+  runHighwaterCli,
+  isAlive,
+  type ClusterStatusJson,
+  createTemporaryDirectory,
+  TestCluster,
+} from '../support/cluster.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const cleanUps: (() => unknown)[] = [];
 
@@ -22,7 +29,7 @@ async function up(...args: string[]): Promise<TestCluster> {
 }
 
 function directory(): string {
-  const temporary = temporaryDirectory();
+  const temporary = createTemporaryDirectory();
   cleanUps.push(temporary.remove);
   return temporary.path;
 }
@@ -46,9 +53,9 @@ test('up --json prints one line when ready, shuts down on SIGTERM and resumes th
       `cluster.id=${cluster.ready.clusterId}`,
     );
   }
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'kept', 2);
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   await producer.send({ topic: 'kept', acks: -1, messages: [{ key: 'a', value: '1', partition: 1 }] });
   await producer.disconnect();
   expect(await cluster.down()).toBe(0);
@@ -59,7 +66,7 @@ test('up --json prints one line when ready, shuts down on SIGTERM and resumes th
 
   const resumed = await up('--data', data);
   expect(resumed.ready.clusterId).toBe(cluster.ready.clusterId);
-  const records = await readAll(kafkaFor(resumed.ready.bootstrap), 'kept');
+  const records = await readAllRecords(createKafkaJsClient(resumed.ready.bootstrap), 'kept');
   expect(records).toEqual([{ partition: 1, offset: 0, key: 'a', value: '1' }]);
   const status = await resumed.status();
   expect(status.brokers.map((broker) => [broker.alive, broker.registration])).toEqual([
@@ -78,7 +85,7 @@ test('a cluster keeps its number of log directories on restart and refuses a low
   expect(ids[0]).toMatch(/^[\w-]{22}$/);
   expect(ids[1]).toMatch(/^[\w-]{22}$/);
   expect(ids[0]).not.toBe(ids[1]);
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'spread', 4, 1);
   for (const path of paths) {
     expect(
@@ -86,7 +93,7 @@ test('a cluster keeps its number of log directories on restart and refuses a low
     ).toHaveLength(2);
   }
   expect(await cluster.down()).toBe(0);
-  const fewer = await highwater('up', '--json', '--data', data, '--log-dirs', '1');
+  const fewer = await runHighwaterCli('up', '--json', '--data', data, '--log-dirs', '1');
   expect(fewer.code).toBe(1);
   expect(fewer.stderr).toContain('2 log directories each');
   const resumed = await up('--data', data);
@@ -98,7 +105,7 @@ test('a cluster keeps its number of log directories on restart and refuses a low
 test('a directory in use is refused, naming the process that holds it', async () => {
   const data = directory();
   const cluster = await up('--data', data, '--brokers', '1');
-  const second = await highwater('up', '--json', '--data', data);
+  const second = await runHighwaterCli('up', '--json', '--data', data);
   expect(second.code).toBe(1);
   expect(second.stderr).toContain(`in use by highwater with pid ${cluster.supervisor.pid}`);
   expect(second.stderr).toContain('--data');
@@ -135,12 +142,12 @@ test('up fails on a port in use and names the port and the option', async () => 
   cleanUps.push(() => server.close());
   const address = server.address();
   const port = typeof address === 'object' && address !== null ? address.port : 0;
-  const result = await highwater('up', '--json', '--data', directory(), '--port', String(port));
+  const result = await runHighwaterCli('up', '--json', '--data', directory(), '--port', String(port));
   expect(result.code).toBe(1);
   expect(JSON.parse(result.stdout)).toMatchObject({ error: { code: 'PORT_TAKEN' } });
   expect(result.stderr).toContain(`port ${port}`);
   expect(result.stderr).toMatch(/--port \d+ is free; --port 0 picks any/);
-  const app = await highwater('app', '--no-open', '--data', directory(), '--cluster-port', String(port));
+  const app = await runHighwaterCli('app', '--no-open', '--data', directory(), '--cluster-port', String(port));
   expect(app.stderr).toMatch(/--cluster-port \d+ is free/);
 });
 
@@ -149,7 +156,7 @@ test('app fails on an invalid or occupied UI port without creating a data direct
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   const data = join(directory(), 'none-yet');
-  const { code, stderr } = await highwater(
+  const { code, stderr } = await runHighwaterCli(
     ...['app', '--no-open', '--port', String(port), '--cluster-port', '0', '--ephemeral', '--data', data],
   );
   server.close();
@@ -157,7 +164,7 @@ test('app fails on an invalid or occupied UI port without creating a data direct
   expect(stderr).toContain(`the page can't be served on port ${port}`);
   expect(stderr).not.toContain(' at ');
   expect(existsSync(data)).toBe(false);
-  const odd = await highwater(
+  const odd = await runHighwaterCli(
     'app',
     '--no-open',
     '--port',
@@ -174,7 +181,7 @@ test('app fails on an invalid or occupied UI port without creating a data direct
 
 test('status output larger than the pipe buffer is not truncated', async () => {
   const cluster = await up('--brokers', '1', '--ephemeral', '--topic', 'wide:700');
-  const { stdout } = await highwater('status', '--json', '--data', cluster.ready.dataDir);
+  const { stdout } = await runHighwaterCli('status', '--json', '--data', cluster.ready.dataDir);
   expect(stdout.length).toBeGreaterThan(64 * 1024);
   expect(JSON.parse(stdout)).toMatchObject({ state: 'ready' });
 });
@@ -204,7 +211,7 @@ test('up refuses another cluster’s directory, names both cluster ids and chang
   const meta = join(data, 'node-1', 'meta.properties');
   const foreign = readFileSync(meta, 'utf8').replace(first.ready.clusterId, 'AAAAAAAAAAAAAAAAAAAAAB');
   writeFileSync(meta, foreign);
-  const result = await highwater('up', '--json', '--data', data);
+  const result = await runHighwaterCli('up', '--json', '--data', data);
   expect(result.code).toBe(1);
   expect(result.stderr).toContain('AAAAAAAAAAAAAAAAAAAAAB');
   expect(result.stderr).toContain(first.ready.clusterId);
@@ -215,11 +222,11 @@ test('a path that is not a directory is refused', async () => {
   const data = directory();
   mkdirSync(data, { recursive: true });
   writeFileSync(join(data, 'file'), 'x');
-  const result = await highwater('up', '--json', '--data', join(data, 'file'));
+  const result = await runHighwaterCli('up', '--json', '--data', join(data, 'file'));
   expect(result.code).toBe(1);
   expect(result.stderr).toContain("can't be written");
   // The error is one line, without a stack trace.
-  const certificates = await highwater('certs', '--out', join(data, 'file'));
+  const certificates = await runHighwaterCli('certs', '--out', join(data, 'file'));
   expect(certificates).toMatchObject({
     code: 1,
     stderr: expect.stringMatching(/^highwater: .*file: exists already.*\n$/),
@@ -234,7 +241,7 @@ test.each([
   [['broker', 'explode', '1'], 'it has add, start, stop, kill, pause, resume'],
   [['fly'], 'fly'],
 ])('%j is refused with an error that names the problem', async (args, named) => {
-  const result = await highwater(...args, ...(args[0] === 'up' ? ['--data', directory(), '--port', '0'] : []));
+  const result = await runHighwaterCli(...args, ...(args[0] === 'up' ? ['--data', directory(), '--port', '0'] : []));
   expect(result.code).toBeGreaterThan(0);
   expect(result.stderr).toContain(named);
 });
@@ -242,10 +249,11 @@ test.each([
 test('status reflects a broker being stopped, started, paused and resumed', async () => {
   const cluster = await up('--ephemeral');
   const data = ['--data', cluster.ready.dataDir];
-  const status = async () => JSON.parse((await highwater('status', '--json', ...data)).stdout) as Status;
+  const status = async () =>
+    JSON.parse((await runHighwaterCli('status', '--json', ...data)).stdout) as ClusterStatusJson;
   const process = async (id: number) => (await status()).brokers.find((broker) => broker.id === id)?.process;
   const broker = async (verb: string, id: number, done: string) =>
-    expect(await highwater('broker', verb, `${id}`, ...data)).toMatchObject({
+    expect(await runHighwaterCli('broker', verb, `${id}`, ...data)).toMatchObject({
       code: 0,
       stdout: `broker ${id} ${done}\n`,
     });
@@ -275,7 +283,7 @@ test('app --json prints only the ready line, with the address of the app', async
 });
 
 test('app --json reports a failure as one line of JSON', async () => {
-  const { code, stdout } = await highwater('app', '--json', '--port', 'any');
+  const { code, stdout } = await runHighwaterCli('app', '--json', '--port', 'any');
   expect(code).toBe(2);
   expect(JSON.parse(stdout)).toMatchObject({ error: { code: 'BAD_OPTION' } });
 });
@@ -287,7 +295,7 @@ test.each([
   ['broker kil 1', 'broker has no "kil"; did you mean "kill"?', '"highwater help broker" for its usage'],
 ])('the usage error of "%s" is two lines', async (args, problem, help) => {
   const stderr = `highwater: ${problem}\n  Run ${help}.\n`;
-  expect(await highwater(...args.split(' '))).toEqual({ code: 2, stdout: '', stderr });
+  expect(await runHighwaterCli(...args.split(' '))).toEqual({ code: 2, stdout: '', stderr });
 });
 
 test('the control port serves requests and subscriptions, and a subscriber does not delay the shutdown', async () => {

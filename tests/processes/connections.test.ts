@@ -10,12 +10,12 @@ import type { ExternalSettings } from '../../main/contract/connection-views.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { eventually, temporaryDirectory, TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { eventually, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createTopic, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const password = 'pa,ss=w"ord';
 const topic = 'orders';
-const directory = temporaryDirectory();
+const directory = createTemporaryDirectory();
 let theirs: TestCluster;
 let connected: ExternalCluster;
 let endPage: () => void;
@@ -45,7 +45,7 @@ async function view(): Promise<ClusterView> {
 
 beforeAll(async () => {
   theirs = await TestCluster.up('--ephemeral', '--tls', '--user', `alice:${password}`);
-  await createTopic(kafkaFor(theirs.ready.bootstrap), topic, 3);
+  await createTopic(createKafkaJsClient(theirs.ready.bootstrap), topic, 3);
   connected = await open();
   // Subscribe as an open page would, so that the cluster is polled frequently.
   endPage = connected.api().subscribe('cluster.delta', () => undefined);
@@ -90,7 +90,7 @@ test('produced records are visible to other clients and advance the high waterma
   };
   const { baseOffset } = await handlers['messages.produce']({ ...record, count: 5 });
   expect(baseOffset).toBe(0);
-  expect((await readAll(kafkaFor(theirs.ready.bootstrap), topic)).map((each) => each.value)).toEqual(
+  expect((await readAllRecords(createKafkaJsClient(theirs.ready.bootstrap), topic)).map((each) => each.value)).toEqual(
     Array(5).fill('from afar'),
   );
   await eventually('the end that readers see has moved', async () => {
@@ -101,7 +101,7 @@ test('produced records are visible to other clients and advance the high waterma
 
 test('an external group is shown with its lag, and its offsets can be reset after a preview', async () => {
   const { handlers } = connected.api();
-  const consumer = kafkaFor(theirs.ready.bootstrap, 'reader').consumer({ groupId: 'billing' });
+  const consumer = createKafkaJsClient(theirs.ready.bootstrap, 'reader').consumer({ groupId: 'billing' });
   await consumer.connect();
   await consumer.subscribe({ topic, fromBeginning: true });
   await consumer.run({ eachMessage: () => Promise.resolve() });

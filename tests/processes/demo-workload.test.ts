@@ -6,8 +6,8 @@ import { afterEach, expect, test } from 'vitest';
 import { Engine, type EngineOptions } from '../../main/host/engine.ts';
 import { chooseDemoNames } from '../../main/rehearsal/clients/demo-names.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { eventually, temporaryDirectory } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { eventually, createTemporaryDirectory } from '../support/cluster.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 const cleanUps: (() => unknown)[] = [];
 afterEach(async () => {
@@ -17,7 +17,7 @@ afterEach(async () => {
 const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
 
 async function start(options: Partial<EngineOptions> = {}): Promise<Engine> {
-  const directory = temporaryDirectory();
+  const directory = createTemporaryDirectory();
   cleanUps.push(directory.remove);
   const place = { dataDir: join(directory.path, 'data'), ephemeral: true, port: 0, brokers: 1, brokerScript };
   const engine = await Engine.prepare({ ...place, ...options });
@@ -56,7 +56,7 @@ test('a workload that is stopped while starting joins no group', async () => {
   const starting = engine.startWorkload(100);
   await engine.api().handlers['workload.stop']({});
   await starting;
-  const admin = kafkaFor(engine.view().bootstrap).admin();
+  const admin = createKafkaJsClient(engine.view().bootstrap).admin();
   await admin.connect();
   cleanUps.push(() => admin.disconnect());
   expect((await admin.listGroups()).groups).toEqual([]);

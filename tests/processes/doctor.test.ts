@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ConnectionReport } from '../../main/contract/connection-views.ts';
-import { highwater, TestCluster } from '../support/cluster.ts';
+import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
 
 const password = 'pa,ss=w"ord';
 let cluster: TestCluster;
@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 async function doctor(...options: string[]): Promise<{ code: number; report: ConnectionReport; text: string }> {
-  const { code, stdout, stderr } = await highwater('doctor', '--json', ...options);
+  const { code, stdout, stderr } = await runHighwaterCli('doctor', '--json', ...options);
   return { code, report: JSON.parse(stdout) as ConnectionReport, text: stdout + stderr };
 }
 
@@ -62,9 +62,9 @@ test('advises a client without credentials which SASL mechanisms the listener ac
 
 test('a broker that is cut off from clients fails an early stage, with advice', async () => {
   const [first] = cluster.ready.brokers;
-  await highwater('fault', 'add', 'cut', '--broker', '1', '--peer', 'clients', '--data', cluster.ready.dataDir);
+  await runHighwaterCli('fault', 'add', 'cut', '--broker', '1', '--peer', 'clients', '--data', cluster.ready.dataDir);
   const { code, report } = await doctor('--bootstrap', `127.0.0.1:${first?.port ?? 0}`, '--timeout', '500');
-  await highwater('fault', 'clear', '--all', '--data', cluster.ready.dataDir);
+  await runHighwaterCli('fault', 'clear', '--all', '--data', cluster.ready.dataDir);
   expect(code).toBe(1);
   expect(report.steps.at(-1)).toMatchObject({ stage: expect.stringMatching(/tcp|api-versions/) as string });
   expect(report.steps.at(-1)?.advice).toBeTruthy();

@@ -15,9 +15,9 @@ import { fetchProducerQuota, setQuota } from '../../main/rehearsal/drills/drill-
 import { removeEarlierTopic } from '../../main/rehearsal/drills/earlier-run.ts';
 import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { eventually, highwater, isAlive, temporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { eventually, runHighwaterCli, isAlive, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
-import { createTopic, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const cleanUps: (() => unknown)[] = [];
 
@@ -26,7 +26,7 @@ afterEach(async () => {
 });
 
 function directory(): string {
-  const temporary = temporaryDirectory();
+  const temporary = createTemporaryDirectory();
   cleanUps.push(temporary.remove);
   return temporary.path;
 }
@@ -40,7 +40,7 @@ test('acks=1 loses records and acks=all does not, as an independent count confir
   const run = await engine.runDrill('acks-one-loses', 3);
   expect(run.verdict?.failure).toBeNull();
   expect(run.state).toBe('passed');
-  const records = await readAll(kafkaFor(engine.view().bootstrap), 'drill-payments');
+  const records = await readAllRecords(createKafkaJsClient(engine.view().bootstrap), 'drill-payments');
   for (const name of ['quick', 'safe']) {
     const verdict = run.verdict?.producers.find((each) => each.producer === name);
     const values = records.map((record) => record.value).filter((value) => value.startsWith(`${name}#`));
@@ -67,15 +67,15 @@ test('the verdict’s counts for copying programs match what a read_committed co
   expect(run.verdict?.failure).toBeNull();
   expect(run.state).toBe('passed');
   // kafkajs uses read_committed by default.
-  const kafka = kafkaFor(engine.view().bootstrap);
-  const inputs = await readAll(kafka, 'drill-payments');
+  const kafka = createKafkaJsClient(engine.view().bootstrap);
+  const inputs = await readAllRecords(kafka, 'drill-payments');
   const origins = new Set(inputs.map(({ partition, offset }) => `copy of drill-payments ${partition} ${offset}`));
   for (const [program, topic] of [
     ['most', 'drill-once-at-most'],
     ['least', 'drill-once-at-least'],
     ['exact', 'drill-once-exactly'],
   ] as const) {
-    const values = (await readAll(kafka, topic)).map((record) => record.value);
+    const values = (await readAllRecords(kafka, topic)).map((record) => record.value);
     const found = new Set(values);
     const measure = (name: string) => run.verdict?.measures[`${name}.${program}`];
     expect([...found].every((value) => origins.has(value))).toBe(true);
@@ -128,7 +128,7 @@ expect:
   latencyP99Ms: { atLeast: 200 }
 `,
   );
-  const { stdout } = await highwater('drill', 'run', file, '--json');
+  const { stdout } = await runHighwaterCli('drill', 'run', file, '--json');
   expect(JSON.parse(stdout)).toMatchObject({ state: 'passed' });
 });
 
@@ -153,7 +153,7 @@ steps:
 expect: { lost: 0, failed: 0 }
 `,
   );
-  const { stdout } = await highwater('drill', 'run', file, '--json');
+  const { stdout } = await runHighwaterCli('drill', 'run', file, '--json');
   const { state, verdict } = JSON.parse(stdout) as Pick<DrillRunRecord, 'state' | 'verdict'>;
   expect(state).toBe('passed');
   const election = verdict?.elections.find(({ of }) => of === 'payments-0');
@@ -179,7 +179,7 @@ test('schemas registered while the leader of _schemas fails are kept', async () 
 test('drill run writes a journal and reports, and drill replay replays the journal', async () => {
   const out = directory();
   const file = (name: string) => join(out, name);
-  const result = await highwater(
+  const result = await runHighwaterCli(
     ...['drill', 'run', 'leader-crash', '--seed', '7', '--json'],
     ...['--junit', file('run.xml'), '--report', file('run.html'), '--journal', file('run.jsonl')],
   );
@@ -193,7 +193,7 @@ test('drill run writes a journal and reports, and drill replay replays the journ
   const report = readFileSync(file('run.html'), 'utf8');
   expect(report).toContain('A leader dies');
   expect(report).not.toMatch(/(src|href)="/);
-  const replay = await highwater('drill', 'replay', file('run.jsonl'));
+  const replay = await runHighwaterCli('drill', 'replay', file('run.jsonl'));
   expect(replay.stdout).toContain('was killed');
   expect(replay.stdout).toContain('PASSED');
 });
@@ -213,11 +213,11 @@ steps:
 ${extra}expect: { lost: { atLeast: 1 } }
 `;
   writeFileSync(mine, drill(''));
-  const broken = await highwater('drill', 'run', mine);
+  const broken = await runHighwaterCli('drill', 'run', mine);
   expect(broken.stdout).toContain('✗ lost: 0');
   expect(broken.code).toBe(1);
   writeFileSync(mine, drill('  - kil: leader of payments-0\n'));
-  const wrong = await highwater('drill', 'run', mine);
+  const wrong = await runHighwaterCli('drill', 'run', mine);
   expect(wrong.code).toBe(1);
   expect(wrong.stderr).toContain('line 10');
   expect(wrong.stderr).toContain('kil');
@@ -261,7 +261,7 @@ test('a drill does not mistake a topic without a live leader for an empty one an
   const engine = await Engine.prepare(place);
   cleanUps.push(() => engine.stop());
   await engine.start();
-  const kafka = kafkaFor(engine.view().bootstrap);
+  const kafka = createKafkaJsClient(engine.view().bootstrap);
   await createTopic(kafka, 'drill-payments', 3, 1);
   const producer = kafka.producer();
   await producer.connect();
@@ -276,7 +276,7 @@ test('a drill does not mistake a topic without a live leader for an empty one an
   await engine.supervisor.kill(leader);
   await expect(removeEarlierTopic(client, runtime.clock, 'drill-payments')).rejects.toThrow(/its contents are unknown/);
   await engine.supervisor.start(leader);
-  expect((await readAll(kafka, 'drill-payments')).map(({ value }) => value)).toEqual(['a payment of ours']);
+  expect((await readAllRecords(kafka, 'drill-payments')).map(({ value }) => value)).toEqual(['a payment of ours']);
 });
 
 test('on a user’s cluster, a drill replaces only topics that drills created', async () => {
@@ -284,7 +284,7 @@ test('on a user’s cluster, a drill replaces only topics that drills created', 
   const engine = await Engine.prepare({ ...place, firstTopics: { topics: [{ name: 'drill-payments' }] } });
   cleanUps.push(() => engine.stop());
   await engine.start();
-  const producer = kafkaFor(engine.view().bootstrap).producer();
+  const producer = createKafkaJsClient(engine.view().bootstrap).producer();
   await producer.connect();
   await producer.send({ topic: 'drill-payments', messages: [{ value: 'a payment of ours' }] });
   await producer.disconnect();
@@ -302,7 +302,7 @@ test('on a user’s cluster, a drill replaces only topics that drills created', 
   writeFileSync(path, JSON.stringify(file));
   const refused = await engine.runDrill(path, 1);
   expect(refused.verdict?.failure).toContain('drill-payments holds records that are not a drill’s');
-  const kept = await readAll(kafkaFor(engine.view().bootstrap), 'drill-payments');
+  const kept = await readAllRecords(createKafkaJsClient(engine.view().bootstrap), 'drill-payments');
   expect(kept.map(({ value }) => value)).toEqual(['a payment of ours']);
   // Topics left by an earlier drill run are replaced.
   writeFileSync(path, JSON.stringify({ ...file, topics: { orders: { replicationFactor: 1 } } }));
@@ -338,7 +338,7 @@ test.each([
   writeFileSync(path, JSON.stringify(file));
   const first = await start();
   expect((await first.runDrill(path, 1)).verdict?.failure).toBeNull();
-  const kafka = kafkaFor(first.view().bootstrap);
+  const kafka = createKafkaJsClient(first.view().bootstrap);
   await createTopic(kafka, 'drill-ours', 1, 1);
   await createTopic(kafka, 'drill-empty', 1, 1);
   const admin = kafka.admin();

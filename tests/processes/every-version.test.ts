@@ -16,7 +16,7 @@ import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
 import { readFileSync } from 'node:fs';
-import { protocolTable } from '../compatibility/protocol-table.ts';
+import { renderProtocolTable } from '../compatibility/protocol-table.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
 
@@ -151,6 +151,6 @@ test('every advertised API responds in every advertised version', async () => {
 
 test('docs/reports/protocol.md matches what a running broker advertises', async () => {
   const broker = cluster.ready.brokers[0];
-  const table = await protocolTable(address, `127.0.0.1:${broker?.controllerPort}`);
+  const table = await renderProtocolTable(address, `127.0.0.1:${broker?.controllerPort}`);
   expect(readFileSync('docs/reports/protocol.md', 'utf8'), 'run: npm run protocol-table').toBe(table);
 });

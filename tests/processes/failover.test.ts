@@ -3,8 +3,8 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Kafka } from 'kafkajs';
-import { TestCluster, type Status } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { SteadyWriter } from '../support/steady-writer.ts';
 
 const topic = 'payments';
@@ -15,7 +15,7 @@ let kafka: Kafka;
 
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral');
-  kafka = kafkaFor(cluster.ready.bootstrap);
+  kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, topic, partitions);
 });
 
@@ -23,17 +23,17 @@ afterAll(async () => {
   await cluster.down();
 });
 
-const of = (status: Status, partition: number) =>
+const of = (status: ClusterStatusJson, partition: number) =>
   status.partitions.find((each) => each.topic === topic && each.partition === partition) ??
   expect.fail('partition is missing');
-const everyIsrFull = (status: Status) => status.partitions.every((each) => each.isr.length === 3);
+const everyIsrFull = (status: ClusterStatusJson) => status.partitions.every((each) => each.isr.length === 3);
 
-async function survives(victims: (status: Status) => number[], first: number): Promise<void> {
+async function survives(victims: (status: ClusterStatusJson) => number[], first: number): Promise<void> {
   const before = await cluster.until(
     'all replicas in sync',
     (status) => everyIsrFull(status) && status.quorum.leader !== null,
   );
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   const writer = new SteadyWriter(producer, topic, partitions, first);
   await writer.progress(50);
   const killed = [...new Set(victims(before))];
@@ -54,7 +54,7 @@ async function survives(victims: (status: Status) => number[], first: number): P
   await producer.disconnect();
   await cluster.until('the killed brokers are back in every ISR', everyIsrFull);
 
-  const read = await readAll(kafka, topic);
+  const read = await readAllRecords(kafka, topic);
   for (const [partition, list] of writer.acknowledged.entries()) {
     const mine = read
       .filter((record) => record.partition === partition && Number(record.value) >= first)

@@ -8,8 +8,8 @@ import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { eventually, highwater, isAlive, TestCluster, type Status } from '../support/cluster.ts';
-import { durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { eventually, runHighwaterCli, isAlive, TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
+import { connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 let cluster: TestCluster | null = null;
@@ -20,7 +20,7 @@ afterEach(async () => {
 });
 
 const topic = 'ledger';
-const of = (status: Status) => status.partitions.find((each) => each.topic === topic);
+const of = (status: ClusterStatusJson) => status.partitions.find((each) => each.topic === topic);
 
 /** Starts a cluster with one single-partition topic that is replicated to every broker. */
 async function up(...args: string[]): Promise<{ cluster: TestCluster; leader: number }> {
@@ -36,7 +36,7 @@ async function up(...args: string[]): Promise<{ cluster: TestCluster; leader: nu
 }
 
 async function fault(of: TestCluster, ...args: string[]): Promise<string> {
-  const result = await highwater('fault', ...args, '--data', of.ready.dataDir);
+  const result = await runHighwaterCli('fault', ...args, '--data', of.ready.dataDir);
   if (result.code !== 0) throw new Error(result.stderr);
   return result.stdout;
 }
@@ -51,7 +51,7 @@ async function produce(address: string, text: string, acks: number, timeoutMs = 
 }
 
 const values = async (of: TestCluster): Promise<string[]> =>
-  (await readAll(kafkaFor(of.ready.bootstrap), topic)).map((record) => record.value);
+  (await readAllRecords(createKafkaJsClient(of.ready.bootstrap), topic)).map((record) => record.value);
 
 test('an isolated leader acknowledges no writes, is replaced, and later truncates its log', async () => {
   const { cluster, leader } = await up();
@@ -93,7 +93,7 @@ test('a broker whose only disk is full exits, as in Kafka, and another broker ta
 
 test('a power loss discards unsynced data, which the broker then recovers from other replicas', async () => {
   const { cluster, leader } = await up();
-  const producer = await durableProducer(kafkaFor(cluster.ready.bootstrap));
+  const producer = await connectDurableProducer(createKafkaJsClient(cluster.ready.bootstrap));
   const messages = Array.from({ length: 50 }, (_, index) => ({ partition: 0, value: String(index) }));
   await producer.send({ topic, acks: -1, messages });
   const log = join(cluster.ready.brokers[leader - 1]?.logDir ?? '', `${topic}-0`, '00000000000000000000.log');
@@ -147,7 +147,7 @@ test.each([
   [['clear'], 'which fault?'],
   [['mend'], 'it has add, list, heal, drop'],
 ])('fault %j is refused with an error that names the problem', async (args, message) => {
-  const result = await highwater('fault', ...args);
+  const result = await runHighwaterCli('fault', ...args);
   expect(result.code).toBe(2);
   expect(result.stderr).toContain(message);
 });

@@ -4,7 +4,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { TestCluster } from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
 const recordCount = 40;
 const words = 60;
@@ -13,7 +13,7 @@ let cluster: TestCluster;
 
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--ui');
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'heavy', 1, 1);
   const producer = kafka.producer();
   await producer.connect();

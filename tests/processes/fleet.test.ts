@@ -8,13 +8,19 @@ import { configResourceType } from '../../main/cluster/admin/config-views.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { describeConfigsApi } from '../../main/wire/protocol/messages/describe-configs.ts';
-import { eventually, highwater, temporaryDirectory, TestCluster, type Status } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import {
+  eventually,
+  runHighwaterCli,
+  createTemporaryDirectory,
+  TestCluster,
+  type ClusterStatusJson,
+} from '../support/cluster.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { SteadyWriter } from '../support/steady-writer.ts';
 
 const topic = 'payments';
 const partitions = 8;
-const directory = temporaryDirectory();
+const directory = createTemporaryDirectory();
 let cluster: TestCluster;
 
 beforeAll(async () => {
@@ -26,15 +32,15 @@ afterAll(async () => {
   directory.remove();
 });
 
-const brokerCommand = (...args: string[]) => highwater('broker', ...args, '--data', directory.path);
-const idsOf = (status: Status) => status.brokers.map(({ id }) => id);
-const held = (status: Status, id: number) =>
+const brokerCommand = (...args: string[]) => runHighwaterCli('broker', ...args, '--data', directory.path);
+const idsOf = (status: ClusterStatusJson) => status.brokers.map(({ id }) => id);
+const held = (status: ClusterStatusJson, id: number) =>
   status.partitions.filter((each) => each.topic === topic && each.replicas.includes(id));
 
 test('adding and removing brokers under load keeps every acknowledged record in order', async () => {
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, topic, partitions);
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   const writer = new SteadyWriter(producer, topic, partitions);
   await writer.progress(50);
 
@@ -62,7 +68,7 @@ test('adding and removing brokers under load keeps every acknowledged record in 
   await writer.stop();
   await producer.disconnect();
 
-  const read = await readAll(kafka, topic);
+  const read = await readAllRecords(kafka, topic);
   for (const [partition, list] of writer.acknowledged.entries()) {
     const mine = read.filter((record) => record.partition === partition).map((record) => record.value);
     expect(mine, `partition ${partition}: each acknowledged record once, in order`).toEqual(list);
@@ -98,7 +104,7 @@ const cordonedOf = (brokerId: number): Promise<string | null | undefined> =>
   });
 
 test('a failed broker removal restores the user’s cordoned.log.dirs', async () => {
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   await admin.createTopics({ topics: [{ topic: 'wide', numPartitions: 1, replicationFactor: 4 }] });
   const value = join(directory.path, 'node-5');
@@ -115,7 +121,7 @@ test('a failed broker removal restores the user’s cordoned.log.dirs', async ()
 
 test('a broker is cordoned while it is removed, but a later broker with the same id is not', async () => {
   expect((await brokerCommand('add', '--empty')).stdout).toContain('broker 6 was added');
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   const made: string[] = [];
   let isGone = false;
@@ -143,7 +149,7 @@ test('a broker is cordoned while it is removed, but a later broker with the same
 
 test('a broker promoted to voter must leave the quorum before it can be removed', async () => {
   const quorum = async (...args: string[]) => {
-    expect(await highwater('quorum', ...args, '--data', directory.path)).toMatchObject({ code: 0, stderr: '' });
+    expect(await runHighwaterCli('quorum', ...args, '--data', directory.path)).toMatchObject({ code: 0, stderr: '' });
   };
   await quorum('upgrade');
   await quorum('add-controller', '5');

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { TestCluster, type Status } from '../support/cluster.ts';
-import { kafkaFor, readAll } from '../support/kafkajs.ts';
+import { TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
+import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 let cluster: TestCluster;
@@ -20,7 +20,7 @@ afterAll(async () => {
 });
 
 const topic = 'ledger';
-const of = (status: Status) => status.partitions.find((each) => each.topic === topic);
+const of = (status: ClusterStatusJson) => status.partitions.find((each) => each.topic === topic);
 
 function produce(client: RawClient, text: string, acks: number): Promise<number> {
   const records = buildBatch({}, [{ key: null, value: Buffer.from(text), timestamp: Date.now() }]);
@@ -61,7 +61,9 @@ test('a frozen leader that resumes after an election acknowledges nothing', asyn
 
   expect(await stale).not.toBe(0);
   await cluster.until('the old leader is back in sync', (status) => of(status)?.isr.length === 3);
-  const values = (await readAll(kafkaFor(cluster.ready.bootstrap), topic)).map((record) => record.value);
+  const values = (await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), topic)).map(
+    (record) => record.value,
+  );
   expect(values).toEqual(['before', 'after']);
   client.close();
   newLeader.close();

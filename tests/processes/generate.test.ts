@@ -4,12 +4,12 @@
 import { join } from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { highwater, temporaryDirectory, TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { connectMessageHandlers, readPartition } from '../support/messages.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
-const directory = temporaryDirectory();
+const directory = createTemporaryDirectory();
 const schema =
   '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"},{"name":"city","type":"string"}]}';
 let cluster: TestCluster;
@@ -18,7 +18,7 @@ beforeAll(async () => {
   cluster = await TestCluster.up('--data', join(directory.path, 'data'), '--brokers', '1', '--schema-registry');
   await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'orders-value', { schema });
   for (const topic of ['orders', 'again', 'bare', 'plain'])
-    await createTopic(kafkaFor(cluster.ready.bootstrap), topic, 1, 1);
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), topic, 1, 1);
 });
 
 afterAll(async () => {
@@ -26,7 +26,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-const generate = (...args: string[]) => highwater('generate', ...args, '--data', join(directory.path, 'data'));
+const generate = (...args: string[]) => runHighwaterCli('generate', ...args, '--data', join(directory.path, 'data'));
 
 async function valuesOf(topic: string): Promise<readonly string[]> {
   const { messages, close } = connectMessageHandlers(cluster);
@@ -58,7 +58,7 @@ test('messages generated from a schema file carry no schema id', async () => {
   writeFileSync(file, schema);
   const { ready } = cluster;
   const given = ['--schema', file, '--count', '5', '--key-field', 'city', '--bootstrap', ready.bootstrap];
-  expect(await highwater('generate', 'bare', ...given)).toMatchObject({ code: 0 });
+  expect(await runHighwaterCli('generate', 'bare', ...given)).toMatchObject({ code: 0 });
   const values = await valuesOf('bare');
   expect(values).toHaveLength(5);
   for (const each of values) {

@@ -4,8 +4,8 @@ import { afterEach, expect, test } from 'vitest';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { highwater, TestCluster, type Status } from '../support/cluster.ts';
-import { kafkaFor, readAll } from '../support/kafkajs.ts';
+import { runHighwaterCli, TestCluster, type ClusterStatusJson } from '../support/cluster.ts';
+import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 let cluster: TestCluster | null = null;
@@ -16,8 +16,8 @@ afterEach(async () => {
 });
 
 const topic = 'ledger';
-const isHeld = (status: Status): boolean => status.faults.some((each) => 'held' in each);
-const isr = (status: Status) => status.partitions.find((each) => each.topic === topic)?.isr ?? [];
+const isHeld = (status: ClusterStatusJson): boolean => status.faults.some((each) => 'held' in each);
+const isr = (status: ClusterStatusJson) => status.partitions.find((each) => each.topic === topic)?.isr ?? [];
 
 async function up(brokers: number): Promise<TestCluster> {
   cluster = await TestCluster.up('--ephemeral', '--brokers', String(brokers));
@@ -37,7 +37,7 @@ function ask(client: RawClient, value: string, acks: number): Promise<unknown> {
 }
 
 async function fault(of: TestCluster, ...args: string[]): Promise<string> {
-  const result = await highwater('fault', ...args, '--data', of.ready.dataDir);
+  const result = await runHighwaterCli('fault', ...args, '--data', of.ready.dataDir);
   if (result.code !== 0) throw new Error(result.stderr);
   return result.stdout;
 }
@@ -75,6 +75,6 @@ test('a held Produce is appended on release even if its sender disconnected, and
   late.client.close();
   await fault(cluster, 'clear', 'fault-2');
   await cluster.until('the log has grown', (status) => status.partitions[0]?.logEndOffset === 1);
-  const read = await readAll(kafkaFor(cluster.ready.bootstrap), topic);
+  const read = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), topic);
   expect(read.map((record) => record.value)).toEqual(['late']);
 });

@@ -10,7 +10,7 @@ import { clusterStatusJson } from '../../app/cli/commands/status.ts';
 import { runningClusterView } from '../../app/cli/running.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import { Engine } from '../../main/host/engine.ts';
-import { cliPath, eventually, highwater, temporaryDirectory } from '../support/cluster.ts';
+import { cliPath, eventually, runHighwaterCli, createTemporaryDirectory } from '../support/cluster.ts';
 
 const cleanUps: (() => unknown)[] = [];
 
@@ -26,7 +26,7 @@ const incidentFile = (name: string) =>
   );
 
 test('an incident hides its cause, a broker cut off from clients, until it is diagnosed and repaired', async () => {
-  const { path, remove } = temporaryDirectory();
+  const { path, remove } = createTemporaryDirectory();
   cleanUps.push(remove);
   const dataDir = join(path, 'data');
   const engine = await Engine.prepare({ dataDir, ephemeral: true, port: 0, brokerScript });
@@ -48,7 +48,7 @@ test('an incident hides its cause, a broker cut off from clients, until it is di
   await eventually('the producer waits', () => waitsMs() > 1500, 60_000);
   await handlers['incident.notice']({});
   const { view } = await handlers['cluster.snapshot']({});
-  told.push(view, JSON.parse((await highwater('status', '--data', dataDir, '--json')).stdout));
+  told.push(view, JSON.parse((await runHighwaterCli('status', '--data', dataDir, '--json')).stdout));
   expect(view.faults).toEqual([]);
   expect(JSON.stringify(told)).not.toMatch(/fault\.added|drill\.step|clients-cut-off|victim|"kind":"cut"/);
   expect(await handlers['fault.clearAll']({})).toEqual({ cleared: 0 });

@@ -4,24 +4,24 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';
-import type { Cluster } from '../benchmarks/clusters/cluster.ts';
-import { mergeAcrossVersions, compareResponses } from '../compatibility/answers/differences.ts';
-import { knownDifferenceReason } from '../compatibility/answers/reasons.ts';
-import { readRecording, recordingFile } from '../compatibility/answers/recording.ts';
+import type { BenchmarkCluster } from '../benchmarks/clusters/cluster.ts';
+import { mergeDifferencesAcrossVersions, compareResponses } from '../compatibility/answers/differences.ts';
+import { findKnownDifferenceReason } from '../compatibility/answers/reasons.ts';
+import { readRecording, resolveRecordingPath } from '../compatibility/answers/recording.ts';
 import { scenarios } from '../compatibility/answers/scenarios/index.ts';
-import { clusterOptions, clusterSetups, type ClusterSetup } from '../compatibility/answers/settings.ts';
+import { buildClusterOptions, clusterSetups, type ClusterSetup } from '../compatibility/answers/settings.ts';
 import { ScenarioClient, type Scenario } from '../compatibility/answers/side.ts';
 
-const recording = readRecording(recordingFile());
+const recording = readRecording(resolveRecordingPath());
 
 const placeOf = ({ place }: Scenario): ClusterSetup => place ?? 'one node';
 const asked = clusterSetups.filter((place) => scenarios.some((scenario) => placeOf(scenario) === place));
 
 describe.each(asked)('on the cluster setup "%s"', (place) => {
-  let cluster: Cluster;
+  let cluster: BenchmarkCluster;
 
   beforeAll(async () => {
-    cluster = await startHighwater(clusterOptions(place));
+    cluster = await startHighwater(buildClusterOptions(place));
   });
 
   afterAll(async () => {
@@ -34,7 +34,9 @@ describe.each(asked)('on the cluster setup "%s"', (place) => {
     async (name, scenario) => {
       const notes = await ScenarioClient.answersTo(scenario, cluster.nodes);
       const differences = compareResponses(name, notes, recording.get(name) ?? []);
-      expect(mergeAcrossVersions(differences.filter((each) => knownDifferenceReason(each) === null))).toEqual([]);
+      expect(
+        mergeDifferencesAcrossVersions(differences.filter((each) => findKnownDifferenceReason(each) === null)),
+      ).toEqual([]);
     },
   );
 });

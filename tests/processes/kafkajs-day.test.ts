@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Consumer, Kafka } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { eventually, TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const topic = 'journal';
 const groupId = 'readers';
@@ -16,7 +16,7 @@ let kafka: Kafka;
 
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral');
-  kafka = kafkaFor(cluster.ready.bootstrap);
+  kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, topic, 4);
 });
 
@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 async function write(first: number, count: number): Promise<string[]> {
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   const values = Array.from({ length: count }, (_, index) => String(first + index));
   const messages = values.map((value) => ({ key: `key-${value}`, value }));
   await producer.send({ topic, acks: -1, messages });
@@ -80,7 +80,7 @@ test('two members share a topic and commit, and a later member resumes from thei
 });
 
 test('a broker recovers from a corrupt index and a torn last batch without losing acknowledged records', async () => {
-  const before = (await readAll(kafka, topic)).length;
+  const before = (await readAllRecords(kafka, topic)).length;
   const victim = cluster.ready.brokers[0] ?? expect.fail('no broker');
   await cluster.broker('kill', victim.id);
   for (const name of readdirSync(victim.logDir).filter((each) => each.startsWith(`${topic}-`))) {
@@ -97,5 +97,5 @@ test('a broker recovers from a corrupt index and a torn last batch without losin
     await cluster.broker('start', other.id);
   }
   await cluster.until('all are in sync', (status) => status.partitions.every((each) => each.isr.length === 3));
-  expect((await readAll(kafka, topic)).length).toBe(before);
+  expect((await readAllRecords(kafka, topic)).length).toBe(before);
 });

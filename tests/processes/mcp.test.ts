@@ -4,8 +4,8 @@ import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { runningClusterView } from '../../app/cli/running.ts';
-import { cliPath, temporaryDirectory, TestCluster } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { cliPath, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 let cluster: TestCluster | null = null;
 let client = new Client({ name: 'test', version: '1' });
@@ -28,7 +28,7 @@ async function call(name: string, args: Record<string, unknown> = {}): Promise<u
 
 test('the default MCP tools explain lag, read records and run a drill, but cannot change the cluster', async () => {
   cluster = await TestCluster.up('--ephemeral');
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   const admin = kafka.admin();
   await admin.connect();
   await admin.createTopics({ topics: [{ topic: 'orders', numPartitions: 1, replicationFactor: 1 }] });
@@ -65,7 +65,7 @@ test('the default MCP tools explain lag, read records and run a drill, but canno
 });
 
 test('reports the current state, even after the cluster in the data directory was replaced', async () => {
-  const directory = temporaryDirectory();
+  const directory = createTemporaryDirectory();
   const start = () => TestCluster.up('--ephemeral', '--brokers', '1', '--data', directory.path, '--topic', 'orders');
   const topics = async () => {
     const { topics: found } = (await call('list_topics')) as { readonly topics: readonly { readonly topic: string }[] };
@@ -76,7 +76,7 @@ test('reports the current state, even after the cluster in the data directory wa
     const args = [cliPath, 'mcp', '--data', directory.path];
     await client.connect(new StdioClientTransport({ command: process.execPath, args, stderr: 'ignore' }));
     expect(await topics()).toEqual(['orders']);
-    const admin = kafkaFor(cluster.ready.bootstrap).admin();
+    const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
     await admin.connect();
     await admin.createTopics({ topics: [{ topic: 'payments', numPartitions: 1, replicationFactor: 1 }] });
     await admin.disconnect();

@@ -10,8 +10,8 @@ import { decodeJson, encodeJson, type FileRecord, type MessageRecord } from '../
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { bytesOfPart, draftFromRecord } from '../../renderer/features/messages/record-draft.ts';
-import { highwater, TestCluster } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { type MessageHandlers, connectMessageHandlers, readPartition } from '../support/messages.ts';
 
 let cluster: TestCluster;
@@ -29,7 +29,7 @@ afterAll(async () => {
 });
 
 async function topicOf(topic: string, numPartitions: number, configs: Record<string, string> = {}): Promise<string> {
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   const configEntries = Object.entries(configs).map(([name, value]) => ({ name, value }));
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic, numPartitions, configEntries }] });
@@ -163,7 +163,7 @@ test('accepts records up to the topic’s size limit, and rejects larger ones in
 
 test('imported records are written exactly once when the Produce response is lost', async () => {
   const topic = await topicOf('written-once', 1);
-  const fault = (...args: string[]) => highwater('fault', ...args, '--data', cluster.ready.dataDir);
+  const fault = (...args: string[]) => runHighwaterCli('fault', ...args, '--data', cluster.ready.dataDir);
   await fault('add', 'hold', '--broker', '1', '--client', 'messages-test', '--api', 'Produce', '--message', 'answer');
   const packer = new RecordPacker();
   for (const value of ['a', 'b', 'c']) {

@@ -6,8 +6,8 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { afterAll, expect, test } from 'vitest';
-import { highwater, TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const mechanisms = ['--sasl', '--config', 'sasl.enabled.mechanisms=PLAIN,OAUTHBEARER'];
 const prefix = 'listener.name.sasl_plaintext.oauthbearer.sasl';
@@ -43,13 +43,13 @@ afterAll(() => servers.forEach((server) => server.close()));
 
 test('accepts unsecured tokens and rejects expired ones', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', ...mechanisms);
-  await createTopic(kafkaFor(cluster.ready.bootstrap), 'open', 1, 1);
+  await createTopic(createKafkaJsClient(cluster.ready.bootstrap), 'open', 1, 1);
   const unsecured = (seconds: number) => () => `${part({ alg: 'none' })}.${part(claims('alice', seconds))}.`;
   const kafka = kafkaWith(cluster, unsecured(600));
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   await producer.send({ topic: 'open', acks: -1, messages: [{ value: 'by token' }] });
   await producer.disconnect();
-  expect((await readAll(kafka, 'open')).map(({ value }) => value)).toEqual(['by token']);
+  expect((await readAllRecords(kafka, 'open')).map(({ value }) => value)).toEqual(['by token']);
   const late = kafkaWith(cluster, unsecured(-1), 0).admin();
   await isNotServed(late);
   await cluster.down();
@@ -82,7 +82,7 @@ test('verifies signed tokens with the issuer’s published keys', async () => {
 });
 
 test('a broker that validates signed tokens does not start without a JWKS URL', async () => {
-  const { code, stderr } = await highwater(
+  const { code, stderr } = await runHighwaterCli(
     ...['up', '--ephemeral', '--brokers', '1', '--port', '0', ...mechanisms],
     ...['--config', `${prefix}.server.callback.handler.class=${handler}`],
   );

@@ -7,12 +7,12 @@ import { createConnection } from 'node:net';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { highwater, temporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
 import { createTopic } from '../support/kafkajs.ts';
 
 const password = 'kept-from-others';
-const files = temporaryDirectory();
+const files = createTemporaryDirectory();
 let cluster: TestCluster;
 
 beforeAll(async () => {
@@ -53,7 +53,7 @@ test('doctor warns about PLAIN without TLS', async () => {
   const file = join(files.path, 'password');
   writeFileSync(file, password, { mode: 0o600 });
   const login = ['--user', 'alice', '--password-file', file, '--mechanism', 'PLAIN'];
-  const { code, stdout } = await highwater('doctor', '--bootstrap', cluster.ready.bootstrap, ...login);
+  const { code, stdout } = await runHighwaterCli('doctor', '--bootstrap', cluster.ready.bootstrap, ...login);
   expect(code).toBe(0);
   expect(stdout).toContain('The password was sent unencrypted: use SASL_SSL, or SCRAM');
 });
@@ -63,7 +63,7 @@ test('the workload, commands and broker restarts work with the plaintext port cl
   const page = await ContractClient.connect(uiUrl ?? '');
   await page.request('workload.start', { messagesPerSecond: 20 });
   page.close();
-  expect(await highwater('quorum', 'status', '--data', dataDir)).toMatchObject({ code: 0 });
+  expect(await runHighwaterCli('quorum', 'status', '--data', dataDir)).toMatchObject({ code: 0 });
   await cluster.broker('kill', 2);
   await cluster.broker('start', 2);
   await cluster.until('all replicas are in sync', ({ partitions }) =>

@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { Engine } from '../../main/host/engine.ts';
-import { cliPath, highwater, isAlive, temporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { cliPath, runHighwaterCli, isAlive, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 
-let project: ReturnType<typeof temporaryDirectory>;
+let project: ReturnType<typeof createTemporaryDirectory>;
 const one = ['--brokers', '1'];
 const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
 
 beforeEach(() => {
-  project = temporaryDirectory();
+  project = createTemporaryDirectory();
 });
 afterEach(() => project.remove());
 
@@ -54,7 +54,7 @@ test('an ephemeral cluster in a project directory leaves the project’s files u
 
 test('a refused start, or a start after a crash, leaves the project’s files unchanged', async () => {
   const files = fill();
-  const refused = await highwater('up', '--ephemeral', '--data', project.path, '--brokers', '99');
+  const refused = await runHighwaterCli('up', '--ephemeral', '--data', project.path, '--brokers', '99');
   expect(refused.code).not.toBe(0);
   expect(contents()).toEqual(files);
 
@@ -80,11 +80,11 @@ test('an existing cluster is kept when an ephemeral run in its directory is refu
   const first = await TestCluster.up('--data', project.path, ...one);
   const { clusterId } = first.ready;
   await first.down();
-  const other = await highwater('up', '--ephemeral', '--data', project.path, '--brokers', '3');
+  const other = await runHighwaterCli('up', '--ephemeral', '--data', project.path, '--brokers', '3');
   expect(other.stderr).toContain('holds a cluster of 1 brokers');
 
   const ephemeral = await TestCluster.up('--ephemeral', '--data', project.path);
-  const inUse = await highwater('up', '--ephemeral', '--data', project.path);
+  const inUse = await runHighwaterCli('up', '--ephemeral', '--data', project.path);
   expect(inUse.stderr).toContain('in use');
   expect((await ephemeral.status()).state).toBe('ready');
   await ephemeral.down();

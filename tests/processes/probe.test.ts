@@ -10,7 +10,7 @@ import { Engine } from '../../main/host/engine.ts';
 import { runProbeOnExistingCluster } from '../../main/host/run-probe.ts';
 import type { ProbeRun } from '../../main/rehearsal/probe/probe-run.ts';
 import { programPlan } from '../../main/rehearsal/program/program-plan.ts';
-import { highwater } from '../support/cluster.ts';
+import { runHighwaterCli } from '../support/cluster.ts';
 
 const service = fileURLToPath(new URL('./probed-service.mjs', import.meta.url));
 
@@ -21,7 +21,7 @@ async function probe(
   ...more: readonly string[]
 ): Promise<ProbeReport & { readonly code: number }> {
   const what = ['--in', 'orders', '--out', 'invoices', '--expect', promise, '--only', only, '--json', ...more];
-  const { code, stdout, stderr } = await highwater('probe', ...what, '--', 'node', service, '{bootstrap}', way);
+  const { code, stdout, stderr } = await runHighwaterCli('probe', ...what, '--', 'node', service, '{bootstrap}', way);
   if (stdout === '') throw new Error(stderr);
   return { ...(JSON.parse(stdout) as ProbeReport), code };
 }
@@ -37,9 +37,9 @@ test('finds that committing before writing loses a record in a crash, and saves 
   expect(findings[0]?.advice).toContain('Await producer.send()');
   expect(code).toBe(1);
 
-  expect(await highwater('drill', 'run', found)).toMatchObject({ code: 1 });
+  expect(await runHighwaterCli('drill', 'run', found)).toMatchObject({ code: 1 });
   writeFileSync(found, readFileSync(found, 'utf8').replace('commits-first', 'writes-first'));
-  expect(await highwater('drill', 'run', found)).toMatchObject({ code: 0 });
+  expect(await runHighwaterCli('drill', 'run', found)).toMatchObject({ code: 0 });
   rmSync(directory, { recursive: true });
 });
 
@@ -57,7 +57,7 @@ test('the probe counts side effects outside Kafka through a check command that p
     const file = join(directory, commits);
     writeFileSync(file, '');
     const what = ['--in', 'orders', '--check', `cat '${file}'`, '--only', 'killed after it committed', '--json'];
-    const { stdout } = await highwater('probe', ...what, '--', 'node', ledger, '{bootstrap}', file, commits);
+    const { stdout } = await runHighwaterCli('probe', ...what, '--', 'node', ledger, '{bootstrap}', file, commits);
     return JSON.parse(stdout) as ProbeReport;
   };
   expect(await outcome('before')).toMatchObject({ passed: false, findings: [{ cause: 'commits-first' }] });
@@ -66,7 +66,15 @@ test('the probe counts side effects outside Kafka through a check command that p
 });
 
 test('reports why a program could not be started', async () => {
-  const { code, stdout } = await highwater('probe', '--in', 'orders', '--out', 'invoices', '--', 'no-such-program');
+  const { code, stdout } = await runHighwaterCli(
+    'probe',
+    '--in',
+    'orders',
+    '--out',
+    'invoices',
+    '--',
+    'no-such-program',
+  );
   expect(stdout).toContain('the program could not be started: spawn no-such-program ENOENT');
   expect(code).toBe(1);
 });

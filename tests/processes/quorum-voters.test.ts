@@ -3,8 +3,8 @@
 // record may be lost, duplicated or reordered.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { highwater, TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { runHighwaterCli, TestCluster } from '../support/cluster.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 type Node = {
   readonly id: number;
@@ -29,7 +29,7 @@ afterAll(async () => {
   await cluster.down();
 });
 
-const quorum = (...args: string[]) => highwater('quorum', ...args, '--data', cluster.ready.dataDir);
+const quorum = (...args: string[]) => runHighwaterCli('quorum', ...args, '--data', cluster.ready.dataDir);
 
 async function done(...args: string[]): Promise<void> {
   expect(await quorum(...args)).toMatchObject({ code: 0, stderr: '' });
@@ -49,9 +49,9 @@ async function until(what: string, holds: (status: QuorumStatus) => boolean): Pr
 const idsOf = (nodes: readonly Node[]) => nodes.map(({ id }) => id);
 
 test('a voter is removed and added again while a producer writes', async () => {
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'voters', 1);
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   const acknowledged: string[] = [];
   let isStopped = false;
   const writing = (async () => {
@@ -96,6 +96,6 @@ test('a voter is removed and added again while a producer writes', async () => {
   await writing;
   await producer.disconnect();
   expect(acknowledged.length).toBeGreaterThan(before);
-  const read = (await readAll(kafka, 'voters')).map(({ value }) => value);
+  const read = (await readAllRecords(kafka, 'voters')).map(({ value }) => value);
   expect(read).toEqual(acknowledged);
 });

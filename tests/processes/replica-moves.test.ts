@@ -8,10 +8,10 @@ import type { ClusterEndpoint, InputOf, OutputOf } from '../../main/contract/con
 import type { PartitionView } from '../../main/contract/views.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { eventually, temporaryDirectory, TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { eventually, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 
-const directory = temporaryDirectory();
+const directory = createTemporaryDirectory();
 let theirs: TestCluster;
 let connected: ExternalCluster;
 let endPage: () => void;
@@ -55,7 +55,7 @@ beforeAll(async () => {
   mkdirSync(join(directory.path, 'highwater'));
   theirs = await TestCluster.up('--ephemeral', '--config', 'min.insync.replicas=1');
   const { bootstrap } = theirs.ready;
-  const admin = kafkaFor(bootstrap).admin();
+  const admin = createKafkaJsClient(bootstrap).admin();
   await admin.connect();
   await admin.createTopics({
     waitForLeaders: true,
@@ -149,7 +149,7 @@ test('logger levels can be read, changed and reset', async () => {
 });
 
 test('deletes several topics in one request and reports the one that fails', async () => {
-  const kafka = kafkaFor(theirs.ready.bootstrap);
+  const kafka = createKafkaJsClient(theirs.ready.bootstrap);
   for (const topic of ['old-1', 'old-2']) await createTopic(kafka, topic, 1);
   const { refused } = await ask('topics.delete', { topics: ['old-1', 'never-was', 'old-2'] });
   expect(refused).toMatchObject([{ topic: 'never-was', code: 'UNKNOWN_TOPIC_OR_PARTITION' }]);

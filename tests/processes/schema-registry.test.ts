@@ -5,9 +5,9 @@ import { readFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { temporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 
-const directory = temporaryDirectory();
+const directory = createTemporaryDirectory();
 let cluster: TestCluster;
 
 beforeAll(async () => {

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { describe, expect, test } from 'vitest';
 import { createAuthority, issueCertificate } from '../../main/cluster/security/certificates.ts';
-import { eventually, highwater, temporaryDirectory, TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { eventually, runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 const topic = 'inside';
@@ -35,14 +35,14 @@ describe.each([
 ])('a cluster whose nodes authenticate %s', (_, options) => {
   test('handles writes, transactions and a controller failover', async () => {
     const cluster = await TestCluster.up('--ephemeral', '--secure-internal', '--config', authorizer, ...options);
-    const kafka = kafkaFor(cluster.ready.bootstrap);
+    const kafka = createKafkaJsClient(cluster.ready.bootstrap);
     await createTopic(kafka, topic, 6);
     await createTopic(kafka, 'deals', 1);
     const [first] = cluster.ready.brokers;
     const isEncrypted = options.includes('--tls');
     expect(await certificateAt(first?.controllerPort ?? 0)).toBe(isEncrypted ? 'highwater-broker' : null);
 
-    const producer = await durableProducer(kafka);
+    const producer = await connectDurableProducer(kafka);
     const values = Array.from({ length: 60 }, (__, index) => `value ${index}`);
     await producer.send({ topic, acks: -1, messages: values.map((value) => ({ key: value, value })) });
     const transactional = kafka.producer({ transactionalId: 'inside', idempotent: true, maxInFlightRequests: 1 });
@@ -60,14 +60,14 @@ describe.each([
     );
     await producer.disconnect();
     await transactional.disconnect();
-    const read = await readAll(kafka, topic);
+    const read = await readAllRecords(kafka, topic);
     expect(read.map(({ value }) => value).sort()).toEqual([...values, 'after'].sort());
     await cluster.down();
   });
 });
 
 test('a broker with an untrusted certificate is rejected, and both sides log the failure', async () => {
-  const home = temporaryDirectory();
+  const home = createTemporaryDirectory();
   const now = Date.now();
   const valid = { startsMs: now - dayMs, endsMs: now + dayMs };
   const other = await createAuthority('CN=Other', valid);
@@ -77,7 +77,7 @@ test('a broker with an untrusted certificate is rejected, and both sides log the
   const file = join(cluster.ready.dataDir, 'highwater', 'tls', 'broker.pem');
   const right = readFileSync(file);
   writeFileSync(file, stranger.privateKey + stranger.certificate);
-  const start = highwater('broker', 'start', '3', '--data', cluster.ready.dataDir);
+  const start = runHighwaterCli('broker', 'start', '3', '--data', cluster.ready.dataDir);
   await eventually('both logs name the certificate', () => {
     const refused = [1, 2].some((id) =>
       /refused 127.0.0.1 on CONTROLLER: .*(not trusted|certificate)/.test(logOf(cluster, id)),
@@ -93,7 +93,7 @@ test('a broker with an untrusted certificate is rejected, and both sides log the
 });
 
 test('--secure-internal requires --tls or --sasl', async () => {
-  const { code, stderr } = await highwater('up', '--ephemeral', '--port', '0', '--secure-internal');
+  const { code, stderr } = await runHighwaterCli('up', '--ephemeral', '--port', '0', '--secure-internal');
   expect(code).toBe(1);
   expect(stderr).toMatch(/add --tls, --sasl or both/);
 });

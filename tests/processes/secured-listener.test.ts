@@ -3,7 +3,7 @@
 import { Kafka, logLevel, type SASLOptions } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const topic = 'secrets';
 const password = 'a"b\\c,=d';
@@ -12,7 +12,7 @@ let cluster: TestCluster;
 
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral', '--sasl', '--user', `alice:${password}`, '--user', 'bob:builder');
-  await createTopic(kafkaFor(cluster.ready.bootstrap), topic, 3);
+  await createTopic(createKafkaJsClient(cluster.ready.bootstrap), topic, 3);
 });
 
 afterAll(async () => {
@@ -37,7 +37,7 @@ const logins = mechanisms.map((mechanism) => ({ mechanism, username: 'alice', pa
 test('produces with every mechanism, including across a broker restart', async () => {
   const written: string[] = [];
   for (const login of logins) {
-    const producer = await durableProducer(securedKafka(login));
+    const producer = await connectDurableProducer(securedKafka(login));
     const values = Array.from({ length: 30 }, (_, index) => `${login.mechanism}-${index}`);
     await producer.send({ topic, acks: -1, messages: values.map((value) => ({ key: value, value })) });
     if (login.mechanism === 'scram-sha-512') {
@@ -50,7 +50,7 @@ test('produces with every mechanism, including across a broker restart', async (
     written.push(...values);
   }
   const [plain] = logins;
-  const read = await readAll(securedKafka(plain), topic);
+  const read = await readAllRecords(securedKafka(plain), topic);
   expect(read.map(({ value }) => value).sort()).toEqual(written.sort());
 });
 

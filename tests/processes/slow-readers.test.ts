@@ -8,7 +8,7 @@ import { describeConfigsApi } from '../../main/wire/protocol/messages/describe-c
 import { fetchApi } from '../../main/wire/protocol/messages/fetch.ts';
 import type { Api, Writable } from '../../main/wire/protocol/schema.ts';
 import { eventually, TestCluster } from '../support/cluster.ts';
-import { createTopic, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const mebibyte = 1024 * 1024;
 const residentBytesMax = 300 * mebibyte;
@@ -23,7 +23,7 @@ const silent: Socket[] = [];
 
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
-  const kafka = kafkaFor(cluster.ready.bootstrap);
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'heavy', 1, 1);
   const producer = kafka.producer();
   await producer.connect();
@@ -77,7 +77,7 @@ async function expectSmallAndServing(): Promise<void> {
   let read: readonly unknown[] = [];
   // kafkajs abandons a connection that takes a second to open, and does not always retry.
   await eventually('the topic is read', async () => {
-    read = await readAll(kafkaFor(cluster.ready.bootstrap), 'heavy').catch(() => []);
+    read = await readAllRecords(createKafkaJsClient(cluster.ready.bootstrap), 'heavy').catch(() => []);
     return read.length > 0;
   });
   expect(read).toHaveLength(recordCount);

@@ -9,13 +9,13 @@ import { afterEach, expect, test } from 'vitest';
 import {
   cliPath,
   eventually,
-  highwater,
+  runHighwaterCli,
   isAlive,
-  temporaryDirectory,
+  createTemporaryDirectory,
   TestCluster,
   type ReadyLine,
 } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 
 const cleanUps: (() => unknown)[] = [];
 afterEach(async () => {
@@ -85,7 +85,7 @@ test('the ready line has versions and the supervisor’s pid, and is printed onc
     kafkaVersion: '4.3.1',
     supervisorPid: cluster.supervisor.pid,
   });
-  const admin = kafkaFor(cluster.ready.bootstrap).admin();
+  const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
   await admin.connect();
   const { topics } = await admin.fetchTopicMetadata({ topics: ['orders', 'plain', '__consumer_offsets'] });
   await admin.disconnect();
@@ -99,10 +99,10 @@ test('the ready line has versions and the supervisor’s pid, and is printed onc
 });
 
 test('a failed start is reported as JSON and leaves nothing behind', async () => {
-  const { path, remove } = temporaryDirectory();
+  const { path, remove } = createTemporaryDirectory();
   cleanUps.push(remove);
   const refused = async (...args: string[]) => {
-    const { code, stdout } = await highwater('up', '--json', '--data', path, '--port', '0', ...args);
+    const { code, stdout } = await runHighwaterCli('up', '--json', '--data', path, '--port', '0', ...args);
     expect(code).not.toBe(0);
     return (JSON.parse(stdout) as { error: { code: string; message: string } }).error;
   };
@@ -121,7 +121,7 @@ test('a failed start is reported as JSON and leaves nothing behind', async () =>
 });
 
 test('the GitHub Action leaves a cluster running and exports its address', async () => {
-  const { path, remove } = temporaryDirectory();
+  const { path, remove } = createTemporaryDirectory();
   cleanUps.push(remove);
   const step = spawn(process.execPath, [join(cliPath, '../../../build/action/action.mjs')], {
     stdio: 'ignore',
@@ -144,7 +144,7 @@ test('with --advertise, the external listener advertises the given host and the 
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '2', '--advertise', 'localhost');
   cleanUps.push(() => cluster.down());
   const seenAt = async (bootstrap: string) => {
-    const admin = kafkaFor(bootstrap).admin();
+    const admin = createKafkaJsClient(bootstrap).admin();
     await admin.connect();
     const { brokers } = await admin.describeCluster();
     await admin.disconnect();

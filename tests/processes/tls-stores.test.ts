@@ -10,7 +10,7 @@ import { issueCertificate, type Certificate } from '../../main/cluster/security/
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import { eventually, TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor } from '../support/kafkajs.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 const dayMs = 86_400_000;
@@ -50,9 +50,9 @@ test('an overwritten certificate is reloaded when its keystore location is set a
     writeFileSync(join(tls, 'broker.pem'), privateKey + certificate + authority.certificate);
   };
 
-  await createTopic(kafkaFor(bootstrap), 'lasting', 1, 1);
+  await createTopic(createKafkaJsClient(bootstrap), 'lasting', 1, 1);
   const kafka = new Kafka({ brokers: [address], logLevel: logLevel.NOTHING, ssl: { ca: authority.certificate } });
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   const before = await endMsAt(address);
   const path = join(tls, 'broker.pem');
   await renew('CN=somebody-else', 800);

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import kafkajs, { Kafka, logLevel, type SASLOptions } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createAuthority, issueCertificate, readCertificate } from '../../main/cluster/security/certificates.ts';
-import { highwater, temporaryDirectory, TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { runHighwaterCli, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 // Node's CommonJS interop does not detect these as named exports.
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs;
@@ -44,7 +44,7 @@ describe('a TLS listener that requests client certificates', () => {
 
   beforeAll(async () => {
     cluster = await TestCluster.up('--ephemeral', '--tls', '--client-auth', 'requested', '--config', authorizer);
-    await createTopic(kafkaFor(cluster.ready.bootstrap), topic, 3);
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), topic, 3);
   });
 
   afterAll(async () => {
@@ -52,14 +52,14 @@ describe('a TLS listener that requests client certificates', () => {
   });
 
   test('an ACL for the certificate’s subject authorizes its client, including after a broker restart', async () => {
-    const refused = await durableProducer(tlsKafka(cluster, withCertificate(cluster), undefined, 0))
+    const refused = await connectDurableProducer(tlsKafka(cluster, withCertificate(cluster), undefined, 0))
       .then(
         (producer) => producer.send({ topic, messages: [{ value: 'no' }] }),
         (error: unknown) => Promise.reject(error as Error),
       )
       .catch((error: unknown) => error as Error);
     expect(refused).toMatchObject({ type: expect.stringMatching(/AUTHORIZATION_FAILED/) as string });
-    const admin = kafkaFor(cluster.ready.bootstrap).admin();
+    const admin = createKafkaJsClient(cluster.ready.bootstrap).admin();
     await admin.connect();
     const toName = { principal: 'User:CN=client', host: '*', permissionType: AclPermissionTypes.ALLOW };
     const any = { ...toName, operation: AclOperationTypes.ALL, resourcePatternType: ResourcePatternTypes.LITERAL };
@@ -73,14 +73,14 @@ describe('a TLS listener that requests client certificates', () => {
     await admin.disconnect();
     await cluster.untilInformed();
     const kafka = tlsKafka(cluster, withCertificate(cluster));
-    const producer = await durableProducer(kafka);
+    const producer = await connectDurableProducer(kafka);
     const values = Array.from({ length: 50 }, (_, index) => `value ${index}`);
     await producer.send({ topic, acks: -1, messages: values.map((value) => ({ key: value, value })) });
     await cluster.broker('kill', 1);
     await cluster.broker('start', 1);
     await producer.send({ topic, acks: -1, messages: [{ key: 'after', value: 'after' }] });
     await producer.disconnect();
-    const read = await readAll(kafka, topic, 'sealed-readers');
+    const read = await readAllRecords(kafka, topic, 'sealed-readers');
     expect(read.map(({ value }) => value).sort()).toEqual([...values, 'after'].sort());
   });
 
@@ -114,7 +114,7 @@ describe('a TLS listener that requests client certificates', () => {
   });
 
   test('status shows the secured address and the client authentication mode', async () => {
-    const { code, stdout } = await highwater('status', '--data', cluster.ready.dataDir);
+    const { code, stdout } = await runHighwaterCli('status', '--data', cluster.ready.dataDir);
     expect(code).toBe(0);
     expect(stdout).toContain(cluster.ready.securedBootstrap ?? 'none');
     expect(stdout).toContain('SSL, client certificates requested');
@@ -126,7 +126,7 @@ describe('a TLS listener with SASL', () => {
 
   beforeAll(async () => {
     cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--tls', '--user', 'alice:secret');
-    await createTopic(kafkaFor(cluster.ready.bootstrap), topic, 1, 1);
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), topic, 1, 1);
   });
 
   afterAll(async () => {
@@ -136,7 +136,7 @@ describe('a TLS listener with SASL', () => {
   test.each(['plain', 'scram-sha-256', 'scram-sha-512'] as const)('%s works over TLS', async (mechanism) => {
     const ssl = { ca: filesOf(cluster, 'ca.pem') };
     const login = (password: string) => ({ mechanism, username: 'alice', password }) as SASLOptions;
-    const producer = await durableProducer(tlsKafka(cluster, ssl, login('secret')));
+    const producer = await connectDurableProducer(tlsKafka(cluster, ssl, login('secret')));
     const [written] = await producer.send({ topic, acks: -1, messages: [{ value: mechanism }] });
     expect(written?.errorCode).toBe(0);
     await producer.disconnect();
@@ -146,9 +146,9 @@ describe('a TLS listener with SASL', () => {
 });
 
 describe('generated TLS certificates', () => {
-  const home = temporaryDirectory();
+  const home = createTemporaryDirectory();
   const directory = join(home.path, 'tls');
-  const command = (...args: string[]) => highwater('certs', '--out', directory, ...args);
+  const command = (...args: string[]) => runHighwaterCli('certs', '--out', directory, ...args);
 
   afterAll(() => home.remove());
 
@@ -182,7 +182,7 @@ describe('generated TLS certificates', () => {
     writeFileSync(join(tls, 'broker.pem'), old.privateKey + old.certificate + authority.certificate);
     const second = await TestCluster.up('--data', data, '--tls');
     // Passing --tls again must not reset the client authentication mode.
-    expect((await highwater('status', '--data', data)).stdout).toContain('client certificates requested');
+    expect((await runHighwaterCli('status', '--data', data)).stdout).toContain('client certificates requested');
     const renewed = readCertificate(text('broker.pem'));
     expect(renewed.endsMs).toBeGreaterThan(now + 300 * dayMs);
     expect(renewed.hosts).toContain('kept.example');
@@ -205,7 +205,16 @@ test.each([
   ],
   [['--config', 'ssl.principal.mapping.rules=LOWER'], /ssl\.principal\.mapping\.rules: Invalid rule/],
 ])('refuses to start with %j and reports the reason', async (options, message) => {
-  const { code, stderr } = await highwater('up', '--ephemeral', '--brokers', '1', '--port', '0', '--tls', ...options);
+  const { code, stderr } = await runHighwaterCli(
+    'up',
+    '--ephemeral',
+    '--brokers',
+    '1',
+    '--port',
+    '0',
+    '--tls',
+    ...options,
+  );
   expect(code).toBe(1);
   expect(stderr).toMatch(message);
 });

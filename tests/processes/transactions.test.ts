@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { Kafka } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { TestCluster } from '../support/cluster.ts';
-import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
+import { createTopic, connectDurableProducer, createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
 
 const program = fileURLToPath(new URL('./delivery-program.mjs', import.meta.url));
 const count = 300;
@@ -18,9 +18,9 @@ let kafka: Kafka;
 
 beforeAll(async () => {
   cluster = await TestCluster.up('--ephemeral');
-  kafka = kafkaFor(cluster.ready.bootstrap);
+  kafka = createKafkaJsClient(cluster.ready.bootstrap);
   await createTopic(kafka, 'numbers', 1);
-  const producer = await durableProducer(kafka);
+  const producer = await connectDurableProducer(kafka);
   for (let first = 0; first < count; first += batchSize) {
     const messages = Array.from({ length: batchSize }, (_, index) => ({ value: String(first + index) }));
     await producer.send({ topic: 'numbers', acks: -1, messages });
@@ -58,7 +58,7 @@ async function copyWhateverHappens(output: string, at: number, semantics = outpu
 
 /** Counts the numbers that are missing from the topic and those that are duplicated. */
 async function countsOf(topic: string): Promise<{ lost: number; repeated: number }> {
-  const values = (await readAll(kafka, topic)).map(({ value }) => Number(value));
+  const values = (await readAllRecords(kafka, topic)).map(({ value }) => Number(value));
   const distinct = new Set(values);
   return { lost: count - distinct.size, repeated: values.length - distinct.size };
 }

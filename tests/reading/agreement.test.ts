@@ -5,11 +5,11 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Random } from '../../main/runtime/runtime.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import {
-  avroRecordSchema,
-  sameOffsetsForAllClients,
-  offsetsFoundByClient,
-  type Readers,
-  startReaders,
+  buildAvroRecordSchema,
+  buildExpectedOffsetsPerClient,
+  listOffsetsFoundPerClient,
+  type MessageSearchHarness,
+  startMessageSearchHarness,
   type RecordToWrite,
 } from './readers.ts';
 
@@ -87,14 +87,14 @@ function randomFilter(random: Random, fields: readonly Field[], depth = 2): Filt
 
 function schemaText(kind: 'AVRO' | 'PROTOBUF', fields: readonly Field[]): string {
   if (kind === 'AVRO')
-    return avroRecordSchema('Row', Object.fromEntries(fields.map(({ name, type }) => [name, type.avro])));
+    return buildAvroRecordSchema('Row', Object.fromEntries(fields.map(({ name, type }) => [name, type.avro])));
   const lines = fields.map(({ name, number, type }) => `${type.proto} ${name} = ${number};`);
   return `syntax = "proto3"; import "google/protobuf/timestamp.proto"; message Row { ${lines.join(' ')} }`;
 }
 
-let readers: Readers;
+let readers: MessageSearchHarness;
 beforeAll(async () => {
-  readers = await startReaders();
+  readers = await startMessageSearchHarness();
 });
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
@@ -137,7 +137,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
       const filter = randomFilter(random, fields);
       const expected = written.filter((record) => filter.holds(record.ranks)).map(({ place }) => place);
       const found = await readers.search(topic, filter.text);
-      expect(offsetsFoundByClient(found), filter.text).toEqual(sameOffsetsForAllClients(expected));
+      expect(listOffsetsFoundPerClient(found), filter.text).toEqual(buildExpectedOffsetsPerClient(expected));
       expect([found.feed.undecoded, found.exported.undecoded, found.mcp.undecoded.reasons]).toEqual([[], [], []]);
     }
   },

@@ -2,38 +2,42 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import {
-  avroRecordSchema,
-  sameOffsetsForAllClients,
-  offsetsFoundByClient,
-  type Readers,
-  startReaders,
+  buildAvroRecordSchema,
+  buildExpectedOffsetsPerClient,
+  listOffsetsFoundPerClient,
+  type MessageSearchHarness,
+  startMessageSearchHarness,
 } from './readers.ts';
 
-let readers: Readers;
+let readers: MessageSearchHarness;
 const hex = (digits: string): Uint8Array => Buffer.from(digits, 'hex');
 const range = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, index) => from + index);
 
 async function expectOffsets(topic: string, expression: string, offsets: readonly number[], timeZone?: string) {
   const found = await readers.search(topic, expression, timeZone);
-  expect(offsetsFoundByClient(found), expression).toEqual(
-    sameOffsetsForAllClients(offsets.map((offset) => `0-${offset}`)),
+  expect(listOffsetsFoundPerClient(found), expression).toEqual(
+    buildExpectedOffsetsPerClient(offsets.map((offset) => `0-${offset}`)),
   );
   return found;
 }
 
 beforeAll(async () => {
-  readers = await startReaders();
+  readers = await startMessageSearchHarness();
   // Schema 1 of the default context.
-  await readers.register('refunds-value', 'AVRO', avroRecordSchema('Refund', { refundId: 'long', reason: 'string' }));
+  await readers.register(
+    'refunds-value',
+    'AVRO',
+    buildAvroRecordSchema('Refund', { refundId: 'long', reason: 'string' }),
+  );
 });
 
 test('a search finds records of every schema version', async () => {
   const fields = { id: 'long', country: 'string' };
-  const first = await readers.register('evolve-value', 'AVRO', avroRecordSchema('Customer', fields));
+  const first = await readers.register('evolve-value', 'AVRO', buildAvroRecordSchema('Customer', fields));
   const second = await readers.register(
     'evolve-value',
     'AVRO',
-    avroRecordSchema('Customer', { ...fields, vip: 'boolean' }),
+    buildAvroRecordSchema('Customer', { ...fields, vip: 'boolean' }),
   );
   const records = range(0, 800).map((id) => {
     const customer = { id, country: id % 100 === 7 ? 'NO' : 'DE' };
@@ -52,11 +56,11 @@ test('a search finds records of every schema version', async () => {
 
 test('an export decodes records of every schema version', async () => {
   const fields = { id: 'long', city: 'string' };
-  const first = await readers.register('evolved-value', 'AVRO', avroRecordSchema('Order', fields));
+  const first = await readers.register('evolved-value', 'AVRO', buildAvroRecordSchema('Order', fields));
   const second = await readers.register(
     'evolved-value',
     'AVRO',
-    avroRecordSchema('Order', { ...fields, note: 'string' }),
+    buildAvroRecordSchema('Order', { ...fields, note: 'string' }),
   );
   const orders = range(0, 600).map((id) => ({
     id,
@@ -89,7 +93,7 @@ test('proto3 fields with their default value are present', async () => {
 test('decimals are compared as numbers, and timestamps as instants', async () => {
   const decimal = { type: 'bytes', logicalType: 'decimal', precision: 9, scale: 2 };
   const fields = { at: { type: 'long', logicalType: 'timestamp-millis' }, amount: decimal, limit: decimal };
-  const write = await readers.register('logical-value', 'AVRO', avroRecordSchema('L', fields));
+  const write = await readers.register('logical-value', 'AVRO', buildAvroRecordSchema('L', fields));
   const values = [
     { at: '2024-08-13T09:00:00Z', amount: '9.00', limit: '100.00' },
     { at: '2024-08-13T10:00:00Z', amount: '250.00', limit: '100.00' },
@@ -116,7 +120,7 @@ test('a date in a filter uses the UI’s time zone, not the machine’s', async 
 });
 
 test('a schema id is resolved in the context of the topic’s subject', async () => {
-  const schema = avroRecordSchema('Payment', { amountCents: 'long', currency: 'string' });
+  const schema = buildAvroRecordSchema('Payment', { amountCents: 'long', currency: 'string' });
   const value = (await readers.register(':.staging:ctx-payments-value', 'AVRO', schema))({
     amountCents: 1999,
     currency: 'EUR',
@@ -164,7 +168,7 @@ test('a search completes when every record appears to have a different schema id
 });
 
 test('a request that includes the obsolete `registered` decoder field is still accepted', async () => {
-  const write = await readers.register('old-value', 'AVRO', avroRecordSchema('Old', { id: 'int' }));
+  const write = await readers.register('old-value', 'AVRO', buildAvroRecordSchema('Old', { id: 'int' }));
   await readers.createTopic('old', [{ value: write({ id: 1 }) }]);
   const auto = { id: 'auto', schema: null };
   const decoders = { key: auto, value: auto, registered: [] };

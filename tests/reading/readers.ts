@@ -32,7 +32,7 @@ export type RecordToWrite = {
   readonly partition?: number;
   readonly timestamp?: number;
 };
-export type Readers = Awaited<ReturnType<typeof startReaders>>;
+export type MessageSearchHarness = Awaited<ReturnType<typeof startMessageSearchHarness>>;
 type ExportedLine = {
   readonly partition: number;
   readonly offset: number;
@@ -42,7 +42,7 @@ type ExportedLine = {
 const auto = { id: 'auto', schema: null };
 const base64 = (bytes?: Uint8Array | null): string | null => (bytes ? Buffer.from(bytes).toString('base64') : null);
 
-export async function startReaders() {
+export async function startMessageSearchHarness() {
   // Loading the codecs takes real time, during which the virtual clock would advance.
   await prepareCompression();
   const cluster = new SimulatedCluster(1, 1, { 'min.insync.replicas': '1', 'default.replication.factor': '1' });
@@ -113,17 +113,17 @@ export async function startReaders() {
 }
 
 /** Returns the sorted "partition-offset" names of the records that each client found. */
-export function offsetsFoundByClient({ feed, lines, mcp }: Awaited<ReturnType<Readers['search']>>) {
+export function listOffsetsFoundPerClient({ feed, lines, mcp }: Awaited<ReturnType<MessageSearchHarness['search']>>) {
   const placesOf = (records: readonly { readonly partition: number; readonly offset: number }[]) =>
     records.map(({ partition, offset }) => `${partition}-${offset}`).sort();
   return { page: placesOf(feed.messages), export: placesOf(lines), mcp: placesOf(mcp.records) };
 }
 
-export function sameOffsetsForAllClients(places: readonly string[]): ReturnType<typeof offsetsFoundByClient> {
+export function buildExpectedOffsetsPerClient(places: readonly string[]): ReturnType<typeof listOffsetsFoundPerClient> {
   return { page: places.toSorted(), export: places.toSorted(), mcp: places.toSorted() };
 }
 
-export function avroRecordSchema(name: string, fields: Readonly<Record<string, unknown>>): string {
+export function buildAvroRecordSchema(name: string, fields: Readonly<Record<string, unknown>>): string {
   const list = Object.entries(fields).map(([field, type]) => ({ name: field, type }));
   return JSON.stringify({ type: 'record', name, fields: list });
 }

@@ -4,7 +4,7 @@
 import { CompressionTypes, type Consumer, type Kafka } from 'kafkajs';
 import type { AclView, QuotaEntityView, QuotaKey } from '../../main/contract/endpoints/access.ts';
 import type { ContractClient } from '../support/contract-client.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 import { ShareMember } from '../support/share-member.ts';
 
 const accounts = 40;
@@ -12,7 +12,7 @@ const rounds = 40;
 const statement = 'A line of the statement of this account. '.repeat(10);
 
 /** Creates users, quotas and ACLs. */
-export async function fillAccess(client: ContractClient): Promise<void> {
+export async function createUsersQuotasAndAcls(client: ContractClient): Promise<void> {
   for (const user of ['billing', 'reporting', 'checkout']) {
     await client.request('access.setPassword', { user, password: `${user}-secret` });
   }
@@ -55,7 +55,7 @@ export async function fillAccess(client: ContractClient): Promise<void> {
 
 /** Creates topics, groups and open transactions. Returns a function that disconnects their clients. */
 export async function fillCluster(bootstrap: string): Promise<() => Promise<void>> {
-  const kafka = kafkaFor(bootstrap, 'screenshots');
+  const kafka = createKafkaJsClient(bootstrap, 'screenshots');
   const admin = kafka.admin();
   await admin.connect();
   await admin.createTopics({
@@ -95,7 +95,7 @@ export async function fillCluster(bootstrap: string): Promise<() => Promise<void
 async function growGroup(bootstrap: string): Promise<Consumer[]> {
   const readers: Consumer[] = [];
   for (const name of ['shipping-1', 'shipping-2', 'shipping-3']) {
-    const reader = kafkaFor(bootstrap, name).consumer({ groupId: 'shipping' });
+    const reader = createKafkaJsClient(bootstrap, name).consumer({ groupId: 'shipping' });
     const isIn = new Promise((resolve) => reader.on('consumer.group_join', resolve));
     await reader.connect();
     await reader.subscribe({ topics: ['clicks'] });

@@ -3,7 +3,7 @@
 import type { Page } from '@playwright/test';
 import { navigateToHash } from '../support/go-in-page.ts';
 
-export type Screen = {
+export type ScreenshotTarget = {
   readonly name: string;
   show(page: Page): Promise<void>;
   /** Runs after the screenshot to undo the changes made by `show`. */
@@ -13,7 +13,7 @@ export type Screen = {
 };
 
 /** Describes a screen that only needs its URL hash opened. `ready` waits for its content. */
-function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>): Screen {
+function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>): ScreenshotTarget {
   return {
     name,
     show: async (page) => {
@@ -34,7 +34,7 @@ async function ask(page: Page, action: string): Promise<void> {
 const text = (page: Page, words: string | RegExp): Promise<unknown> =>
   page.locator('main').getByText(words).first().waitFor();
 
-export const screens: readonly Screen[] = [
+export const screenshotTargets: readonly ScreenshotTarget[] = [
   at('cluster', '#/cluster', (page) => page.getByRole('banner').getByText('Ready', { exact: true }).waitFor()),
   {
     name: 'failover',

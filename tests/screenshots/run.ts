@@ -12,11 +12,11 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
-import { chromiumArguments, chromiumPath } from '../support/chromium.ts';
+import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
 import { ContractClient } from '../support/contract-client.ts';
-import { fillAccess, fillCluster } from './cluster-content.ts';
-import { type Screen, screens } from './places.ts';
+import { createUsersQuotasAndAcls, fillCluster } from './cluster-content.ts';
+import { type ScreenshotTarget, screenshotTargets } from './places.ts';
 import { shrinkPng } from './small-png.ts';
 
 const bytesMax = 200 * 1024;
@@ -34,13 +34,13 @@ const { values } = parseArgs({
   },
 });
 const only = values.only?.split(',');
-const wanted = screens.filter(({ name }) => only === undefined || only.includes(name));
+const wanted = screenshotTargets.filter(({ name }) => only === undefined || only.includes(name));
 const [width = 1280, height = 800] = values.size.split('x').map(Number);
 mkdirSync(values.to, { recursive: true });
 
-const executablePath = chromiumPath();
+const executablePath = findChromiumPath();
 const browser = await chromium.launch({
-  args: chromiumArguments(),
+  args: buildChromiumArguments(),
   ...(executablePath === undefined ? {} : { executablePath }),
 });
 try {
@@ -54,7 +54,7 @@ try {
     ['--sasl', '--user', 'checkout:secret', '--config', `authorizer.class.name=${authorizer}`],
     async ({ url }) => {
       const client = await ContractClient.connect(url);
-      await fillAccess(client);
+      await createUsersQuotasAndAcls(client);
       return () => Promise.resolve(client.close());
     },
   );
@@ -64,7 +64,7 @@ try {
 
 /** Captures the screens in both themes on a fresh cluster. `fill` returns a function that disconnects its clients. */
 async function takeAll(
-  some: readonly Screen[],
+  some: readonly ScreenshotTarget[],
   options: readonly string[],
   fill: (app: App) => Promise<() => Promise<void>>,
 ): Promise<void> {
@@ -82,7 +82,7 @@ async function takeAll(
   }
 }
 
-async function take(some: readonly Screen[], url: string, theme: 'dark' | 'light'): Promise<void> {
+async function take(some: readonly ScreenshotTarget[], url: string, theme: 'dark' | 'light'): Promise<void> {
   const context = await browser.newContext({ viewport: { width, height }, colorScheme: theme });
   const page = await context.newPage();
   await page.goto(url);

@@ -10,25 +10,25 @@ import type { Random } from '../../main/runtime/runtime.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import type { FinalLog, HistoryEvent, IsrSnapshot } from '../../main/rehearsal/delivery-checks/history.ts';
-import { Admin } from './clients/admin.ts';
+import { TopicAdmin } from './clients/admin.ts';
 import { applyClientQuotas } from './clients/client-quotas.ts';
 import { TransactionalCopier } from './clients/copier.ts';
-import { ConsumerMember } from './clients/consumer-member.ts';
-import { GroupMember } from './clients/group-member.ts';
-import { Producer } from './clients/producer.ts';
-import { readCommittedOffsets, readTopic, type Isolation } from './clients/read-back.ts';
+import { ConsumerProtocolMember } from './clients/consumer-member.ts';
+import { ClassicGroupMember } from './clients/group-member.ts';
+import { SimulatedProducer } from './clients/producer.ts';
+import { readCommittedOffsets, readTopic, type IsolationLevelName } from './clients/read-back.ts';
 import { recreatedTopic, TopicRecreator } from './clients/recreator.ts';
-import { ReplicaMover } from './clients/replica-mover.ts';
+import { LogDirReplicaMover } from './clients/replica-mover.ts';
 import { SettingsAdmin } from './clients/settings-admin.ts';
 import { ShareGroup } from './clients/share-group.ts';
 import { SimulatedClient } from './clients/simulated-client.ts';
 import { TailReader } from './clients/tail-reader.ts';
 import { RecordDeleter } from './clients/trimmer.ts';
 import { VoterAdmin } from './clients/voter-admin.ts';
-import type { VotersPlan } from './fault-plan.ts';
+import type { VoterChangeMode } from './fault-plan.ts';
 import type { HistoryRecorder } from './history-recorder.ts';
 import { readDirectoryId } from './log-directories.ts';
-import { drawSideTopics, type SideTopic } from './side-topics.ts';
+import { pickOptionalTopics, type OptionalTopic } from './side-topics.ts';
 
 export type ClientFleetOptions = {
   readonly world: SimulatedWorld;
@@ -37,7 +37,7 @@ export type ClientFleetOptions = {
   readonly history: HistoryRecorder;
   /** The log directories that replicas can move between. Empty if each broker has only one. */
   readonly directories: readonly string[];
-  readonly voters: VotersPlan;
+  readonly voters: VoterChangeMode;
   readonly isVoterAdminPatient: boolean;
   /** Optional topics (see side-topics.ts) to include regardless of the seed. */
   readonly sideTopics: readonly string[];
@@ -90,11 +90,11 @@ export class ClientFleet {
   readonly nodeIds: readonly number[];
   readonly #options: ClientFleetOptions;
   readonly #watcher: SimulatedClient;
-  readonly #producers = new Map<string, Producer>();
+  readonly #producers = new Map<string, SimulatedProducer>();
   readonly #producerClients: SimulatedClient[] = [];
   readonly #readerClients: SimulatedClient[] = [];
   readonly #memberClients: SimulatedClient[] = [];
-  readonly #admin: Admin;
+  readonly #admin: TopicAdmin;
   readonly #adminClient: SimulatedClient;
   readonly #copierClients: SimulatedClient[] = [];
   readonly #copiers: TransactionalCopier[] = [];
@@ -102,11 +102,11 @@ export class ClientFleet {
   /** A separate random stream, so that choosing a compression type does not change the other draws of a seed. */
   readonly #compressionRandom: Random;
   #isEnding = false;
-  #sideTopics: readonly SideTopic[] = [];
+  #sideTopics: readonly OptionalTopic[] = [];
   #trimmer: RecordDeleter | null = null;
-  #mover: ReplicaMover | null = null;
+  #mover: LogDirReplicaMover | null = null;
   #committedCopies: TailReader | null = null;
-  readonly #modern: ConsumerMember[] = [];
+  readonly #modern: ConsumerProtocolMember[] = [];
   readonly #modernClients: SimulatedClient[] = [];
   #modernLoops: Promise<void>[] = [];
   #nextNodeId = firstClientNodeId;
@@ -129,7 +129,7 @@ export class ClientFleet {
     const { brokerIds, directories } = options;
     this.#compressionRandom = seededRandom(options.world.seed, 'compression');
     const world = { workTopics: topics, brokerIds, directories };
-    this.#admin = new Admin(this.#adminClient, world, (text) => options.note('admin', text));
+    this.#admin = new TopicAdmin(this.#adminClient, world, (text) => options.note('admin', text));
   }
 
   get #plainTopics(): readonly string[] {
@@ -166,7 +166,7 @@ export class ClientFleet {
       this.#readerClients.push(client);
       this.#recreatorLoop = new TopicRecreator(client, this.#options.history, replicationFactor).run();
     }
-    this.#sideTopics = drawSideTopics(random, this.#options.sideTopics);
+    this.#sideTopics = pickOptionalTopics(random, this.#options.sideTopics);
     for (const side of this.#sideTopics) await this.#startSideTopic(side, replicationFactor);
     for (let index = 0; index < memberCount; index++) this.#startMember(`member-${index}`);
     void this.#churnMembers();
@@ -225,7 +225,7 @@ export class ClientFleet {
     topic: string,
     acks: 'all' | 'leader',
     isIdempotent: boolean,
-    more: SideTopic['producer'] = {},
+    more: OptionalTopic['producer'] = {},
   ): void {
     const client = this.#client(name);
     this.#producerClients.push(client);
@@ -234,7 +234,7 @@ export class ClientFleet {
     const pauseMs = 60 + random.below(150);
     const compression = compressionTypes[this.#compressionRandom.below(compressionTypes.length)] ?? 'none';
     const options = { topic, acks, isIdempotent, pauseMs, deliveryTimeoutMs, recordCountMax, compression, ...more };
-    const producer = new Producer(client, options, history);
+    const producer = new SimulatedProducer(client, options, history);
     this.#producers.set(name, producer);
     void producer.run();
   }
@@ -250,7 +250,7 @@ export class ClientFleet {
       pauseMs: 60 + random.below(120),
       pollsPerCommit: 1 + random.below(3),
     };
-    this.#memberLoops.push(new GroupMember(client, options, history).run());
+    this.#memberLoops.push(new ClassicGroupMember(client, options, history).run());
   }
 
   /** Starts a KIP-848 consumer group whose members occasionally join and leave. */
@@ -264,7 +264,7 @@ export class ClientFleet {
         pauseMs: 60 + random.below(100),
         pollsPerCommit: 2,
       };
-      const member = new ConsumerMember(client, options, history);
+      const member = new ConsumerProtocolMember(client, options, history);
       this.#modernClients.push(client);
       this.#modern.push(member);
       this.#modernLoops.push(member.run());
@@ -283,7 +283,7 @@ export class ClientFleet {
     void change();
   }
 
-  async #startSideTopic(side: SideTopic, replicationFactor: number): Promise<void> {
+  async #startSideTopic(side: OptionalTopic, replicationFactor: number): Promise<void> {
     const { random, history } = this.#options;
     const { name, configs, producer, isTrimmed, isUnclean, isMovedBetweenDirectories: isWandering } = side;
     if (isUnclean) history.uncleanTopics.push(name);
@@ -304,7 +304,7 @@ export class ClientFleet {
   #startMover(topic: string): void {
     const client = this.#client('mover');
     this.#readerClients.push(client);
-    this.#mover = new ReplicaMover(client, topic, (text) => this.#options.note(client.name, text));
+    this.#mover = new LogDirReplicaMover(client, topic, (text) => this.#options.note(client.name, text));
     void this.#mover.run(300);
   }
 
@@ -546,7 +546,7 @@ export class ClientFleet {
 
   /** Reads every partition from its leader, from the start to the high watermark. */
   async readBack(isCopyingLost: boolean): Promise<FinalLog[]> {
-    const readAll = (topic: string, isolation: Isolation): Promise<FinalLog[]> => {
+    const readAll = (topic: string, isolation: IsolationLevelName): Promise<FinalLog[]> => {
       this.waitingFor = `${topic} to be read back (${isolation})`;
       return readTopic(this.#watcher, topic, isolation);
     };

@@ -48,7 +48,7 @@ export const requestTriggers = [
   'AssignReplicasToDirs.sent',
 ] as const;
 
-export type Fault = {
+export type PlannedFault = {
   /** The time since the start of the episode. */
   readonly atMs: number;
   readonly forMs: number;
@@ -61,7 +61,7 @@ export type Fault = {
   readonly delayMs?: number;
 };
 
-export type FaultEpisode = readonly Fault[];
+export type FaultEpisode = readonly PlannedFault[];
 
 /**
  * How the quorum's voters behave (KIP-853):
@@ -69,7 +69,7 @@ export type FaultEpisode = readonly Fault[];
  * - `changing`: an admin client upgrades kraft.version, then removes and adds voters during the faults.
  * - `joining`: kraft.version is upgraded at the start, and non-voters join automatically.
  */
-export type VotersPlan = 'fixed' | 'changing' | 'joining';
+export type VoterChangeMode = 'fixed' | 'changing' | 'joining';
 
 export type FaultPlan = {
   readonly brokerCount: number;
@@ -81,7 +81,7 @@ export type FaultPlan = {
   readonly hasTwoDirectories: boolean;
   /** Throttles moves between log directories, so that they take seconds. */
   readonly hasSlowMoves: boolean;
-  readonly voters: VotersPlan;
+  readonly voters: VoterChangeMode;
   /**
    * If true, the voter admin pauses after a slow change until the cluster has recovered. Otherwise its next change
    * could overwrite a deposed leader's wrong voter set and hide the bug.
@@ -166,7 +166,7 @@ export function planFaults(seed: number): FaultPlan {
   );
   const episodeCount = random.below(3) === 0 ? 2 : 1;
   const episodes = Array.from({ length: episodeCount }, () => planEpisode(random, brokerCount));
-  const add = (fault: Fault): void => {
+  const add = (fault: PlannedFault): void => {
     episodes[0] = [...(episodes[0] ?? []), fault];
   };
   if (hasBlackout) add(large(random, 'blackout', brokerCount, 1000));
@@ -191,7 +191,7 @@ export function planFaults(seed: number): FaultPlan {
   }
   const ofVoters = seededRandom(seed, 'voters');
   const isDynamic = brokerCount >= 3 && ofVoters.below(dynamicOneIn) === 0;
-  const voters: VotersPlan = !isDynamic ? 'fixed' : ofVoters.below(2) === 0 ? 'changing' : 'joining';
+  const voters: VoterChangeMode = !isDynamic ? 'fixed' : ofVoters.below(2) === 0 ? 'changing' : 'joining';
   for (const fault of atVoterChanges(ofVoters, brokerCount, voters, episodes[0] ?? [])) add(fault);
   const hasSlowMoves = hasTwoDirectories && ofDirectories.below(2) === 0;
   const isVoterAdminPatient = voters === 'changing' && seededRandom(seed, 'patience').below(2) === 0;
@@ -210,13 +210,13 @@ function planExercises(
   random: Random,
   brokerCount: number,
   can: Pick<FaultPlan, 'hasTwoDirectories' | 'voters'> & { readonly hasLedger: boolean },
-): Fault[] {
+): PlannedFault[] {
   const broker = 1 + random.below(brokerCount);
   const forMs = 1300 + random.below(900);
   const base = { atMs: 0, forMs, broker, other: broker, on: null } as const;
   const isDirectoryGone = random.below(directoryGoneOneIn) === 0;
   const isStopped = random.below(stopAllOneIn) === 0;
-  const exercises: Fault[] = [];
+  const exercises: PlannedFault[] = [];
   if (can.voters === 'changing') exercises.push({ ...base, kind: 'isolate', on: 'voter.leaving' });
   if (can.hasLedger) exercises.push({ ...base, kind: 'lone-leader' });
   if (can.hasTwoDirectories && isDirectoryGone) exercises.push({ ...base, kind: 'directory-fails', forMs: Infinity });
@@ -224,11 +224,11 @@ function planExercises(
   return exercises;
 }
 
-function planEpisode(random: Random, brokerCount: number): Fault[] {
+function planEpisode(random: Random, brokerCount: number): PlannedFault[] {
   // An acknowledgement needs two copies, so only one broker per episode may lose its unsynced data.
   const fragile = 1 + random.below(brokerCount);
   const faultCount = 1 + random.below(faultsMax);
-  const faults = Array.from({ length: faultCount }, (): Fault => {
+  const faults = Array.from({ length: faultCount }, (): PlannedFault => {
     const kind = usualKinds[random.below(usualKinds.length)] ?? 'kill';
     const broker = kind === 'power-loss' ? fragile : 1 + random.below(brokerCount);
     const other = 1 + ((broker + random.below(Math.max(1, brokerCount - 1))) % brokerCount);
@@ -241,7 +241,7 @@ function planEpisode(random: Random, brokerCount: number): Fault[] {
   return faults.sort((a, b) => a.atMs - b.atMs);
 }
 
-function large(random: Random, kind: FaultKind, brokerCount: number, forMsMax: number): Fault {
+function large(random: Random, kind: FaultKind, brokerCount: number, forMsMax: number): PlannedFault {
   const atMs = random.below(episodeMsMax);
   const forMs = forMsMax / 4 + random.below(forMsMax);
   return { atMs, forMs, kind, broker: 1 + random.below(brokerCount), other: 1, on: null };
@@ -251,17 +251,17 @@ function large(random: Random, kind: FaultKind, brokerCount: number, forMsMax: n
  * A controlled shutdown and restart, followed soon by a power loss of the same node. The clean shutdown marker that the
  * restart removed must not reappear.
  */
-function stopAndLoss(random: Random, brokerCount: number, others: FaultEpisode): Fault[] {
+function stopAndLoss(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
   const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
   const atMs = random.below(1500);
-  const stop: Fault = { atMs, forMs: random.below(200), kind: 'stop', broker, other: broker, on: null };
+  const stop: PlannedFault = { atMs, forMs: random.below(200), kind: 'stop', broker, other: broker, on: null };
   return [stop, { ...stop, kind: 'power-loss', atMs: atMs + 300 + random.below(800), forMs: random.below(500) }];
 }
 
 /** Plans faults that are triggered by short-lived events, such as a DeleteRecords response or an EndTxn request. */
-function atMoments(random: Random, brokerCount: number, others: FaultEpisode): Fault[] {
+function atMoments(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
   if (brokerCount < 3 || random.below(momentsOneIn) > 0) return [];
-  const faults: Fault[] = [];
+  const faults: PlannedFault[] = [];
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 400 + random.below(1200)) {
     const broker = 1 + random.below(brokerCount);
     const other = 1 + ((broker + random.below(brokerCount - 1)) % brokerCount);
@@ -278,9 +278,9 @@ function atMoments(random: Random, brokerCount: number, others: FaultEpisode): F
 }
 
 /** Plans connection drops while an inter-broker request is in flight, so that the request or its response is lost. */
-function atRequests(random: Random, brokerCount: number): Fault[] {
+function atRequests(random: Random, brokerCount: number): PlannedFault[] {
   if (brokerCount < 3 || random.below(requestsOneIn) > 0) return [];
-  const faults: Fault[] = [];
+  const faults: PlannedFault[] = [];
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 100 + random.below(500)) {
     // Half of the drops happen before the request can arrive.
     const delayMs = random.below(2) === 0 ? 0 : random.next();
@@ -291,7 +291,12 @@ function atRequests(random: Random, brokerCount: number): Fault[] {
 }
 
 /** Plans faults around voter changes, including a node that returns with an empty disk. */
-function atVoterChanges(random: Random, brokerCount: number, voters: VotersPlan, others: FaultEpisode): Fault[] {
+function atVoterChanges(
+  random: Random,
+  brokerCount: number,
+  voters: VoterChangeMode,
+  others: FaultEpisode,
+): PlannedFault[] {
   if (voters === 'joining') {
     // Use the same broker as the power loss, because two copies only tolerate data loss on one disk.
     const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
@@ -299,7 +304,7 @@ function atVoterChanges(random: Random, brokerCount: number, voters: VotersPlan,
   }
   if (voters !== 'changing') return [];
   const alone = Array.from({ length: 3 }, () => large(random, 'lone-controller', brokerCount, 1000));
-  const atChanges = Array.from({ length: 1 + random.below(4) }, (): Fault => {
+  const atChanges = Array.from({ length: 1 + random.below(4) }, (): PlannedFault => {
     const kind = voterChangeKinds[random.below(voterChangeKinds.length)] ?? 'kill';
     const base = { ...large(random, kind, brokerCount, 1200), on: 'quorum.votersChanged' } as const;
     return { ...base, other: 1 + (base.broker % brokerCount), delayMs: random.below(2) === 0 ? 0 : random.next() * 5 };
@@ -307,7 +312,7 @@ function atVoterChanges(random: Random, brokerCount: number, voters: VotersPlan,
   return [...alone, ...atChanges];
 }
 
-export function describeFault({ atMs, forMs, kind, broker, other, on }: Fault): string {
+export function describeFault({ atMs, forMs, kind, broker, other, on }: PlannedFault): string {
   const isOneWay = kind === 'cut' || kind === 'split-decision';
   const where = isOneWay ? `${broker}→${other}` : kind === 'drop-connections' ? `${broker}–${other}` : `${broker}`;
   const when = on === null ? `at ${atMs} ms` : `at the first ${on} after ${atMs} ms, there,`;

@@ -3,7 +3,7 @@
 import type { JournalEvent } from '../../main/core/journal.ts';
 import type { Random, Timer } from '../../main/runtime/runtime.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { describeFault, type FaultEpisode, type Fault, type TriggerEvent } from './fault-plan.ts';
+import { describeFault, type FaultEpisode, type PlannedFault, type TriggerEvent } from './fault-plan.ts';
 import { secondDirectory } from './log-directories.ts';
 import { ledgerTopicName } from './side-topics.ts';
 import type { SimulatedBrokers } from './simulated-brokers.ts';
@@ -32,7 +32,7 @@ export class FaultApplier {
   readonly #options: FaultApplierOptions;
   #timers: Timer[] = [];
   /** Faults that are waiting for their triggering event. */
-  #armed: Fault[] = [];
+  #armed: PlannedFault[] = [];
   #undo: (() => void)[] = [];
   #count = 0;
   /** Brokers that are running with an offline log directory. */
@@ -80,7 +80,7 @@ export class FaultApplier {
     this.#trigger(broker, moment, other);
   }
 
-  #trigger(broker: number, kind: Fault['on'], other: number | null = null): void {
+  #trigger(broker: number, kind: PlannedFault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
       // Only one disk may lose unsynced data, so a power loss waits for an event on its own broker.
@@ -93,7 +93,7 @@ export class FaultApplier {
     }
   }
 
-  #otherThan(broker: number, { other }: Fault): number {
+  #otherThan(broker: number, { other }: PlannedFault): number {
     if (other !== broker) return other;
     const { ids } = this.#options.brokers;
     return ids[broker % ids.length] ?? broker;
@@ -117,7 +117,7 @@ export class FaultApplier {
     }
   }
 
-  #apply(fault: Fault): void {
+  #apply(fault: PlannedFault): void {
     const { world, note } = this.#options;
     note('world', describeFault({ ...fault, atMs: Math.round(world.nowMs), on: null }));
     this.#count++;
@@ -133,7 +133,7 @@ export class FaultApplier {
     if (Number.isFinite(fault.forMs)) this.#timers.push(world.at(world.nowMs + fault.forMs, undo));
   }
 
-  #act({ kind, broker, other }: Fault): () => void {
+  #act({ kind, broker, other }: PlannedFault): () => void {
     const { world, brokers, clientNodeIds, random, onDiskLoss } = this.#options;
     const disk = world.disk(broker);
     const others = brokers.ids.filter((id) => id !== broker);

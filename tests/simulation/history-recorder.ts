@@ -27,7 +27,7 @@ type TransactionAnswer = Omit<TransactionEvent, 'type' | 'atMs'>;
 type CommittedAnswer = Omit<Extract<HistoryEvent, { type: 'committedRead' }>, 'type' | 'atMs'>;
 
 /** A batch that the leader rejected with OUT_OF_ORDER_SEQUENCE_NUMBER. */
-export type RefusedBatch = RecordName & {
+export type OutOfOrderBatch = RecordName & {
   readonly topic: string;
   readonly partition: number;
   readonly leader: number;
@@ -60,7 +60,7 @@ export class HistoryRecorder {
   onEnding: (coordinator: number) => void = () => undefined;
   onRecordsDeleted: (leader: number) => void = () => undefined;
   /** Batches that were rejected as out of order although they were next in sequence, and may already be in the log. */
-  readonly refusedBatches: RefusedBatch[] = [];
+  readonly refusedBatches: OutOfOrderBatch[] = [];
   readonly #nowMs: () => number;
   readonly #note: (actor: string, text: string) => void;
 
@@ -192,7 +192,7 @@ export class HistoryRecorder {
 }
 
 /** Returns the data records from `fromOffset` onward, identified by the producer name and number in their values. */
-export function storedRecords(batches: Iterable<RecordBatch>, fromOffset: number): StoredRecord[] {
+export function extractDataRecords(batches: Iterable<RecordBatch>, fromOffset: number): StoredRecord[] {
   const records: StoredRecord[] = [];
   for (const batch of batches) {
     if (batch.isControl) continue;

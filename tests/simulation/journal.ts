@@ -1,7 +1,7 @@
 // The journal of a simulated run, with one line per event in order. Its hash shows whether two runs were identical. The
 // text is kept only when tracing is on.
 
-export class Journal {
+export class SimulationJournal {
   readonly lines: string[] = [];
   readonly #isKept: boolean;
   #hash = 0x811c9dc5;

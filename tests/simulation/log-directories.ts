@@ -12,7 +12,7 @@ const cleanShutdownName = '.kafka_cleanshutdown';
 type Directory = SimulatedDisk['root'];
 
 /** Yields the replica directories by name, excluding future replicas and those marked for deletion. */
-export function* partitionDirectories(disk: SimulatedDisk): Generator<[name: string, Directory]> {
+export function* listPartitionDirectories(disk: SimulatedDisk): Generator<[name: string, Directory]> {
   for (const path of allDirectories) {
     const data = disk.find(path);
     if (data?.kind !== 'directory') continue;
@@ -40,7 +40,7 @@ export function hasCleanShutdownMarker(disk: SimulatedDisk): boolean {
 }
 
 /** Whether every log directory has a clean shutdown marker, which is required for a shutdown to count as clean. */
-export function isMarkedClean(disk: SimulatedDisk): boolean {
+export function areAllLogDirsMarkedClean(disk: SimulatedDisk): boolean {
   const present = allDirectories.filter((path) => disk.find(path) !== null);
   return present.length > 0 && present.every((path) => disk.find(`${path}/${cleanShutdownName}`) !== null);
 }

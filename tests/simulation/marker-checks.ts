@@ -12,7 +12,7 @@ import {
   type HistoryEvent,
   type TransactionEvent,
 } from '../../main/rehearsal/delivery-checks/history.ts';
-import { partitionDirectories } from './log-directories.ts';
+import { listPartitionDirectories } from './log-directories.ts';
 
 type Report = (rule: string, message: string) => void;
 
@@ -22,7 +22,7 @@ const decisionTopic = '__transaction_state';
  */
 const decisionKey = (producerId: number, epoch: number, type: string): string => `${producerId} ${epoch} ${type}`;
 
-export function checkMarkers(
+export function checkTransactionMarkers(
   disks: ReadonlyMap<number, SimulatedDisk>,
   events: readonly HistoryEvent[],
   report: Report,
@@ -124,7 +124,7 @@ function checkRuns(
 function longestLogs(disks: ReadonlyMap<number, SimulatedDisk>): Map<string, RecordBatch[]> {
   const logs = new Map<string, RecordBatch[]>();
   for (const disk of disks.values()) {
-    for (const [name, directory] of partitionDirectories(disk)) {
+    for (const [name, directory] of listPartitionDirectories(disk)) {
       if (name.startsWith('__cluster_metadata')) continue;
       const batches: RecordBatch[] = [];
       for (const [file, entry] of [...directory.names].sort(([a], [b]) => (a < b ? -1 : 1))) {

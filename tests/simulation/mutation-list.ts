@@ -1,7 +1,7 @@
 // The deliberate bugs of `npm run mutations`. Each replaces a text that occurs exactly once in its file, which
 // mutation-list.test.ts verifies.
 
-export type Mutation = {
+export type SourceMutation = {
   readonly name: string;
   /** The faulty behavior that the mutation causes. */
   readonly bug: string;
@@ -10,7 +10,7 @@ export type Mutation = {
   readonly to: string;
 };
 
-export const mutations: readonly Mutation[] = [
+export const mutations: readonly SourceMutation[] = [
   {
     name: 'vote-not-persisted',
     bug: 'a restarted voter has forgotten its epoch and its vote',

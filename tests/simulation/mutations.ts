@@ -8,7 +8,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeReportResults } from '../support/reports.ts';
-import { mutations, type Mutation } from './mutation-list.ts';
+import { mutations, type SourceMutation } from './mutation-list.ts';
 import { testedSeeds } from './tested-seeds.ts';
 
 const { values } = parseArgs({
@@ -22,7 +22,7 @@ const { values } = parseArgs({
 const rows = ['| bug | seed | violated rules |', '| --- | --- | --- |'];
 const cache = resolve('node_modules/.cache/mutations');
 
-function applied({ file, from, to }: Mutation): Plugin {
+function applied({ file, from, to }: SourceMutation): Plugin {
   const path = resolve(file);
   const source = readFileSync(path, 'utf8');
   if (source.split(from).length !== 2) throw new Error(`${file} does not hold exactly once: ${from}`);
@@ -37,7 +37,7 @@ function applied({ file, from, to }: Mutation): Plugin {
   };
 }
 
-async function bundle(mutation: Mutation): Promise<string> {
+async function bundle(mutation: SourceMutation): Promise<string> {
   const outfile = join(cache, `${mutation.name}-${process.pid}.mjs`);
   await build({
     entryPoints: [resolve('tests/simulation/run.ts')],
@@ -65,7 +65,7 @@ function campaign(file: string, seeds: string): Promise<string> {
   });
 }
 
-async function tryOut(mutation: Mutation): Promise<boolean> {
+async function tryOut(mutation: SourceMutation): Promise<boolean> {
   const file = await bundle(mutation);
   const text = await campaign(file, values.seeds);
   rmSync(file, { force: true });

@@ -19,6 +19,6 @@ const momentsByKey: ReadonlyMap<number, RequestTrigger> = new Map([
  */
 const keyPosition = 4;
 
-export function requestTriggerOf(bytes: Buffer): RequestTrigger | null {
+export function detectRequestTrigger(bytes: Buffer): RequestTrigger | null {
   return bytes.length < keyPosition + 2 ? null : (momentsByKey.get(bytes.readInt16BE(keyPosition)) ?? null);
 }

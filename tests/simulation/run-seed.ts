@@ -20,23 +20,23 @@ import {
 } from './client-fleet.ts';
 import { CommittedMetadata } from './committed-metadata.ts';
 import { describeEntry } from './describe-entry.ts';
-import { planFaults, type Fault, type FaultPlan } from './fault-plan.ts';
+import { planFaults, type PlannedFault, type FaultPlan } from './fault-plan.ts';
 import { FaultApplier } from './faults.ts';
 import { HistoryRecorder } from './history-recorder.ts';
-import { Journal } from './journal.ts';
+import { SimulationJournal } from './journal.ts';
 import { isReplicaOffline, mainDirectory, secondDirectory } from './log-directories.ts';
-import { checkMarkers } from './marker-checks.ts';
+import { checkTransactionMarkers } from './marker-checks.ts';
 import { PartitionStateHistory } from './metadata-facts.ts';
-import { requestTriggerOf } from './request-triggers.ts';
+import { detectRequestTrigger } from './request-triggers.ts';
 import { QuorumTracker } from './quorum-tracker.ts';
 import { offsetsPartitionCount, SimulatedBrokers } from './simulated-brokers.ts';
-import { compareReplicas, logEndOffsetsOnDisk, ClusterInvariantChecks } from './world-checks.ts';
+import { compareReplicas, readLogEndOffsetsOnDisk, ClusterInvariantChecks } from './world-checks.ts';
 
-export type Violation = { readonly rule: string; readonly message: string };
+export type InvariantViolation = { readonly rule: string; readonly message: string };
 
 export type SeedOutcome = {
   readonly seed: number;
-  readonly violations: readonly Violation[];
+  readonly violations: readonly InvariantViolation[];
   readonly counts: HistoryCounts;
   /** How often an idempotent producer's expected sequence number was rejected, forcing an epoch bump. */
   readonly refusedSequences: number;
@@ -45,7 +45,7 @@ export type SeedOutcome = {
   readonly eventCount: number;
   /** The number of batches that were compared between two replicas and found equal. */
   readonly comparedBatches: number;
-  readonly journal: Journal;
+  readonly journal: SimulationJournal;
 };
 
 export type SeedOptions = {
@@ -88,7 +88,7 @@ export function runSeed(options: SeedOptions): Promise<SeedOutcome> {
 class SeedRun {
   readonly #seed: number;
   readonly #plan: FaultPlan;
-  readonly #journal: Journal;
+  readonly #journal: SimulationJournal;
   readonly #world: SimulatedWorld;
   readonly #brokers: SimulatedBrokers;
   readonly #history: HistoryRecorder;
@@ -99,7 +99,7 @@ class SeedRun {
   readonly #metadata = new PartitionStateHistory();
   readonly #quorum: QuorumTracker;
   readonly #committed: CommittedMetadata;
-  readonly #violations: Violation[] = [];
+  readonly #violations: InvariantViolation[] = [];
   #comparedBatches = 0;
   /** The offset up to which the metadata log has been collected. */
   #collectedTo = 0;
@@ -107,7 +107,7 @@ class SeedRun {
   constructor({ seed, plan = planFaults(seed), isTraced = false }: SeedOptions) {
     this.#seed = seed;
     this.#plan = plan;
-    this.#journal = new Journal(isTraced);
+    this.#journal = new SimulationJournal(isTraced);
     this.#world = new SimulatedWorld({ seed, onFailure: (failure) => this.#brokers.ended(failure) });
     const world = this.#world;
     const note = (actor: string, text: string): void => this.#journal.add(world.nowMs, actor, text);
@@ -183,7 +183,7 @@ class SeedRun {
       this.#checks.onAcknowledged(leader, partition, startMs, inSyncMin);
     };
     world.network.onData = (from, to, bytes) => {
-      const sent = requestTriggerOf(bytes);
+      const sent = detectRequestTrigger(bytes);
       if (sent !== null && from < firstClientNodeId && to < firstClientNodeId) this.#faults.onMoment(from, sent, to);
     };
     this.#history.onEnding = (coordinator) => this.#faults.onMoment(coordinator, 'transaction.ending');
@@ -266,13 +266,13 @@ class SeedRun {
   }
 
   /** Applies one fault to a healthy cluster, checks its reaction, and waits for it to recover. */
-  async #exercise(fault: Fault): Promise<void> {
+  async #exercise(fault: PlannedFault): Promise<void> {
     this.#faults.begin([fault]);
     await this.#settle(fault.kind, () => this.#awaitReaction(fault), recoveryMsMax);
     await this.#recover();
   }
 
-  async #awaitReaction({ kind, broker, forMs }: Fault): Promise<void> {
+  async #awaitReaction({ kind, broker, forMs }: PlannedFault): Promise<void> {
     const { count } = this.#faults;
     const startMs = this.#world.nowMs;
     if (kind === 'stop-all') {
@@ -401,7 +401,7 @@ class SeedRun {
     const disks = new Map(this.#brokers.ids.map((id) => [id, world.disk(id)]));
     // Markers can outlive a decision that was lost with the disks, so skip the check in that case.
     if (!mayHave('__transaction_state')) {
-      checkMarkers(disks, this.#history.events, (rule, message) => this.#violation(rule, message));
+      checkTransactionMarkers(disks, this.#history.events, (rule, message) => this.#violation(rule, message));
     }
     const logStarts = new Map(
       this.#history.logs.map(({ topic, partition, logStartOffset }) => [`${topic}-${partition}`, logStartOffset]),
@@ -429,7 +429,7 @@ class SeedRun {
   /** Adds each broker's state to the journal, to help diagnose a stalled run. */
   #noteState(): void {
     for (const id of this.#brokers.ids) {
-      const ends = [...logEndOffsetsOnDisk(this.#world.disk(id))].map(([name, end]) => `${name} ${end}`);
+      const ends = [...readLogEndOffsetsOnDisk(this.#world.disk(id))].map(([name, end]) => `${name} ${end}`);
       const state = this.#brokers.isRunning(id) ? 'runs' : 'does not run';
       this.#journal.add(this.#world.nowMs, 'supervisor', `broker ${id} ${state}; log ends: ${ends.join(', ')}`);
     }

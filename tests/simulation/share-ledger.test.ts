@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { IsrSnapshot } from '../../main/rehearsal/delivery-checks/history.ts';
-import { ShareLedger, type ShareGroupRecord } from './share-ledger.ts';
+import { ShareDeliveryTracker, type ShareGroupRecord } from './share-ledger.ts';
 
 const topic = 'jobs';
 const record: ShareGroupRecord = { producer: 'p', number: 7, partition: 0, offset: 12 };
@@ -9,7 +9,7 @@ const led = (leader: number, atMs: number): IsrSnapshot => {
 };
 
 describe('ShareLedger with a confirmed acknowledgement', () => {
-  const ledger = new ShareLedger();
+  const ledger = new ShareDeliveryTracker();
   ledger.given(record, 10, 1);
   ledger.done(record, 100);
 
@@ -33,7 +33,7 @@ describe('ShareLedger with a confirmed acknowledgement', () => {
 });
 
 it('ShareLedger counts an unconfirmed acknowledgement as handled until the record is redelivered', () => {
-  const ledger = new ShareLedger();
+  const ledger = new ShareDeliveryTracker();
   ledger.unsure(record);
   expect(ledger.isHandled(record)).toBe(true);
   ledger.given(record, 50, 1);

@@ -8,7 +8,7 @@ export type ShareGroupRecord = RecordName & { readonly partition: number; readon
 
 type Delivery = { readonly record: ShareGroupRecord; readonly startMs: number; readonly leader: number };
 
-export class ShareLedger {
+export class ShareDeliveryTracker {
   /** The time at which each record's acceptance or rejection was confirmed. */
   readonly #doneMs = new Map<string, number>();
   /** Records whose acknowledgement was not confirmed, and may or may not have taken effect. */

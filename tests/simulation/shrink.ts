@@ -1,9 +1,9 @@
 // Shrinks a failing plan to a minimal set of faults, by removing ever smaller groups of them while it still fails
 // (delta debugging).
 
-import type { Fault, FaultPlan } from './fault-plan.ts';
+import type { PlannedFault, FaultPlan } from './fault-plan.ts';
 
-type Placed = { readonly episode: number; readonly fault: Fault };
+type Placed = { readonly episode: number; readonly fault: PlannedFault };
 
 export async function shrinkFaultPlan(
   plan: FaultPlan,

@@ -2,12 +2,12 @@
 // DeleteRecords, one with unclean leader election, and a large one whose replicas keep moving between directories.
 
 import type { Random } from '../../main/runtime/runtime.ts';
-import type { ProducerOptions } from './clients/producer.ts';
+import type { SimulatedProducerOptions } from './clients/producer.ts';
 
-export type SideTopic = {
+export type OptionalTopic = {
   readonly name: string;
   readonly configs: readonly { readonly name: string; readonly value: string }[];
-  readonly producer?: Partial<Pick<ProducerOptions, 'keyCount' | 'pauseMs'>>;
+  readonly producer?: Partial<Pick<SimulatedProducerOptions, 'keyCount' | 'pauseMs'>>;
   readonly isCompacted: boolean;
   readonly isTrimmed: boolean;
   readonly isUnclean: boolean;
@@ -20,7 +20,7 @@ export const ledgerTopicName = 'ledger';
 const smallSegments = { name: 'internal.segment.bytes', value: '2048' };
 const plain = { isCompacted: false, isTrimmed: false, isUnclean: false, isMovedBetweenDirectories: false };
 
-const usual: readonly SideTopic[] = [
+const usual: readonly OptionalTopic[] = [
   {
     name: 'table',
     configs: [
@@ -45,7 +45,7 @@ const usual: readonly SideTopic[] = [
 ];
 
 /** This topic soon has more segments than a directory move copies in one step. */
-const ledger: SideTopic = {
+const ledger: OptionalTopic = {
   name: ledgerTopicName,
   configs: [smallSegments],
   producer: { pauseMs: 60 },
@@ -57,7 +57,7 @@ const ledger: SideTopic = {
  * Picks the optional topics of a run. Each one except the ledger topic is drawn with probability 1/3, and those named
  * in `wanted` are always included.
  */
-export function drawSideTopics(random: Random, wanted: readonly string[]): SideTopic[] {
+export function pickOptionalTopics(random: Random, wanted: readonly string[]): OptionalTopic[] {
   const drawn = usual.filter(() => random.below(3) === 0);
   return [...drawn, ...[...usual, ledger].filter((each) => wanted.includes(each.name) && !drawn.includes(each))];
 }

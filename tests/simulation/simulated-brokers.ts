@@ -5,7 +5,7 @@ import { startBroker, type RunningBroker } from '../../main/broker/broker.ts';
 import type { BrokerReport } from '../../main/broker/contract.ts';
 import type { NodeFailure, SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { isBitFlipDetectable } from './flippable.ts';
-import { hasCleanShutdownMarker, isMarkedClean, mainDirectory } from './log-directories.ts';
+import { hasCleanShutdownMarker, areAllLogDirsMarkedClean, mainDirectory } from './log-directories.ts';
 import { clientPortOf, controllerPortOf } from './ports.ts';
 
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
@@ -132,7 +132,7 @@ export class SimulatedBrokers {
    */
   hasStoppedClean(id: number): boolean {
     const { world } = this.#options;
-    return !world.isAlive(id) && isMarkedClean(world.disk(id));
+    return !world.isAlive(id) && areAllLogDirsMarkedClean(world.disk(id));
   }
 
   get areAllRunning(): boolean {
@@ -153,7 +153,7 @@ export class SimulatedBrokers {
     if (world.disk(id).fault !== null && world.disk(id).faultUnder === null) this.#excused.add(id);
     const life = (this.#lives.get(id) ?? 0) + 1;
     this.#lives.set(id, life);
-    this.#options.onStart(id, life === 1 || isMarkedClean(world.disk(id)));
+    this.#options.onStart(id, life === 1 || areAllLogDirsMarkedClean(world.disk(id)));
     this.#starting.add(id);
     this.#running.delete(id);
     this.#options.note('supervisor', `starts broker ${id}`);

@@ -5,7 +5,7 @@ import type { JournalEvent } from '../../main/core/journal.ts';
 import type { BrokerReport, ReplicaReport } from '../../main/broker/contract.ts';
 import { batchesIn } from '../../main/wire/records/record-batch.ts';
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
-import { isReplicaOffline, partitionDirectories } from './log-directories.ts';
+import { isReplicaOffline, listPartitionDirectories } from './log-directories.ts';
 import { recreatedTopic } from './clients/recreator.ts';
 
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
@@ -213,7 +213,7 @@ export class ClusterInvariantChecks {
 /** The end offset of one log on a broker's disk. For an empty log, it is the base offset of the last segment. */
 function logEndOf(disk: SimulatedDisk, name: string): number {
   let end = 0;
-  for (const [found, directory] of partitionDirectories(disk)) {
+  for (const [found, directory] of listPartitionDirectories(disk)) {
     if (found !== name) continue;
     for (const each of directory.names.keys()) if (/^\d{20}\.log$/.test(each)) end = Math.max(end, parseInt(each, 10));
     for (const { nextOffset } of batchesOf(directory)) end = Math.max(end, nextOffset);
@@ -236,7 +236,7 @@ export function compareReplicas(
   const batches = new Map<string, Map<number, { readonly broker: number; readonly bytes: Buffer }>>();
   let compared = 0;
   for (const [broker, disk] of disks) {
-    for (const [name, directory] of partitionDirectories(disk)) {
+    for (const [name, directory] of listPartitionDirectories(disk)) {
       // Each replica compacts independently, so compacted logs can differ.
       if (name.startsWith(`${compactedTopic}-`)) continue;
       const known = batches.get(name) ?? new Map<number, { broker: number; bytes: Buffer }>();
@@ -254,9 +254,9 @@ export function compareReplicas(
 }
 
 /** The end offset of each log on a broker's disk. */
-export function logEndOffsetsOnDisk(disk: SimulatedDisk): Map<string, number> {
+export function readLogEndOffsetsOnDisk(disk: SimulatedDisk): Map<string, number> {
   const ends = new Map<string, number>();
-  for (const [name, directory] of partitionDirectories(disk)) {
+  for (const [name, directory] of listPartitionDirectories(disk)) {
     let end = 0;
     for (const { nextOffset } of batchesOf(directory)) end = Math.max(end, nextOffset);
     ends.set(name, end);

@@ -4,7 +4,7 @@
 import { connect, type Socket } from 'node:net';
 import { FrameSplitter } from '../../main/wire/protocol/framing.ts';
 
-export type ByteClient = {
+export type RawTcpClient = {
   readonly socket: Socket;
   send(bytes: Buffer): void;
   /** Waits for at least `count` frames, and returns all received frames in order, without their length prefixes. */
@@ -13,7 +13,7 @@ export type ByteClient = {
   untilClosed(): Promise<Buffer>;
 };
 
-export function byteClient(port: number): Promise<ByteClient> {
+export function connectRawTcpClient(port: number): Promise<RawTcpClient> {
   return new Promise((resolve, reject) => {
     const received: Buffer[] = [];
     const frames: Buffer[] = [];

@@ -15,7 +15,7 @@ export type TestCertificates = {
 
 let made: Promise<TestCertificates> | null = null;
 
-export function testCertificates(): Promise<TestCertificates> {
+export function getTestCertificates(): Promise<TestCertificates> {
   made ??= make();
   return made;
 }

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 
-export function chromiumPath(): string | undefined {
+export function findChromiumPath(): string | undefined {
   const candidates = [
     process.env['HIGHWATER_CHROMIUM'],
     chromium.executablePath(),
@@ -40,7 +40,7 @@ const addressBar = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFu
  * Returns Chromium's launch flags. The sandbox is disabled for root (common in containers), where Chromium cannot use
  * it.
  */
-export function chromiumArguments(): string[] {
+export function buildChromiumArguments(): string[] {
   const features = `--disable-features=${[...playwrightsFeatures, ...addressBar].join(',')}`;
   return process.getuid?.() === 0 ? ['--no-sandbox', features] : [features];
 }

@@ -39,13 +39,13 @@ export type ReadyLine = {
   }[];
 };
 
-export type Status = ReturnType<typeof clusterStatusJson>;
+export type ClusterStatusJson = ReturnType<typeof clusterStatusJson>;
 
 export const cliPath = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
 
 export type CommandResult = { readonly code: number; readonly stdout: string; readonly stderr: string };
 
-export function highwater(...args: string[]): Promise<CommandResult> {
+export function runHighwaterCli(...args: string[]): Promise<CommandResult> {
   return new Promise((resolve) => {
     execFile(process.execPath, [cliPath, ...args], (error, stdout, stderr) => {
       resolve({ code: error === null ? 0 : Number(error.code ?? 1), stdout, stderr });
@@ -100,12 +100,16 @@ export class TestCluster {
     await requestRunningCluster(this.ready.dataDir, `broker.${verb}`, { brokerId });
   }
 
-  async status(): Promise<Status> {
+  async status(): Promise<ClusterStatusJson> {
     return clusterStatusJson(await runningClusterView(this.ready.dataDir));
   }
 
   /** Polls the status until it satisfies the condition. */
-  async until(what: string, condition: (status: Status) => boolean, timeoutMs = 30_000): Promise<Status> {
+  async until(
+    what: string,
+    condition: (status: ClusterStatusJson) => boolean,
+    timeoutMs = 30_000,
+  ): Promise<ClusterStatusJson> {
     const deadlineMs = Date.now() + timeoutMs;
     for (;;) {
       const status = await this.status();
@@ -143,14 +147,14 @@ export class TestCluster {
   }
 }
 
-async function appliedOffsetOf({ metricsUrl }: Status['brokers'][number]): Promise<number> {
+async function appliedOffsetOf({ metricsUrl }: ClusterStatusJson['brokers'][number]): Promise<number> {
   const text = await (await fetch(present(metricsUrl, 'the address of the metrics'))).text();
   const metric = parsePrometheusText(text).get('kafka_controller_kafkacontroller_lastappliedrecordoffset');
   return present(metric?.samples[0], 'the last applied offset').value;
 }
 
 /** Creates a temporary directory. The caller deletes it with `remove`. */
-export function temporaryDirectory(): { path: string; remove(): void } {
+export function createTemporaryDirectory(): { path: string; remove(): void } {
   const path = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   return { path, remove: () => rmSync(path, { recursive: true, force: true }) };
 }

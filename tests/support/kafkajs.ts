@@ -3,7 +3,7 @@
 import { Kafka, logLevel, type Admin, type Consumer, type Producer } from 'kafkajs';
 import { eventually } from './cluster.ts';
 
-export function kafkaFor(bootstrap: string, clientId = 'test'): Kafka {
+export function createKafkaJsClient(bootstrap: string, clientId = 'test'): Kafka {
   return new Kafka({
     clientId,
     brokers: bootstrap.split(','),
@@ -15,7 +15,7 @@ export function kafkaFor(bootstrap: string, clientId = 'test'): Kafka {
 }
 
 /** Connects an idempotent producer that retries indefinitely. */
-export async function durableProducer(kafka: Kafka): Promise<Producer> {
+export async function connectDurableProducer(kafka: Kafka): Promise<Producer> {
   const producer = kafka.producer({
     idempotent: true,
     maxInFlightRequests: 1,
@@ -38,7 +38,7 @@ export async function createTopic(
   await admin.disconnect();
 }
 
-export type ReadRecord = {
+export type ConsumedRecord = {
   readonly partition: number;
   readonly offset: number;
   readonly key: string | null;
@@ -67,12 +67,16 @@ async function endsOf(admin: Admin, topic: string): Promise<Map<number, number>>
 }
 
 /** Reads a topic from the beginning until each partition's high watermark at the time of the call. */
-export async function readAll(kafka: Kafka, topic: string, groupId = `reader-${Math.random()}`): Promise<ReadRecord[]> {
+export async function readAllRecords(
+  kafka: Kafka,
+  topic: string,
+  groupId = `reader-${Math.random()}`,
+): Promise<ConsumedRecord[]> {
   const admin = kafka.admin();
   await admin.connect();
   const ends = await endsOf(admin, topic);
   await admin.disconnect();
-  const records: ReadRecord[] = [];
+  const records: ConsumedRecord[] = [];
   const open = new Set([...ends].filter(([, end]) => end > 0).map(([partition]) => partition));
   if (open.size === 0) return records;
   const consumer: Consumer = kafka.consumer({ groupId, maxWaitTimeInMs: 100 });

@@ -34,7 +34,7 @@ import type { Partition } from '../../main/broker/replication/partition.ts';
 import { ReplicaManager } from '../../main/broker/replication/replica-manager.ts';
 import { NetworkError } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { NodeView, ScriptedController } from './scripted-controller.ts';
+import { NodeMetadataView, ScriptedController } from './scripted-controller.ts';
 
 export const testTopic = 'orders';
 export const testTopicId: TopicId = toTopicId('b3JkZXJzLW9yZGVycy1vcg');
@@ -55,7 +55,7 @@ const clientNodeId = 900;
 
 export class ReplicaNode {
   readonly id: BrokerId;
-  readonly view = new NodeView();
+  readonly view = new NodeMetadataView();
   readonly journal: JournalEntry[] = [];
   readonly directory: LogDirectory;
   readonly replicas: ReplicaManager;
@@ -252,7 +252,7 @@ export class ReplicaCluster {
 
   /** Returns all record values in a node's log, in order. */
   values(nodeId: number, index = 0): string[] {
-    return logValues(this.node(nodeId).partition(index));
+    return readLogValues(this.node(nodeId).partition(index));
   }
 }
 
@@ -276,7 +276,7 @@ export function buildTestBatch(
   );
 }
 
-export function logValues({ log }: Partition): string[] {
+export function readLogValues({ log }: Partition): string[] {
   const values: string[] = [];
   let offset: number = log.logStartOffset;
   while (offset < log.logEndOffset) {

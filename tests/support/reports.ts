@@ -10,12 +10,12 @@ const projectRoot = fileURLToPath(new URL('../..', import.meta.url));
 
 const marks = { begin: '<!-- figures -->', end: '<!-- end of figures -->' };
 
-export function reportPath(name: string): string {
+export function resolveReportPath(name: string): string {
   return join(projectRoot, 'docs/reports', `${name}.md`);
 }
 
 /** Returns the line that states the command, date and machine that produced a report's results. */
-export function provenanceLine(command: string): string {
+export function formatProvenanceLine(command: string): string {
   const day = new Date().toISOString().slice(0, 10);
   return `\`${command}\`, ${day}, ${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}.`;
 }
@@ -25,14 +25,14 @@ export function provenanceLine(command: string): string {
  * it did not measure.
  */
 export function readReportRows(name: string, columns: number): Map<string, string> {
-  const rows = readFileSync(reportPath(name), 'utf8')
+  const rows = readFileSync(resolveReportPath(name), 'utf8')
     .split('\n')
     .filter((line) => line.startsWith('|') && !/^\|\s*-/.test(line));
   // Skip the header row.
-  return new Map(rows.slice(1).map((row) => [rowKey(row, columns), row]));
+  return new Map(rows.slice(1).map((row) => [extractRowKey(row, columns), row]));
 }
 
-export function rowKey(row: string, columns: number): string {
+export function extractRowKey(row: string, columns: number): string {
   return row
     .split('|')
     .slice(1, columns + 1)
@@ -41,10 +41,10 @@ export function rowKey(row: string, columns: number): string {
 }
 
 export function writeReportResults(name: string, command: string, figures: string): void {
-  const path = reportPath(name);
+  const path = resolveReportPath(name);
   const text = readFileSync(path, 'utf8');
   const [begin, end] = [text.indexOf(marks.begin), text.indexOf(marks.end)];
   if (begin < 0 || end < begin) throw new Error(`${path} has no marks for its figures`);
-  const section = `${marks.begin}\n\n${provenanceLine(command)}\n\n${figures}\n\n`;
+  const section = `${marks.begin}\n\n${formatProvenanceLine(command)}\n\n${figures}\n\n`;
   writeFileSync(path, text.slice(0, begin) + section + text.slice(end));
 }

@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 
-export function schemaFixture(name: string): string {
+export function readSchemaFixture(name: string): string {
   return readFileSync(new URL(`../../main/serde/schemas/fixtures/${name}`, import.meta.url), 'utf8');
 }
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index);
 
 /** Each type has `width` optional fields of the next type. */
-export function chainOfTypes(kind: 'AVRO' | 'PROTOBUF' | 'JSON', length: number, width = 1): string {
+export function buildChainedTypesSchema(kind: 'AVRO' | 'PROTOBUF' | 'JSON', length: number, width = 1): string {
   const next = (index: number): string => `T${Math.min(index + 1, length - 1)}`;
   if (kind === 'PROTOBUF') {
     const fields = (index: number) => upTo(width).map((field) => `${next(index)} f${field} = ${field + 1};`);

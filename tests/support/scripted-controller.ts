@@ -28,7 +28,7 @@ import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-worl
 type Registration = { readonly epoch: number; readonly isFenced: boolean; readonly endpoint: BrokerEndpoint };
 
 /** A node's view of the cluster as of the last change that it received. */
-export class NodeView implements ClusterMetadata {
+export class NodeMetadataView implements ClusterMetadata {
   readonly partitions = new Map<string, PartitionAssignment>();
   readonly brokers = new Map<BrokerId, Registration>();
   readonly topicNames = new Map<TopicId, string>();
@@ -62,7 +62,7 @@ export class NodeView implements ClusterMetadata {
 
 export type ControlledNode = {
   readonly id: BrokerId;
-  readonly view: NodeView;
+  readonly view: NodeMetadataView;
   isAlive(): boolean;
   applyChanges(changes: AssignmentChanges): void;
   brokersChanged(): void;

@@ -71,12 +71,12 @@ export async function startTestServer(
 }
 
 /** Encodes a Heartbeat request whose generation id equals its correlation id, so that a handler can identify it. */
-export function heartbeatFrame(correlationId: number): Buffer {
+export function encodeHeartbeatFrame(correlationId: number): Buffer {
   const body = { groupId: 'g', generationId: correlationId, memberId: 'm' };
   return Buffer.concat(encodeRequest(heartbeatApi, 4, { correlationId, clientId: 'test' }, body).chunks);
 }
 
-export function produceFrame(correlationId: number, records: Buffer = Buffer.alloc(0)): Buffer {
+export function encodeProduceFrame(correlationId: number, records: Buffer = Buffer.alloc(0)): Buffer {
   const body = {
     acks: -1,
     timeoutMs: 1000,
@@ -86,7 +86,7 @@ export function produceFrame(correlationId: number, records: Buffer = Buffer.all
 }
 
 /** Builds a request header followed by the raw bytes `rest`, for requests that the codecs cannot encode. */
-export function rawRequestFrame(
+export function encodeRawRequestFrame(
   apiKey: number,
   apiVersion: number,
   correlationId: number,

@@ -1,13 +1,13 @@
 // A cluster on the system under test, accessed by clients that run on the host.
 
 import { connect } from 'node:net';
-import { eventually, type ReadyLine, type Status } from '../support/cluster.ts';
-import { kafkaFor, readAll } from '../support/kafkajs.ts';
-import { run, start, type RunningCommand, type SystemUnderTest } from './system.ts';
+import { eventually, type ReadyLine, type ClusterStatusJson } from '../support/cluster.ts';
+import { createKafkaJsClient, readAllRecords } from '../support/kafkajs.ts';
+import { runHighwaterCommand, startHighwaterCommand, type RunningCommand, type SystemUnderTest } from './system.ts';
 
 const startMsMax = 120_000;
 
-export class SystemCluster {
+export class SmokeTestCluster {
   readonly ready: ReadyLine;
   readonly #system: SystemUnderTest;
   readonly #data: string;
@@ -21,40 +21,51 @@ export class SystemCluster {
   }
 
   /** Starts a cluster in `data`, a directory name below the system's folder. Existing data is resumed. */
-  static async up(system: SystemUnderTest, data: string): Promise<SystemCluster> {
+  static async up(system: SystemUnderTest, data: string): Promise<SmokeTestCluster> {
     const directory = `${system.folder.there}${system.folder.there.includes('\\') ? '\\' : '/'}${data}`;
     const settings = ['--config', 'log.cleaner.backoff.ms=200'];
-    const running = start(system, ['up', '--json', '--ui', '--port', '0', '--data', directory, ...settings]);
+    const running = startHighwaterCommand(system, [
+      'up',
+      '--json',
+      '--ui',
+      '--port',
+      '0',
+      '--data',
+      directory,
+      ...settings,
+    ]);
     let isOver = false;
     void running.ended.then(() => (isOver = true));
     const readyLine = (): string | undefined => /^\{"version".*\}$/m.exec(running.output())?.[0];
     await eventually('the cluster is ready', () => isOver || readyLine() !== undefined, startMsMax);
     const line = readyLine();
     if (line === undefined) throw new Error(`highwater up ended: ${running.output()}`);
-    return new SystemCluster(system, directory, JSON.parse(line) as ReadyLine, running);
+    return new SmokeTestCluster(system, directory, JSON.parse(line) as ReadyLine, running);
   }
 
   broker(verb: 'start' | 'kill' | 'pause' | 'resume', id: number): Promise<string> {
-    return run(this.#system, 'broker', verb, String(id), '--data', this.#data);
+    return runHighwaterCommand(this.#system, 'broker', verb, String(id), '--data', this.#data);
   }
 
-  async status(): Promise<Status> {
-    return JSON.parse(await run(this.#system, 'status', '--json', '--data', this.#data)) as Status;
+  async status(): Promise<ClusterStatusJson> {
+    return JSON.parse(
+      await runHighwaterCommand(this.#system, 'status', '--json', '--data', this.#data),
+    ) as ClusterStatusJson;
   }
 
   async write(topic: string, values: readonly string[], key: string | null = null): Promise<void> {
-    const producer = kafkaFor(this.ready.bootstrap).producer();
+    const producer = createKafkaJsClient(this.ready.bootstrap).producer();
     await producer.connect();
     await producer.send({ topic, acks: -1, messages: values.map((value) => ({ key, value })) });
     await producer.disconnect();
   }
 
   async read(topic: string): Promise<string[]> {
-    return (await readAll(kafkaFor(this.ready.bootstrap), topic)).map(({ value }) => value);
+    return (await readAllRecords(createKafkaJsClient(this.ready.bootstrap), topic)).map(({ value }) => value);
   }
 
   async createTopic(topic: string, configs: Readonly<Record<string, string>> = {}): Promise<void> {
-    const admin = kafkaFor(this.ready.bootstrap).admin();
+    const admin = createKafkaJsClient(this.ready.bootstrap).admin();
     await admin.connect();
     const configEntries = Object.entries(configs).map(([name, value]) => ({ name, value }));
     await admin.createTopics({
@@ -65,7 +76,7 @@ export class SystemCluster {
   }
 
   async deleteTopic(topic: string): Promise<void> {
-    const admin = kafkaFor(this.ready.bootstrap).admin();
+    const admin = createKafkaJsClient(this.ready.bootstrap).admin();
     await admin.connect();
     await admin.deleteTopics({ topics: [topic] });
     await admin.disconnect();

@@ -7,16 +7,16 @@
 import { parseArgs } from 'node:util';
 import { chromium, expect } from '@playwright/test';
 import { apiVersionsApi } from '../../main/wire/protocol/messages/api-versions.ts';
-import { chromiumArguments, chromiumPath } from '../support/chromium.ts';
+import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
 import { ClusterPage } from '../e2e/pages/cluster-page.ts';
 import { eventually } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
-import { SystemCluster } from './cluster.ts';
-import { removeData, run, thisSystem } from './system.ts';
-import { defaultWineFolder, wineSystem } from './wine.ts';
+import { SmokeTestCluster } from './cluster.ts';
+import { removeData, runHighwaterCommand, createHostSystem } from './system.ts';
+import { defaultWineFolder, setUpWineSystem } from './wine.ts';
 
 const { values } = parseArgs({ options: { wine: { type: 'boolean' }, folder: { type: 'string' } } });
-const system = values.wine === true ? wineSystem(values.folder ?? defaultWineFolder) : thisSystem();
+const system = values.wine === true ? setUpWineSystem(values.folder ?? defaultWineFolder) : createHostSystem();
 const drill = 'leader-crash';
 const failures: string[] = [];
 let passed = 0;
@@ -39,19 +39,19 @@ const topics = ['Orders', 'orders', 'aux.events', 'con', `long-${'x'.repeat(244)
 const valueOf = (topic: string, round: number): string => `${round} of ${topic.slice(0, 20)}`;
 const short = (topic: string): string => (topic.length > 20 ? `one of ${topic.length} characters` : topic);
 
-async function expectRecords(cluster: SystemCluster, rounds: number): Promise<void> {
+async function expectRecords(cluster: SmokeTestCluster, rounds: number): Promise<void> {
   for (const topic of topics) {
     const wanted = Array.from({ length: rounds }, (_, index) => valueOf(topic, index + 1));
     expect(await cluster.read(topic), topic).toEqual(wanted);
   }
 }
 
-async function writeRound(cluster: SystemCluster, round: number): Promise<void> {
+async function writeRound(cluster: SmokeTestCluster, round: number): Promise<void> {
   for (const topic of topics) await cluster.write(topic, [valueOf(topic, round)]);
 }
 
 /** Checks that a request waits while the broker is frozen and is answered after it resumes. */
-async function freeze(cluster: SystemCluster): Promise<void> {
+async function freeze(cluster: SmokeTestCluster): Promise<void> {
   const [, { host, port, id } = { host: '', port: 0, id: 0 }] = cluster.ready.brokers;
   await cluster.broker('pause', id);
   const client = await RawClient.connect(`${host}:${port}`);
@@ -65,7 +65,7 @@ async function freeze(cluster: SystemCluster): Promise<void> {
   client.close();
 }
 
-async function compact(cluster: SystemCluster): Promise<string> {
+async function compact(cluster: SmokeTestCluster): Promise<string> {
   const written = 60;
   await cluster.createTopic('table', {
     'cleanup.policy': 'compact',
@@ -86,7 +86,7 @@ async function compact(cluster: SystemCluster): Promise<string> {
  * Deletes a topic right after writing to it. Windows cannot rename a directory that has an open file, and each segment
  * roll starts a sync of the previous segment.
  */
-async function deleteAgainAndAgain(cluster: SystemCluster): Promise<void> {
+async function deleteAgainAndAgain(cluster: SmokeTestCluster): Promise<void> {
   const topic = 'short-lived';
   for (const round of [1, 2, 3]) {
     await cluster.createTopic(topic, { 'segment.ms': '1' });
@@ -101,9 +101,9 @@ async function deleteAgainAndAgain(cluster: SystemCluster): Promise<void> {
 }
 
 async function showPage(url: string): Promise<void> {
-  const executablePath = chromiumPath();
+  const executablePath = findChromiumPath();
   const browser = await chromium.launch({
-    args: chromiumArguments(),
+    args: buildChromiumArguments(),
     ...(executablePath === undefined ? {} : { executablePath }),
   });
   try {
@@ -117,14 +117,14 @@ async function showPage(url: string): Promise<void> {
 }
 
 console.log(system.name);
-let cluster: SystemCluster | null = null;
-const running = (): SystemCluster => {
+let cluster: SmokeTestCluster | null = null;
+const running = (): SmokeTestCluster => {
   if (cluster === null) throw new Error('the cluster did not start');
   return cluster;
 };
 try {
   await check('highwater up', async () => {
-    cluster = await SystemCluster.up(system, 'data');
+    cluster = await SmokeTestCluster.up(system, 'data');
     return `${cluster.ready.brokers.length} brokers in ${cluster.ready.readyMs} ms`;
   });
   await check(`topics ${topics.map(short).join(', ')}`, async () => {
@@ -145,7 +145,7 @@ try {
   await check('the page', () => showPage(running().ready.uiUrl ?? ''));
   await check('all killed, and started again on the same data', async () => {
     await running().kill();
-    cluster = await SystemCluster.up(system, 'data');
+    cluster = await SmokeTestCluster.up(system, 'data');
     await expectRecords(cluster, 2);
     await writeRound(cluster, 3);
     await expectRecords(cluster, 3);
@@ -153,14 +153,14 @@ try {
   await check(`the drill ${drill}`, async () => {
     await running().kill();
     cluster = null;
-    const { verdict } = JSON.parse(await run(system, 'drill', 'run', drill, '--json')) as {
+    const { verdict } = JSON.parse(await runHighwaterCommand(system, 'drill', 'run', drill, '--json')) as {
       verdict: { passed: boolean; summary: string };
     };
     expect(verdict.passed, verdict.summary).toBe(true);
     return verdict.summary;
   });
 } finally {
-  await (cluster as SystemCluster | null)?.kill();
+  await (cluster as SmokeTestCluster | null)?.kill();
   removeData(system);
 }
 console.log(`\n${passed} passed, ${failures.length} failed`);

@@ -14,7 +14,7 @@ export type SystemUnderTest = {
   readonly folder: { readonly here: string; readonly there: string };
 };
 
-export function thisSystem(): SystemUnderTest {
+export function createHostSystem(): SystemUnderTest {
   const here = mkdtempSync(join(tmpdir(), 'highwater-systems-'));
   return {
     name: `${process.platform} ${process.arch}, Node.js ${process.version}`,
@@ -34,7 +34,10 @@ export type RunningCommand = {
 let count = 0;
 
 /** Starts a Highwater command. Its output goes to a file, because Node.js under Wine cannot write to a pipe. */
-export function start({ command, environment, folder }: SystemUnderTest, args: readonly string[]): RunningCommand {
+export function startHighwaterCommand(
+  { command, environment, folder }: SystemUnderTest,
+  args: readonly string[],
+): RunningCommand {
   const [program, ...first] = command;
   const file = join(folder.here, `output-${(count += 1)}`);
   const descriptor = openSync(file, 'w');
@@ -54,8 +57,8 @@ export function start({ command, environment, folder }: SystemUnderTest, args: r
 }
 
 /** Runs a Highwater command and returns its output. Throws with the output if the command fails. */
-export async function run(system: SystemUnderTest, ...args: string[]): Promise<string> {
-  const running = start(system, args);
+export async function runHighwaterCommand(system: SystemUnderTest, ...args: string[]): Promise<string> {
+  const running = startHighwaterCommand(system, args);
   const code = await running.ended;
   if (code !== 0) throw new Error(`highwater ${args.join(' ')} ended with ${code}: ${running.output()}`);
   return running.output();

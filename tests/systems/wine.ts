@@ -17,7 +17,7 @@ const nodeVersion = '22';
 const randomLibrary = 'bcryptprimitives.dll';
 const compiler = 'x86_64-w64-mingw32-gcc';
 
-export function wineSystem(given: string): SystemUnderTest {
+export function setUpWineSystem(given: string): SystemUnderTest {
   const folder = resolve(given);
   const prefix = join(folder, 'prefix');
   const node = join(folder, 'node', 'node.exe');

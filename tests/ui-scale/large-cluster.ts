@@ -4,7 +4,7 @@
 import type { Consumer, Producer, Transaction } from 'kafkajs';
 import type { QuotaKey } from '../../main/contract/endpoints/access.ts';
 import { eventually } from '../support/cluster.ts';
-import { kafkaFor } from '../support/kafkajs.ts';
+import { createKafkaJsClient } from '../support/kafkajs.ts';
 import type { ContractClient } from '../support/contract-client.ts';
 
 export type ClusterSize = {
@@ -24,16 +24,16 @@ const openTransactions = 20;
 /** Number of concurrent topic creation requests. */
 const createConcurrency = 2;
 
-export const longTopic = 'long';
-export const groupTopic = topicName(0);
+export const longTopicName = 'long';
+export const groupTopicName = formatTopicName(0);
 export const groupId = 'fifty';
 
-export function topicName(index: number): string {
+export function formatTopicName(index: number): string {
   return `topic-${String(index).padStart(3, '0')}`;
 }
 
 export async function createTopics(client: ContractClient, size: ClusterSize): Promise<void> {
-  const names = Array.from({ length: size.topics }, (_, index) => topicName(index));
+  const names = Array.from({ length: size.topics }, (_, index) => formatTopicName(index));
   const create = async (): Promise<void> => {
     for (let topic = names.shift(); topic !== undefined; topic = names.shift()) {
       await client
@@ -50,7 +50,7 @@ export async function createTopics(client: ContractClient, size: ClusterSize): P
     }
   };
   await Promise.all(Array.from({ length: createConcurrency }, create));
-  await client.request('topic.create', { topic: longTopic, partitions: 6, replicationFactor: 1, configs: {} });
+  await client.request('topic.create', { topic: longTopicName, partitions: 6, replicationFactor: 1, configs: {} });
 }
 
 /**
@@ -62,7 +62,7 @@ export async function fillLongTopic(client: ContractClient, records: number): Pr
     while (left-- > 0) {
       const value = Buffer.from(JSON.stringify({ batch: left, amount: (left * 37) % 500 })).toString('base64');
       await client.request('messages.produce', {
-        topic: longTopic,
+        topic: longTopicName,
         partition,
         key: Buffer.from(`key-${left % 1000}`).toString('base64'),
         value,
@@ -78,12 +78,12 @@ export async function fillLongTopic(client: ContractClient, records: number): Pr
 
 export async function startMembers(bootstrap: string, count: number): Promise<readonly Consumer[]> {
   const consumers = Array.from({ length: count }, (_, index) =>
-    kafkaFor(bootstrap, `member-${index}`).consumer({ groupId, maxWaitTimeInMs: 1_000 }),
+    createKafkaJsClient(bootstrap, `member-${index}`).consumer({ groupId, maxWaitTimeInMs: 1_000 }),
   );
   await Promise.all(
     consumers.map(async (consumer) => {
       await consumer.connect();
-      await consumer.subscribe({ topic: groupTopic });
+      await consumer.subscribe({ topic: groupTopicName });
       await consumer.run({ eachMessage: () => Promise.resolve() });
     }),
   );
@@ -91,7 +91,10 @@ export async function startMembers(bootstrap: string, count: number): Promise<re
 }
 
 /** Adds client quotas, users and open transactions. Returns a function that aborts the transactions. */
-export async function addClients(client: ContractClient, bootstrap: string): Promise<() => Promise<void>> {
+export async function addQuotasUsersAndTransactions(
+  client: ContractClient,
+  bootstrap: string,
+): Promise<() => Promise<void>> {
   for (let index = 0; index < limitedClients; index++) {
     await client.request('access.setQuota', {
       entity: { clientId: `service-${index}` },
@@ -110,7 +113,7 @@ export async function addClients(client: ContractClient, bootstrap: string): Pro
 }
 
 async function openTransaction(bootstrap: string, index: number): Promise<() => Promise<void>> {
-  const producer = kafkaFor(bootstrap, `transactions-${index}`).producer({
+  const producer = createKafkaJsClient(bootstrap, `transactions-${index}`).producer({
     transactionalId: `settlement-${index}`,
     // Kafka's default maximum transaction timeout. The transactions must stay open until all screens are measured.
     transactionTimeout: 900_000,
@@ -124,7 +127,7 @@ async function openTransaction(bootstrap: string, index: number): Promise<() => 
     return transaction !== null;
   });
   const open = transaction as Transaction | null;
-  await open?.send({ topic: topicName(index + 1), messages: [{ value: 'settled' }] });
+  await open?.send({ topic: formatTopicName(index + 1), messages: [{ value: 'settled' }] });
   return async () => {
     await open?.abort();
     await producer.disconnect();
@@ -133,12 +136,12 @@ async function openTransaction(bootstrap: string, index: number): Promise<() => 
 
 /** Starts steady traffic across all partitions and returns a function that stops it. */
 export async function startTraffic(bootstrap: string, size: ClusterSize): Promise<() => Promise<void>> {
-  const producer: Producer = kafkaFor(bootstrap, 'traffic').producer();
+  const producer: Producer = createKafkaJsClient(bootstrap, 'traffic').producer();
   await producer.connect();
   const timer = setInterval(() => {
     const topics = new Map<string, { value: string; partition: number }[]>();
     for (let count = 0; count < (size.rate * sendEveryMs) / 1000; count++) {
-      const topic = topicName(Math.floor(Math.random() * size.topics));
+      const topic = formatTopicName(Math.floor(Math.random() * size.topics));
       const partition = Math.floor(Math.random() * size.partitions);
       topics.set(topic, [
         ...(topics.get(topic) ?? []),

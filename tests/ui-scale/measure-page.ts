@@ -19,7 +19,7 @@ export async function untilScrollable(page: Page, selector: string): Promise<voi
 }
 
 /** Measures frame times while scrolling `selector` by `step` pixels per frame. */
-export async function framesWhileScrolling(
+export async function measureScrollFrameTimes(
   page: Page,
   selector: string,
   step: number,
@@ -73,7 +73,7 @@ export async function measureOpenMs(page: Page, hash: string, selector: string):
 }
 
 /** Counts the WebSocket messages and bytes that the page receives. */
-export function countPushes(session: CDPSession): { bytes(): number; messages(): number } {
+export function countReceivedWebSocketTraffic(session: CDPSession): { bytes(): number; messages(): number } {
   let bytes = 0;
   let messages = 0;
   session.on('Network.webSocketFrameReceived', ({ response }) => {
@@ -84,7 +84,7 @@ export function countPushes(session: CDPSession): { bytes(): number; messages():
 }
 
 /** Returns the busy time of the page's main thread and the size of its heap. */
-export async function pageCost(session: CDPSession): Promise<{ taskSeconds: number; heapBytes: number }> {
+export async function readPageCpuAndHeap(session: CDPSession): Promise<{ taskSeconds: number; heapBytes: number }> {
   const { metrics } = await session.send('Performance.getMetrics');
   const of = (name: string): number => metrics.find((metric) => metric.name === name)?.value ?? 0;
   return { taskSeconds: of('TaskDuration'), heapBytes: of('JSHeapUsedSize') };

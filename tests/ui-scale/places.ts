@@ -1,14 +1,22 @@
 // The screens that are measured on the cluster built by large-cluster.ts.
 
-import { groupId, groupTopic, longTopic } from './large-cluster.ts';
+import { groupId, groupTopicName, longTopicName } from './large-cluster.ts';
 
 /** Each `ready` selector must match only on its own screen, so that the previous screen cannot satisfy it. */
 export const screens: readonly { readonly name: string; readonly hash: string; readonly ready: string }[] = [
   { name: 'Topics', hash: '#/topics', ready: row1('Topics') },
-  { name: 'A topic of 50 partitions', hash: `#/topics/${groupTopic}`, ready: row1(`Partitions of ${groupTopic}`) },
-  { name: 'Configs of a topic', hash: `#/topics/${groupTopic}?tab=configs`, ready: row1(`Configs of ${groupTopic}`) },
-  { name: 'A partition', hash: `#/topics/${longTopic}/0`, ready: '[aria-label^="Batches"] .body .row' },
-  { name: 'Messages of ten million', hash: `#/messages/${longTopic}`, ready: row1(`Messages of ${longTopic}`) },
+  {
+    name: 'A topic of 50 partitions',
+    hash: `#/topics/${groupTopicName}`,
+    ready: row1(`Partitions of ${groupTopicName}`),
+  },
+  {
+    name: 'Configs of a topic',
+    hash: `#/topics/${groupTopicName}?tab=configs`,
+    ready: row1(`Configs of ${groupTopicName}`),
+  },
+  { name: 'A partition', hash: `#/topics/${longTopicName}/0`, ready: '[aria-label^="Batches"] .body .row' },
+  { name: 'Messages of ten million', hash: `#/messages/${longTopicName}`, ready: row1(`Messages of ${longTopicName}`) },
   { name: 'Groups', hash: '#/groups', ready: row1('Consumer groups') },
   { name: 'A group of 50 members', hash: `#/groups/${groupId}`, ready: row1('Partitions of the group') },
   { name: 'Quorum', hash: '#/quorum', ready: 'main [aria-label="Views of the quorum"]' },
@@ -38,10 +46,10 @@ export const longLists: readonly { readonly name: string; readonly hash: string;
   { name: 'the topics', hash: '#/topics', scroller: tableOf('Topics') },
   {
     name: 'the partitions of a topic',
-    hash: `#/topics/${groupTopic}`,
-    scroller: tableOf(`Partitions of ${groupTopic}`),
+    hash: `#/topics/${groupTopicName}`,
+    scroller: tableOf(`Partitions of ${groupTopicName}`),
   },
-  { name: 'messages', hash: `#/messages/${longTopic}`, scroller: tableOf(`Messages of ${longTopic}`) },
+  { name: 'messages', hash: `#/messages/${longTopicName}`, scroller: tableOf(`Messages of ${longTopicName}`) },
   { name: 'the partitions of a group', hash: `#/groups/${groupId}`, scroller: tableOf('Partitions of the group') },
   { name: 'requests', hash: '#/requests', scroller: tableOf('Requests, newest first') },
   { name: 'the configs of a broker', hash: '#/brokers/1?tab=configs', scroller: tableOf('Configs of broker 1') },

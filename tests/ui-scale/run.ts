@@ -12,22 +12,28 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type CDPSession, type Page } from '@playwright/test';
 import { pause } from '../benchmarks/clusters/cluster.ts';
-import { cpuSeconds, machineCpuPercent } from '../benchmarks/processes.ts';
-import { chromiumArguments, chromiumPath } from '../support/chromium.ts';
+import { readCpuSeconds, measureMachineCpuPercent } from '../benchmarks/processes.ts';
+import { buildChromiumArguments, findChromiumPath } from '../support/chromium.ts';
 import { eventually } from '../support/cluster.ts';
 import { navigateToHash } from '../support/go-in-page.ts';
 import { writeReportResults } from '../support/reports.ts';
 import { ContractClient } from '../support/contract-client.ts';
 import {
-  addClients,
+  addQuotasUsersAndTransactions,
   createTopics,
   fillLongTopic,
-  longTopic,
+  longTopicName,
   type ClusterSize,
   startMembers,
   startTraffic,
 } from './large-cluster.ts';
-import { countPushes, framesWhileScrolling, measureOpenMs, pageCost, untilScrollable } from './measure-page.ts';
+import {
+  countReceivedWebSocketTraffic,
+  measureScrollFrameTimes,
+  measureOpenMs,
+  readPageCpuAndHeap,
+  untilScrollable,
+} from './measure-page.ts';
 import { longLists, screens } from './places.ts';
 
 const cliPath = resolve('dist/cli/main.js');
@@ -57,21 +63,23 @@ const size: ClusterSize = {
 
 const rows = ['| what | measured |', '| --- | --- |'];
 
-const others = await machineCpuPercent(3_000);
+const others = await measureMachineCpuPercent(3_000);
 const app = await startApp();
 const client = await ContractClient.connect(app.url);
-const executablePath = chromiumPath();
+const executablePath = findChromiumPath();
 const browser = await chromium.launch({
-  args: chromiumArguments(),
+  args: buildChromiumArguments(),
   ...(executablePath === undefined ? {} : { executablePath }),
 });
 try {
   await timed(`${size.topics} topics of ${size.partitions} partitions, RF ${size.replication}`, () =>
     createTopics(client, size),
   );
-  await timed(`${size.records} records in "${longTopic}"`, () => fillLongTopic(client, size.records));
+  await timed(`${size.records} records in "${longTopicName}"`, () => fillLongTopic(client, size.records));
   const consumers = await timed(`${size.members} members`, () => startMembers(app.bootstrap, size.members));
-  const endClients = await timed('limits, users and open transactions', () => addClients(client, app.bootstrap));
+  const endClients = await timed('limits, users and open transactions', () =>
+    addQuotasUsersAndTransactions(client, app.bootstrap),
+  );
   const endTraffic = await startTraffic(app.bootstrap, size);
   const { view } = await client.request('cluster.snapshot', {});
   const brokers = view.brokers.flatMap(({ pid }) => (pid === null ? [] : [pid]));
@@ -85,16 +93,16 @@ try {
   await session.send('Network.enable');
   // Measure CPU time, which is more reliable than wall-clock time on a busy machine.
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const pushes = countPushes(session);
+  const pushes = countReceivedWebSocketTraffic(session);
   const first = performance.now();
   await page.goto(app.url);
   await page.getByRole('grid', { name: 'Partitions by broker' }).getByRole('rowheader').nth(1).waitFor();
   row('First page, from the address to the matrix', `${(performance.now() - first).toFixed(0)} ms`);
 
   await pause(2_000);
-  const before = { ...(await pageCost(session)), bytes: pushes.bytes(), messages: pushes.messages() };
+  const before = { ...(await readPageCpuAndHeap(session)), bytes: pushes.bytes(), messages: pushes.messages() };
   const open = await cpuOver(brokers, supervisor);
-  const after = { ...(await pageCost(session)), bytes: pushes.bytes(), messages: pushes.messages() };
+  const after = { ...(await readPageCpuAndHeap(session)), bytes: pushes.bytes(), messages: pushes.messages() };
   const seconds = overMs / 1000;
   row('Brokers, UI closed → open', `${closed.brokers.toFixed(1)} → ${open.brokers.toFixed(1)} % of a core`);
   row('Supervisor, UI closed → open', `${closed.supervisor.toFixed(1)} → ${open.supervisor.toFixed(1)} % of a core`);
@@ -123,12 +131,12 @@ if (values['write-docs'] === true) writeReportResults('ui-scale', 'npm run ui-sc
 
 async function scrolling(page: Page, session: CDPSession, name: string, selector: string): Promise<void> {
   await untilScrollable(page, selector);
-  const before = await pageCost(session);
+  const before = await readPageCpuAndHeap(session);
   const [frames, busy] = await Promise.all([
-    framesWhileScrolling(page, selector, 80, scrollMs),
-    machineCpuPercent(scrollMs),
+    measureScrollFrameTimes(page, selector, 80, scrollMs),
+    measureMachineCpuPercent(scrollMs),
   ]);
-  const work = (1000 * ((await pageCost(session)).taskSeconds - before.taskSeconds)) / frames.count;
+  const work = (1000 * ((await readPageCpuAndHeap(session)).taskSeconds - before.taskSeconds)) / frames.count;
   const perSecond = frames.count / (scrollMs / 1000);
   row(
     name,
@@ -144,9 +152,9 @@ async function opening(page: Page, session: CDPSession): Promise<void> {
   const times = new Map(screens.map(({ name }) => [name, { took: [] as number[], work: [] as number[] }]));
   for (let round = 0; round <= openingRounds; round++) {
     for (const { name, hash, ready } of screens) {
-      const before = await pageCost(session);
+      const before = await readPageCpuAndHeap(session);
       times.get(name)?.took.push(await measureOpenMs(page, hash, ready));
-      times.get(name)?.work.push(1000 * ((await pageCost(session)).taskSeconds - before.taskSeconds));
+      times.get(name)?.work.push(1000 * ((await readPageCpuAndHeap(session)).taskSeconds - before.taskSeconds));
     }
   }
   for (const [name, { took, work }] of times) {
@@ -156,7 +164,7 @@ async function opening(page: Page, session: CDPSession): Promise<void> {
       `${median(rest).toFixed(0)} ms, work ${median(work.slice(1)).toFixed(0)} ms (the first time ${first.toFixed(0)}, slowest ${Math.max(...rest).toFixed(0)})`,
     );
   }
-  row('Page, heap at the end', `${((await pageCost(session)).heapBytes / 1024 / 1024).toFixed(0)} MB`);
+  row('Page, heap at the end', `${((await readPageCpuAndHeap(session)).heapBytes / 1024 / 1024).toFixed(0)} MB`);
 }
 
 function median(values: readonly number[]): number {
@@ -167,12 +175,12 @@ async function cpuOver(
   brokers: readonly number[],
   supervisor: number,
 ): Promise<{ brokers: number; supervisor: number }> {
-  const before = { brokers: cpuSeconds(brokers), supervisor: cpuSeconds([supervisor]) };
+  const before = { brokers: readCpuSeconds(brokers), supervisor: readCpuSeconds([supervisor]) };
   await pause(overMs);
   const share = (now: number, then: number): number => (100 * (now - then)) / (overMs / 1000);
   return {
-    brokers: share(cpuSeconds(brokers), before.brokers),
-    supervisor: share(cpuSeconds([supervisor]), before.supervisor),
+    brokers: share(readCpuSeconds(brokers), before.brokers),
+    supervisor: share(readCpuSeconds([supervisor]), before.supervisor),
   };
 }
 

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { testCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
+import { getTestCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { certificateSubject } from '../../wire/net/tls/distinguished-name.ts';
 import type { ListenerTls } from '../../wire/net/tls/listener-tls.ts';
@@ -21,7 +21,7 @@ let pem: Record<string, string>;
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), 'highwater-tls-'));
-  made = await testCertificates();
+  made = await getTestCertificates();
   pem = {
     'ssl.keystore.type': 'PEM',
     'ssl.keystore.key': made.broker.privateKey,

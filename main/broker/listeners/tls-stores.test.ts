@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { testCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
+import { getTestCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
 import { createAuthority, issueCertificate, type Certificate } from '../../cluster/security/certificates.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
@@ -18,7 +18,7 @@ let made: TestCertificates;
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), 'highwater-stores-'));
-  made = await testCertificates();
+  made = await getTestCertificates();
 });
 
 afterAll(() => rmSync(directory, { recursive: true }));

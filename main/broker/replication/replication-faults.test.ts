@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
-import { ReplicaCluster, logValues } from '../../../tests/support/replica-cluster.ts';
+import { ReplicaCluster, readLogValues } from '../../../tests/support/replica-cluster.ts';
 
 const nodeIds = [1, 2, 3];
 const seedCount = 15;
@@ -130,7 +130,7 @@ class Run {
       if (!this.cluster.world.isAlive(id)) continue;
       for (const partition of this.cluster.node(id).replicas.partitions()) {
         if (!partition.isLeader) continue;
-        const values = logValues(partition);
+        const values = readLogValues(partition);
         for (let offset = 0; offset < partition.log.highWatermark; offset++) {
           const value = values[offset] ?? '';
           const before = this.read.get(offset);

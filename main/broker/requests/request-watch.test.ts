@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from 'vitest';
-import { byteClient } from '../../../tests/support/byte-client.ts';
+import { connectRawTcpClient } from '../../../tests/support/byte-client.ts';
 import {
-  rawRequestFrame,
-  heartbeatFrame,
-  produceFrame,
+  encodeRawRequestFrame,
+  encodeHeartbeatFrame,
+  encodeProduceFrame,
   startTestServer,
   type TestHandlers,
 } from '../../../tests/support/test-server.ts';
@@ -62,14 +62,14 @@ test('reports existing connections, and later requests with their responses', as
   const { server, watch, requests, connections } = await watched({
     heartbeat: () => ({ errorCode: ErrorCode.REBALANCE_IN_PROGRESS, throttleTimeMs: 7 }),
   });
-  const client = await byteClient(server.port);
-  client.send(heartbeatFrame(1));
+  const client = await connectRawTcpClient(server.port);
+  client.send(encodeHeartbeatFrame(1));
   await client.frames(1);
   watch.watch(5000, false);
   await until(() => connections.size === 1);
   expect([...connections.values()]).toMatchObject([{ clientId: 'test', requests: 0, isOpen: true, isBroker: false }]);
 
-  client.send(heartbeatFrame(2));
+  client.send(encodeHeartbeatFrame(2));
   await until(() => requests.length === 1);
   const [request] = requests;
   expect(request).toMatchObject({ apiKey: 12, apiVersion: 4, correlationId: 2 });
@@ -80,7 +80,7 @@ test('reports existing connections, and later requests with their responses', as
     waitedMs: 0,
   });
   // The complete frame is captured, without its length prefix.
-  expect(Buffer.from(request?.request?.bytes ?? '', 'base64')).toEqual(heartbeatFrame(2).subarray(4));
+  expect(Buffer.from(request?.request?.bytes ?? '', 'base64')).toEqual(encodeHeartbeatFrame(2).subarray(4));
   expect([...connections.values()]).toMatchObject([{ requests: 1, errors: 1, throttledMs: 7 }]);
 });
 
@@ -90,8 +90,8 @@ test('reports a slow request twice: while it is in progress, and when it complet
     heartbeat: () => new Promise((resolve) => answers.push(() => resolve({}))),
   });
   watch.watch(5000, false);
-  const client = await byteClient(server.port);
-  client.send(heartbeatFrame(1));
+  const client = await connectRawTcpClient(server.port);
+  client.send(encodeHeartbeatFrame(1));
   await until(() => requests.length === 1);
   expect(requests[0]?.outcome).toBeNull();
   answers[0]?.();
@@ -99,7 +99,7 @@ test('reports a slow request twice: while it is in progress, and when it complet
   expect(requests[1]).toMatchObject({ number: requests[0]?.number, request: null, outcome: { kind: 'answered' } });
   expect(requests[1]?.outcome?.waitedMs).toBeGreaterThan(50);
 
-  client.send(heartbeatFrame(2));
+  client.send(encodeHeartbeatFrame(2));
   await until(() => answers.length === 2);
   client.socket.destroy();
   await until(() => requests.at(-1)?.outcome?.kind === 'lost');
@@ -114,12 +114,12 @@ test('captures only the batch headers of long records, as the client sent them',
     },
   });
   watch.watch(5000, false);
-  const client = await byteClient(server.port);
+  const client = await connectRawTcpClient(server.port);
   const batch = buildBatch({}, [{ key: null, value: Buffer.alloc(50_000, 'x'), timestamp: 0 }]);
-  client.send(produceFrame(1, batch));
+  client.send(encodeProduceFrame(1, batch));
   await until(() => requests.length === 1);
   const kept = requests[0]?.request;
-  expect(kept?.size).toBe(produceFrame(1, batch).length - 4);
+  expect(kept?.size).toBe(encodeProduceFrame(1, batch).length - 4);
   const bytes = Buffer.from(kept?.bytes ?? '', 'base64');
   expect(bytes.length).toBeLessThan(200);
   expect(bytes.includes(batch.subarray(0, 61))).toBe(true);
@@ -141,7 +141,7 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
   await server.listen();
   const { watch, requests } = watching(server);
   watch.watch(5000, true);
-  const client = await byteClient(server.port);
+  const client = await connectRawTcpClient(server.port);
   const clientId = 'raft-client-2';
   client.send(Buffer.concat(encodeRequest(fetchApi, version, { correlationId: 1, clientId }, {}).chunks));
   const [frame = Buffer.alloc(0)] = await client.frames(1);
@@ -168,8 +168,8 @@ test.each([12, 17])('never captures metadata log records, which may contain pass
 test('reports an unsupported request before its connection closes', async () => {
   const { server, watch, requests, connections } = await watched();
   watch.watch(5000, false);
-  const client = await byteClient(server.port);
-  client.send(rawRequestFrame(ApiKey.Metadata, 99, 7));
+  const client = await connectRawTcpClient(server.port);
+  client.send(encodeRawRequestFrame(ApiKey.Metadata, 99, 7));
   await client.untilClosed();
   await until(() => requests.length === 1);
   expect(requests[0]).toMatchObject({ apiKey: 3, apiVersion: 99, correlationId: 7, outcome: { kind: 'refused' } });
@@ -181,8 +181,8 @@ test('counts requests beyond the reporting limit without describing them, unless
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),
   });
   watch.watch(5000, false);
-  const client = await byteClient(server.port);
-  client.send(Buffer.concat(Array.from({ length: 400 }, (_, index) => heartbeatFrame(index + 1))));
+  const client = await connectRawTcpClient(server.port);
+  client.send(Buffer.concat(Array.from({ length: 400 }, (_, index) => encodeHeartbeatFrame(index + 1))));
   await client.frames(400);
   await until(() => [...connections.values()].some((each) => each.requests === 400));
   const [connection] = connections.values();
@@ -194,11 +194,11 @@ test('counts requests beyond the reporting limit without describing them, unless
 test('stops reporting when the watch is not renewed', async () => {
   const { server, watch, requests, reports } = await watched();
   watch.watch(50, false);
-  const client = await byteClient(server.port);
-  client.send(heartbeatFrame(1));
+  const client = await connectRawTcpClient(server.port);
+  client.send(encodeHeartbeatFrame(1));
   await until(() => requests.length === 1);
   const before = reports();
-  client.send(heartbeatFrame(2));
+  client.send(encodeHeartbeatFrame(2));
   await client.frames(2);
   await new Promise<void>((resolve) => void clock.at(clock.monotonicMs() + 250, resolve));
   expect(reports()).toBe(before);

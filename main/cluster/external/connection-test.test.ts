@@ -2,7 +2,7 @@
 
 import { createServer, isIP, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { testCertificates } from '../../../tests/support/certificates.ts';
+import { getTestCertificates } from '../../../tests/support/certificates.ts';
 import { testFeatures } from '../../../tests/support/test-server.ts';
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
 import { route } from '../../wire/net/route.ts';
@@ -33,7 +33,7 @@ async function broker(
   advertised: (own: Place) => readonly Place[] = (own) => [own],
   changes: Partial<ServerTls> | null = null,
 ): Promise<number> {
-  const { authority, broker: identity } = await testCertificates();
+  const { authority, broker: identity } = await getTestCertificates();
   const own = { host: '127.0.0.1', port: 0 };
   const { network, clock } = runtime;
   const server: RpcServer = new RpcServer({
@@ -195,7 +195,7 @@ test('a TLS mismatch is detected in both directions', async () => {
 });
 
 test('a trusted certificate is described, and untrusted or expired ones are rejected with the reason', async () => {
-  const { authority, expiredBroker } = await testCertificates();
+  const { authority, expiredBroker } = await getTestCertificates();
   const trusting = { protocol: 'SSL' as const, tls: { ...noTls, trusted: authority.certificate } };
   const port = await broker(undefined, {});
   const good = await run(port, trusting);
@@ -210,7 +210,7 @@ test('a trusted certificate is described, and untrusted or expired ones are reje
 });
 
 test('a missing client certificate is reported, and a valid one is accepted', async () => {
-  const { authority, client } = await testCertificates();
+  const { authority, client } = await getTestCertificates();
   const port = await broker(undefined, { clientAuth: 'required' });
   const trusting = { ...noTls, trusted: authority.certificate };
   expect(lastOf(await run(port, { protocol: 'SSL', tls: trusting }))).toMatchObject({

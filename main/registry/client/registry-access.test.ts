@@ -4,7 +4,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { testCertificates } from '../../../tests/support/certificates.ts';
+import { getTestCertificates } from '../../../tests/support/certificates.ts';
 import type { ConnectionStep } from '../../contract/connection-views.ts';
 import { openRegistry } from './open-registry.ts';
 import type { RegistryAccess } from './registry-endpoint.ts';
@@ -87,7 +87,7 @@ test('fetches an OAuth token and sends Confluent Cloud’s cluster and identity 
 });
 
 test('connects with mutual TLS to a registry that has a private CA', async () => {
-  const { authority, broker, client } = await testCertificates();
+  const { authority, broker, client } = await getTestCertificates();
   const own = { key: broker.privateKey, cert: broker.certificate, ca: authority.certificate, requestCert: true };
   const { url } = await startRegistry({ tls: own });
   const tls = { authority: authority.certificate, certificate: client.certificate };

@@ -5,7 +5,7 @@ import { valueGenerator } from '../../serde/generator/value-generator.ts';
 import { printJson } from '../../serde/json/json-tree.ts';
 import { valueForm } from '../../serde/schemas/forms/value-form.ts';
 import { messageWriter, writeJson, type WriterSchema } from '../../serde/schemas/message-writer.ts';
-import { chainOfTypes, schemaFixture } from '../../../tests/support/schema-fixtures.ts';
+import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { listSchemaFields } from '../formats/outline.ts';
 import { serveHttp } from './http/http-server.ts';
 import { dispatchRequest, registryRoutes } from './http/routes.ts';
@@ -57,8 +57,8 @@ function latest(subject: string) {
 }
 
 test('a JSON Schema with a reference can be used to encode, generate and build a form for messages', async () => {
-  await register('customer', 'JSON', schemaFixture('customer.json'));
-  await register('order', 'JSON', schemaFixture('order.json'), { 'customer.json': 'customer' });
+  await register('customer', 'JSON', readSchemaFixture('customer.json'));
+  await register('order', 'JSON', readSchemaFixture('order.json'), { 'customer.json': 'customer' });
   const { schema, write, example } = latest('order');
   expect(example()).toMatch(/^\{"customer":\{"name":"\w+ \w+"\}\}$/);
   expect(() => write('{"customer":{"name":1}}')).toThrow('customer.name: "string" is needed');
@@ -99,7 +99,7 @@ test('lists the fields of a union of records once', async () => {
 });
 
 test('like Confluent’s registry, rejects Protobuf editions as text but keeps the features of a compiled descriptor', async () => {
-  expect(await register('edition', 'PROTOBUF', schemaFixture('edition.proto'))).toEqual({
+  expect(await register('edition', 'PROTOBUF', readSchemaFixture('edition.proto'))).toEqual({
     status: 422,
     body: expect.stringMatching(/42201.*editions/),
   });
@@ -117,7 +117,7 @@ test('like Confluent’s registry, rejects Protobuf editions as text but keeps t
 });
 
 test('registers a Protobuf schema in which a qualified type name is split across lines', async () => {
-  await register('split', 'PROTOBUF', schemaFixture('split-name.proto'));
+  await register('split', 'PROTOBUF', readSchemaFixture('split-name.proto'));
   expect(latest('split').schema.text).toContain('shop.Kinds.Kind kind = 1;');
 });
 
@@ -125,7 +125,7 @@ test.each(['AVRO', 'PROTOBUF', 'JSON'] as const)(
   'a chain of 5,000 %s types is registered or rejected without an internal error',
   async (kind) => {
     for (const length of [5000, 5001]) {
-      const { body } = await register(`chain-${kind}`, kind, chainOfTypes(kind, length));
+      const { body } = await register(`chain-${kind}`, kind, buildChainedTypesSchema(kind, length));
       expect(body).toMatch(/"id":\d+|40901|42201.*a chain that is too long/);
     }
   },
@@ -137,7 +137,7 @@ test('refuses an Avro default that contains itself', async () => {
 });
 
 test.each(['AVRO', 'JSON'] as const)('lists the fields of %s types that are reached on 2^40 paths', async (kind) => {
-  await register(`paths-${kind}`, kind, chainOfTypes(kind, 40, 2));
+  await register(`paths-${kind}`, kind, buildChainedTypesSchema(kind, 40, 2));
   expect(latest(`paths-${kind}`).fields().length).toBeLessThan(5000);
 });
 

@@ -1,7 +1,7 @@
 // Tests outgoing TLS connections: server verification, client certificates, and the errors reported for each failure.
 
 import { afterEach, describe, expect, it } from 'vitest';
-import { testCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
+import { getTestCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
 import { createAuthority, issueCertificate } from '../../cluster/security/certificates.ts';
 import type { Connection, Listener } from '../runtime.ts';
 import type { ClientTls, ServerTls, TlsIdentity } from '../tls.ts';
@@ -25,7 +25,7 @@ const versions = { oldestVersion: 'TLSv1.2', newestVersion: 'TLSv1.3', ciphers: 
 
 /** Starts a TLS echo server and resolves to its port. */
 async function echo(changes: Partial<ServerTls> = {}): Promise<number> {
-  const { authority, broker } = await testCertificates();
+  const { authority, broker } = await getTestCertificates();
   const tls = network.tlsContext({
     identity: identityOf(broker),
     trusted: authority.certificate,
@@ -42,7 +42,7 @@ async function echo(changes: Partial<ServerTls> = {}): Promise<number> {
 }
 
 async function open(port: number, changes: Partial<ClientTls> = {}, host = '127.0.0.1'): Promise<Connection> {
-  const { authority, client } = await testCertificates();
+  const { authority, client } = await getTestCertificates();
   const tls = network.clientTlsContext({
     identity: identityOf(client),
     trusted: authority.certificate,
@@ -84,7 +84,7 @@ describe('an outgoing TLS connection', () => {
   });
 
   it('fails if the server’s certificate has expired, or is for another host and hostname checks are enabled', async () => {
-    const { authority, expiredBroker } = await testCertificates();
+    const { authority, expiredBroker } = await getTestCertificates();
     await expect(open(await echo({ identity: identityOf(expiredBroker) }))).rejects.toThrow(/it has expired/);
     const elsewhere = await issueCertificate(authority, { subject: 'CN=broker', hosts: ['elsewhere'], ...valid });
     const port = await echo({ identity: identityOf(elsewhere) });
@@ -93,7 +93,7 @@ describe('an outgoing TLS connection', () => {
   });
 
   it('reports a handshake error if the server rejects the client certificate', async () => {
-    const { stranger } = await testCertificates();
+    const { stranger } = await getTestCertificates();
     const port = await echo({ clientAuth: 'required' });
     const refused = open(port, { identity: identityOf(stranger) }).then((connection) => said(connection, 'hello'));
     await expect(refused).rejects.toMatchObject({ code: 'handshake' });

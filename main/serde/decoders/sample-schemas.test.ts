@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { hexOf } from '../../core/bytes.ts';
 import { messageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
 import { detectSchemaLanguage } from '../schemas/schema-files.ts';
-import { chainOfTypes, schemaFixture } from '../../../tests/support/schema-fixtures.ts';
+import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { checkSchema, findDecoder, type SavedSchema } from './schema-decoders.ts';
 
 function decoded(kind: SavedSchema['kind'], text: string, hex: string) {
@@ -14,14 +14,14 @@ function written(schema: WriterSchema, json: string): string {
 }
 
 test('accepts whitespace and comments around the dots of a Protobuf name', () => {
-  expect(checkSchema('protobuf', schemaFixture('split-name.proto')).problem).toBeNull();
+  expect(checkSchema('protobuf', readSchemaFixture('split-name.proto')).problem).toBeNull();
   const text = `syntax = "proto3"; package a . b;
     message M { repeated . a. /* c */ b .M m = 1; map<string, a . b . M> n = 2; optional .a.b.M o = 3; }`;
   expect(written({ kind: 'PROTOBUF', text }, '{"m":[{}],"o":{}}')).toBe('0a001a00');
 });
 
 test('decodes a file that imports Google’s API and descriptor types', () => {
-  expect(decoded('protobuf', schemaFixture('with-descriptor.proto'), '0000000001000807').text).toBe('{"id":7}');
+  expect(decoded('protobuf', readSchemaFixture('with-descriptor.proto'), '0000000001000807').text).toBe('{"id":7}');
   const text = 'message M { optional google.protobuf.FileDescriptorProto file = 1; }';
   expect(decoded('protobuf', text, '0a030a0161').text).toBe('{"file":{"unknown 1":["a"]}}');
 });
@@ -31,7 +31,7 @@ test('names the cause if a schema cannot be used', () => {
 });
 
 test('decodes and encodes proto2 extensions', () => {
-  const text = schemaFixture('extension.proto');
+  const text = readSchemaFixture('extension.proto');
   expect(decoded('protobuf', text, '0801a00609').text).toBe('{"id":1,"delta":-5}');
   expect(written({ kind: 'PROTOBUF', text }, '{"id":1,"delta":-5}')).toBe('0801a00609');
   expect(written({ kind: 'PROTOBUF', text }, '{"id":1,"[delta]":-5}')).toBe('0801a00609');
@@ -41,14 +41,14 @@ test('decodes and encodes proto2 extensions', () => {
 
 test('does not mistake a Protobuf message’s first field for message indexes when the indexes are omitted', () => {
   const hex = '000000001a08011201782204526f6d65';
-  expect(decoded('protobuf', schemaFixture('user.proto'), hex).text).toBe('{"id":1,"email":"x","city":"Rome"}');
+  expect(decoded('protobuf', readSchemaFixture('user.proto'), hex).text).toBe('{"id":1,"email":"x","city":"Rome"}');
   expect(findDecoder('protobuf', []).decode(Buffer.from(hex, 'hex')).text).toBe('{"1":1,"2":"x","4":"Rome"}');
   const deep = 'message A { message B { message C { message D { optional int32 d = 1; } } } }';
   expect(decoded('protobuf', deep, '000000001a08000000000807').text).toBe('{"d":7}');
 });
 
 test('encodes fields according to a Protobuf edition’s features, as protoc’s generated code does', () => {
-  const schema = { kind: 'PROTOBUF', text: schemaFixture('ed.proto') } as const;
+  const schema = { kind: 'PROTOBUF', text: readSchemaFixture('ed.proto') } as const;
   expect(written(schema, '{"part":{"t":"t"}}')).toBe('230a017424');
   expect(written(schema, '{"n":0,"imp":0,"xs":[1,2],"s":"","part":{"t":"t"}}')).toBe('080018011802230a0174242a00');
   const text = `edition = "2024"; option features.field_presence = IMPLICIT;
@@ -74,31 +74,33 @@ test('requires a branch name if a value fits two records of a union', () => {
 });
 
 test.each([
-  ['avro', schemaFixture('with-properties.avsc')],
-  ['avro', schemaFixture('order.avdl')],
+  ['avro', readSchemaFixture('with-properties.avsc')],
+  ['avro', readSchemaFixture('order.avdl')],
   ['avro', '{"type":"array","items":"string"}'],
-  ['json', schemaFixture('unique.json')],
+  ['json', readSchemaFixture('unique.json')],
   ['json', '{"oneOf":[{"type":"string"}]}'],
   ['json', '{"type":"array","items":{"type":"integer"}}'],
-  ['protobuf', schemaFixture('tree.proto')],
+  ['protobuf', readSchemaFixture('tree.proto')],
 ])('detects the schema language %s from the content of a file (%#)', (kind, text) => {
   expect(detectSchemaLanguage('schema.txt', text)).toBe(kind);
 });
 
 test('rejects Avro IDL and Avro protocols with an error that names the format', () => {
-  expect(checkSchema('avro', schemaFixture('order.avdl')).problem).toContain('this is Avro IDL: convert it to .avsc');
+  expect(checkSchema('avro', readSchemaFixture('order.avdl')).problem).toContain(
+    'this is Avro IDL: convert it to .avsc',
+  );
   expect(checkSchema('avro', '{"protocol":"Shop","types":[]}').problem).toContain('this is an Avro protocol');
 });
 
 test('a pasted JSON Schema can refer to those that follow it, and can be a registry response', () => {
-  const text = schemaFixture('order.json') + schemaFixture('customer.json');
+  const text = readSchemaFixture('order.json') + readSchemaFixture('customer.json');
   expect(() => written({ kind: 'JSON', text }, '{"customer":{"name":1}}')).toThrow('customer.name: "string"');
   const response = JSON.stringify({ schemaType: 'JSON', schema: '{"type":"string"}' });
   expect(() => written({ kind: 'JSON', text: response }, '1')).toThrow('"string" is needed');
 });
 
 test('decodes a long chain of nested Protobuf types, and explains why an overlong Avro chain is rejected', () => {
-  expect(decoded('protobuf', chainOfTypes('PROTOBUF', 10_000), '0a00').text).toBe('{"f0":{}}');
-  const { text, problem } = decoded('avro', chainOfTypes('AVRO', 10_000), '0000');
+  expect(decoded('protobuf', buildChainedTypesSchema('PROTOBUF', 10_000), '0a00').text).toBe('{"f0":{}}');
+  const { text, problem } = decoded('avro', buildChainedTypesSchema('AVRO', 10_000), '0000');
   expect(problem ?? text).toMatch(/^\{"f0":null\}$|a chain that is too long/);
 });

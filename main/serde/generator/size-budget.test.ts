@@ -3,7 +3,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { printJson } from '../json/json-tree.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
 import { messageWriter, type WriterSchema } from '../schemas/message-writer.ts';
-import { chainOfTypes, schemaFixture } from '../../../tests/support/schema-fixtures.ts';
+import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { valueGenerator } from './value-generator.ts';
 
 /** Throws if a value is not valid for the schema. */
@@ -25,10 +25,10 @@ const record = (name: string, fields: Readonly<Record<string, unknown>>) => ({
 const node = { $ref: '#' };
 
 test.each([
-  ['PROTOBUF', schemaFixture('tree.proto')],
-  ['PROTOBUF', chainOfTypes('PROTOBUF', 10, 20)],
-  ['AVRO', chainOfTypes('AVRO', 10, 20)],
-  ['JSON', chainOfTypes('JSON', 10, 20)],
+  ['PROTOBUF', readSchemaFixture('tree.proto')],
+  ['PROTOBUF', buildChainedTypesSchema('PROTOBUF', 10, 20)],
+  ['AVRO', buildChainedTypesSchema('AVRO', 10, 20)],
+  ['JSON', buildChainedTypesSchema('JSON', 10, 20)],
   ['AVRO', record('Sum', { a: ['int', 'Sum'], b: ['int', 'Sum'], c: ['int', 'Sum'], d: ['int', 'Sum'] })],
   [
     'JSON',
@@ -65,8 +65,8 @@ test.each([
 });
 
 test.each([
-  schemaFixture('unique.json'),
-  schemaFixture('pattern-properties.json'),
+  readSchemaFixture('unique.json'),
+  readSchemaFixture('pattern-properties.json'),
   { properties: { emails: { uniqueItems: true, minItems: 3, items: { type: 'string' } } } },
   { type: 'object', minProperties: 30, additionalProperties: { type: 'integer' } },
   { type: 'object', minProperties: 2, propertyNames: { pattern: '^[A-Z]{3}$' } },

@@ -1,7 +1,7 @@
 // Tests a SASL listener over real connections, including the failure delay and the frame size limit before the login.
 
 import { afterEach, expect, it } from 'vitest';
-import { byteClient } from '../../../tests/support/byte-client.ts';
+import { connectRawTcpClient } from '../../../tests/support/byte-client.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../runtime/node/node-network.ts';
 import { encodeRequest } from '../protocol/headers.ts';
@@ -46,7 +46,7 @@ async function start() {
   });
   servers.push(server);
   await server.listen();
-  return { server, client: await byteClient(server.port), problems, principals };
+  return { server, client: await connectRawTcpClient(server.port), problems, principals };
 }
 
 function frame<Q>(api: Api<Q>, version: number, body: Writable<Q>): Buffer {

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { byteClient } from '../../../tests/support/byte-client.ts';
+import { connectRawTcpClient } from '../../../tests/support/byte-client.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../runtime/node/node-network.ts';
 import { HttpServer } from './http-server.ts';
@@ -16,7 +16,7 @@ async function start(): Promise<{ readonly server: HttpServer; readonly asked: (
 }
 
 async function exchange(port: number, request: string): Promise<string> {
-  const client = await byteClient(port);
+  const client = await connectRawTcpClient(port);
   client.send(Buffer.from(request));
   return (await client.untilClosed()).toString();
 }
@@ -66,7 +66,7 @@ describe('HttpServer', () => {
 
   it('serves a request that arrives in pieces', async () => {
     const { server } = await start();
-    const client = await byteClient(server.port);
+    const client = await connectRawTcpClient(server.port);
     client.send(Buffer.from('GET /page HT'));
     await new Promise((resolve) => setImmediate(resolve));
     client.send(Buffer.from('TP/1.1\r\nhost: [::1]:1\r\n\r\n'));

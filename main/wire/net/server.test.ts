@@ -2,14 +2,14 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { encodeRequest } from '../protocol/headers.ts';
 import { apiVersionsApi } from '../protocol/messages/api-versions.ts';
 import { metadataApi } from '../protocol/messages/metadata.ts';
-import { byteClient } from '../../../tests/support/byte-client.ts';
+import { connectRawTcpClient } from '../../../tests/support/byte-client.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { nodeNetwork } from '../../runtime/node/node-network.ts';
 import { CloseConnection } from './router.ts';
 import {
-  rawRequestFrame,
-  heartbeatFrame,
-  produceFrame,
+  encodeRawRequestFrame,
+  encodeHeartbeatFrame,
+  encodeProduceFrame,
   startTestServer,
   type TestHandlers,
   type TestServer,
@@ -62,17 +62,17 @@ async function until(condition: () => boolean): Promise<void> {
 describe('request ordering', () => {
   it('responds in order to 100 requests pipelined in one write', async () => {
     const { server } = await start();
-    const client = await byteClient(server.port);
+    const client = await connectRawTcpClient(server.port);
     const ids = Array.from({ length: 100 }, (_, index) => index + 1);
-    client.send(Buffer.concat(ids.map(heartbeatFrame)));
+    client.send(Buffer.concat(ids.map(encodeHeartbeatFrame)));
     expect(correlationIds(await client.frames(100))).toEqual(ids);
   });
 
   it('reassembles requests that arrive one byte at a time', async () => {
     const { server } = await start();
-    const client = await byteClient(server.port);
+    const client = await connectRawTcpClient(server.port);
     client.socket.setNoDelay(true);
-    for (const byte of Buffer.concat([heartbeatFrame(1), heartbeatFrame(2)])) {
+    for (const byte of Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)])) {
       client.send(Buffer.from([byte]));
       await new Promise((resolve) => setImmediate(resolve));
     }
@@ -82,8 +82,8 @@ describe('request ordering', () => {
   it('starts a request only after the previous one completes, as Kafka does', async () => {
     const { handler, started, release } = gate();
     const { server } = await start({ heartbeat: handler });
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([heartbeatFrame(1), heartbeatFrame(2)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
     await until(() => started.length === 1);
     expect(started).toEqual([1]);
     release(1);
@@ -96,8 +96,10 @@ describe('request ordering', () => {
     const produce = gate();
     const heartbeat = gate();
     const { server } = await start({ produce: produce.handler, heartbeat: heartbeat.handler });
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([produceFrame(1), produceFrame(2), heartbeatFrame(3), produceFrame(4)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(
+      Buffer.concat([encodeProduceFrame(1), encodeProduceFrame(2), encodeHeartbeatFrame(3), encodeProduceFrame(4)]),
+    );
     await until(() => produce.started.length === 2);
     produce.release(2);
     await new Promise((resolve) => setImmediate(resolve));
@@ -114,8 +116,8 @@ describe('request ordering', () => {
 
   it('sends no response when a handler returns null, and serves the next request', async () => {
     const { server } = await start({ produce: () => null });
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([produceFrame(1), heartbeatFrame(2)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(Buffer.concat([encodeProduceFrame(1), encodeHeartbeatFrame(2)]));
     expect(correlationIds(await client.frames(1))).toEqual([2]);
   });
 
@@ -129,9 +131,9 @@ describe('request ordering', () => {
         return {};
       },
     });
-    const client = await byteClient(server.port);
+    const client = await connectRawTcpClient(server.port);
     const sent = [10, 3000, 1_000_000, 5_000_000].map((size, index) => Buffer.alloc(size, index + 1));
-    client.send(Buffer.concat(sent.map((records, index) => produceFrame(index, records))));
+    client.send(Buffer.concat(sent.map((records, index) => encodeProduceFrame(index, records))));
     await client.frames(4);
     expect(seen.map((each, index) => sent[index]?.equals(each))).toEqual([true, true, true, true]);
   });
@@ -141,14 +143,14 @@ describe('RequestContext', () => {
   it('describes the request, the client and its software', async () => {
     const { handler, contexts } = gate();
     const { server } = await start({ heartbeat: handler });
-    const client = await byteClient(server.port);
+    const client = await connectRawTcpClient(server.port);
     const hello = encodeRequest(
       apiVersionsApi,
       4,
       { correlationId: 0, clientId: 'test' },
       { clientSoftwareName: 'my-lib', clientSoftwareVersion: '1.2' },
     );
-    client.send(Buffer.concat([...hello.chunks, heartbeatFrame(1)]));
+    client.send(Buffer.concat([...hello.chunks, encodeHeartbeatFrame(1)]));
     await until(() => contexts.length === 1);
     const [context] = contexts;
     expect(context).toMatchObject({
@@ -161,13 +163,13 @@ describe('RequestContext', () => {
       principal: 'User:ANONYMOUS',
       clientSoftware: { name: 'my-lib', version: '1.2' },
     });
-    expect(context?.requestFrame.equals(heartbeatFrame(1).subarray(4))).toBe(true);
+    expect(context?.requestFrame.equals(encodeHeartbeatFrame(1).subarray(4))).toBe(true);
   });
 });
 
 /** Connects a second client. A round trip on it ensures that the server has processed earlier socket events. */
 async function connectBystander(port: number): Promise<{ answer(): Promise<void> }> {
-  const client = await byteClient(port);
+  const client = await connectRawTcpClient(port);
   const hello = encodeRequest(
     apiVersionsApi,
     4,
@@ -191,8 +193,8 @@ describe('client disconnects', () => {
     const { handler, started, release } = gate();
     const { server } = await start({ heartbeat: handler });
     const bystander = await connectBystander(server.port);
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([heartbeatFrame(1), heartbeatFrame(2), heartbeatFrame(3)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2), encodeHeartbeatFrame(3)]));
     await until(() => started.length === 1);
     client.socket.destroy();
     await client.untilClosed();
@@ -211,8 +213,8 @@ describe('client disconnects', () => {
     const heartbeat = (): Promise<object> => new Promise((_, reject) => (fail = () => reject(new Error('broken'))));
     const { server } = await start({ heartbeat });
     const bystander = await connectBystander(server.port);
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([heartbeatFrame(1), heartbeatFrame(2)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
     await until(() => server.counters.connectionsOpen === 2);
     await bystander.answer();
     client.socket.destroy();
@@ -226,8 +228,8 @@ describe('client disconnects', () => {
   it("closes the server without waiting for a disconnected client's requests", async () => {
     const { handler, started } = gate();
     const { server } = await start({ heartbeat: handler });
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([heartbeatFrame(1), heartbeatFrame(2)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
     await until(() => started.length === 1);
     client.socket.destroy();
     await client.untilClosed();
@@ -239,8 +241,8 @@ describe('client disconnects', () => {
 describe('ApiVersions', () => {
   it('responds to an unsupported version in version 0 with error 35 and the supported range', async () => {
     const { server } = await start();
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([rawRequestFrame(18, 99, 7), heartbeatFrame(8)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(Buffer.concat([encodeRawRequestFrame(18, 99, 7), encodeHeartbeatFrame(8)]));
     const [answer, next] = await client.frames(2);
     expect(answer?.toString('hex')).toBe('00000007002300000001001200000004');
     expect(next?.readInt32BE(0)).toBe(8);
@@ -258,7 +260,7 @@ describe('ApiVersions', () => {
 
   it('omits features with minimum level 0 before version 4, and rejects an invalid software name', async () => {
     const { server } = await start();
-    const client = await byteClient(server.port);
+    const client = await connectRawTcpClient(server.port);
     const ask = (version: number, clientSoftwareName: string): Buffer =>
       Buffer.concat(
         encodeRequest(
@@ -288,11 +290,11 @@ describe('ApiVersions', () => {
 
 describe('invalid requests', () => {
   const cases: readonly [string, Buffer, string][] = [
-    ['Metadata beyond the highest version', rawRequestFrame(3, 99, 1), 'Metadata version 99'],
-    ['Produce 2, advertised but not valid', rawRequestFrame(0, 2, 1), 'Produce version 2'],
-    ['an API that was removed', rawRequestFrame(6, 0, 1), 'API key 6'],
-    ['an unknown API', rawRequestFrame(999, 0, 1), 'API key 999'],
-    ['a negative API key', rawRequestFrame(-1, 0, 1), 'API key -1'],
+    ['Metadata beyond the highest version', encodeRawRequestFrame(3, 99, 1), 'Metadata version 99'],
+    ['Produce 2, advertised but not valid', encodeRawRequestFrame(0, 2, 1), 'Produce version 2'],
+    ['an API that was removed', encodeRawRequestFrame(6, 0, 1), 'API key 6'],
+    ['an unknown API', encodeRawRequestFrame(999, 0, 1), 'API key 999'],
+    ['a negative API key', encodeRawRequestFrame(-1, 0, 1), 'API key -1'],
     ['a frame too short for a header', Buffer.from([0, 0, 0, 2, 0, 0]), 'too short'],
     ['an empty frame', Buffer.from([0, 0, 0, 0]), 'too short'],
     ['a truncated request', cutShort(), 'Metadata version 13'],
@@ -304,7 +306,7 @@ describe('invalid requests', () => {
 
   it.each(cases)('closes the connection and reports %s', async (_name, bytes, message) => {
     const { server, problems } = await start();
-    const client = await byteClient(server.port);
+    const client = await connectRawTcpClient(server.port);
     client.send(bytes);
     expect((await client.untilClosed()).length).toBe(0);
     expect(problems.map((each) => each.message)).toEqual([expect.stringContaining(message)]);
@@ -313,8 +315,8 @@ describe('invalid requests', () => {
 
   it('still delivers the responses to earlier requests', async () => {
     const { server } = await start();
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([heartbeatFrame(1), rawRequestFrame(999, 0, 2), heartbeatFrame(3)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeRawRequestFrame(999, 0, 2), encodeHeartbeatFrame(3)]));
     const received = await client.untilClosed();
     expect(received.readInt32BE(4)).toBe(1);
     expect(received.length).toBe(4 + received.readInt32BE(0));
@@ -332,13 +334,13 @@ describe('invalid requests', () => {
       bytes.writeInt32BE(60, 0);
       bytes.writeInt16BE([0, 3, 12, 18][round % 4] ?? 0, 4);
       bytes.writeInt16BE(round % 14, 6);
-      const client = await byteClient(server.port);
+      const client = await connectRawTcpClient(server.port);
       client.send(bytes);
       client.socket.end();
       await client.untilClosed();
     }
-    const client = await byteClient(server.port);
-    client.send(heartbeatFrame(1));
+    const client = await connectRawTcpClient(server.port);
+    client.send(encodeHeartbeatFrame(1));
     await client.frames(1);
   });
 
@@ -362,8 +364,8 @@ describe('handler failures', () => {
       () => ({ errorCode: 1_000_000 }),
     ]) {
       const { server, problems } = await start({ heartbeat });
-      const client = await byteClient(server.port);
-      client.send(heartbeatFrame(1));
+      const client = await connectRawTcpClient(server.port);
+      client.send(encodeHeartbeatFrame(1));
       await client.untilClosed();
       expect(problems.map((each) => each.kind)).toEqual(['handler-failed']);
       expect(server.counters.handlersFailed).toBe(1);
@@ -376,8 +378,8 @@ describe('handler failures', () => {
         throw new CloseConnection('acks=0 failed');
       },
     });
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([heartbeatFrame(1), produceFrame(2)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeProduceFrame(2)]));
     await client.untilClosed();
     expect(problems).toEqual([]);
     expect(server.counters.requestCount).toBe(2);
@@ -387,7 +389,7 @@ describe('handler failures', () => {
 describe('limits', () => {
   it('releases a connection whose client disconnects in the middle of a 100 MB request', async () => {
     const { server } = await start();
-    const client = await byteClient(server.port);
+    const client = await connectRawTcpClient(server.port);
     const prefix = Buffer.alloc(4);
     prefix.writeInt32BE(100_000_000);
     client.send(Buffer.concat([prefix, Buffer.alloc(1000)]));
@@ -399,13 +401,13 @@ describe('limits', () => {
   it('pauses reading when a connection has too many pending requests', async () => {
     const { handler, started, release } = gate();
     const { server } = await start({ heartbeat: handler }, { connectionInFlightMax: 4 });
-    const client = await byteClient(server.port);
-    client.send(heartbeatFrame(1));
+    const client = await connectRawTcpClient(server.port);
+    client.send(encodeHeartbeatFrame(1));
     await until(() => started.length === 1);
-    client.send(Buffer.concat([2, 3, 4].map(heartbeatFrame)));
-    await until(() => server.counters.bytesIn === 4 * heartbeatFrame(1).length);
+    client.send(Buffer.concat([2, 3, 4].map(encodeHeartbeatFrame)));
+    await until(() => server.counters.bytesIn === 4 * encodeHeartbeatFrame(1).length);
     const bytesBefore = server.counters.bytesIn;
-    client.send(heartbeatFrame(5));
+    client.send(encodeHeartbeatFrame(5));
     for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve));
     expect(server.counters.bytesIn).toBe(bytesBefore);
     for (const id of [1, 2, 3, 4, 5]) {
@@ -428,11 +430,11 @@ describe('limits', () => {
         return { responses: [{ name: 't', partitionResponses: [{ index: 0, recordErrors }] }] };
       },
     });
-    const client = await byteClient(server.port);
+    const client = await connectRawTcpClient(server.port);
     client.socket.pause();
     const total = 100;
     const sendAndSettle = async (from: number, to: number): Promise<void> => {
-      for (let id = from; id < to; id++) client.send(produceFrame(id));
+      for (let id = from; id < to; id++) client.send(encodeProduceFrame(id));
       let quietTurns = 0;
       for (let last = -1; quietTurns < 50; last = served) {
         quietTurns = served === last && served > 0 ? quietTurns + 1 : 0;
@@ -449,15 +451,15 @@ describe('limits', () => {
 
   it('queues a connection above the limit until another one closes', async () => {
     const { server } = await start({}, { connectionCountMax: 2 });
-    const first = await byteClient(server.port);
-    const second = await byteClient(server.port);
-    first.send(heartbeatFrame(1));
-    second.send(heartbeatFrame(1));
+    const first = await connectRawTcpClient(server.port);
+    const second = await connectRawTcpClient(server.port);
+    first.send(encodeHeartbeatFrame(1));
+    second.send(encodeHeartbeatFrame(1));
     await Promise.all([first.frames(1), second.frames(1)]);
-    const third = await byteClient(server.port);
-    third.send(heartbeatFrame(7));
+    const third = await connectRawTcpClient(server.port);
+    third.send(encodeHeartbeatFrame(7));
     await until(() => server.counters.connectionsWaiting === 1);
-    first.send(heartbeatFrame(2));
+    first.send(encodeHeartbeatFrame(2));
     await first.frames(2);
     expect(server.counters).toMatchObject({ connectionsOpen: 2, connectionsAccepted: 2, connectionsRefused: 0 });
     first.socket.destroy();
@@ -467,27 +469,27 @@ describe('limits', () => {
 
   it('closes a connection above the per-address limit unless the address has an override', async () => {
     const { server } = await start({}, { connectionsPerAddressMax: 1 });
-    const first = await byteClient(server.port);
-    first.send(heartbeatFrame(1));
+    const first = await connectRawTcpClient(server.port);
+    first.send(encodeHeartbeatFrame(1));
     await first.frames(1);
-    const second = await byteClient(server.port);
+    const second = await connectRawTcpClient(server.port);
     expect((await second.untilClosed()).length).toBe(0);
     expect(server.counters).toMatchObject({ connectionsOpen: 1, connectionsRefused: 1 });
     server.updateLimits({ connectionsPerAddressOverrides: new Map([['127.0.0.1', 2]]) });
-    const third = await byteClient(server.port);
-    third.send(heartbeatFrame(3));
+    const third = await connectRawTcpClient(server.port);
+    third.send(encodeHeartbeatFrame(3));
     expect(correlationIds(await third.frames(1))).toEqual([3]);
   });
 
   it('counts requests, bytes and latency per API', async () => {
     const { server } = await start();
-    const client = await byteClient(server.port);
-    client.send(Buffer.concat([heartbeatFrame(1), heartbeatFrame(2)]));
+    const client = await connectRawTcpClient(server.port);
+    client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
     const frames = await client.frames(2);
     const bytesOut = frames.reduce((sum, frame) => sum + frame.length + 4, 0);
     expect(server.counters.byApi.get(12)).toMatchObject({
       requestCount: 2,
-      bytesIn: 2 * heartbeatFrame(1).length,
+      bytesIn: 2 * encodeHeartbeatFrame(1).length,
       bytesOut,
     });
     expect(server.counters).toMatchObject({ requestCount: 2, bytesOut });
@@ -498,18 +500,18 @@ describe('limits', () => {
 describe('updateLimits', () => {
   it('lowering max.connections closes the longest-idle connection, and raising it admits a waiting one', async () => {
     const { server } = await start();
-    const silent = await byteClient(server.port);
-    silent.send(heartbeatFrame(1));
+    const silent = await connectRawTcpClient(server.port);
+    silent.send(encodeHeartbeatFrame(1));
     await silent.frames(1);
-    const busy = await byteClient(server.port);
-    busy.send(heartbeatFrame(1));
+    const busy = await connectRawTcpClient(server.port);
+    busy.send(encodeHeartbeatFrame(1));
     await busy.frames(1);
     server.updateLimits({ connectionCountMax: 1 });
     await silent.untilClosed();
-    busy.send(heartbeatFrame(2));
+    busy.send(encodeHeartbeatFrame(2));
     expect(correlationIds(await busy.frames(2))).toEqual([1, 2]);
-    const late = await byteClient(server.port);
-    late.send(heartbeatFrame(9));
+    const late = await connectRawTcpClient(server.port);
+    late.send(encodeHeartbeatFrame(9));
     await until(() => server.counters.connectionsWaiting === 1);
     server.updateLimits({ connectionCountMax: 2 });
     expect(correlationIds(await late.frames(1))).toEqual([9]);
@@ -530,8 +532,8 @@ describe('throttling', () => {
     const muted = (): number => (answeredWhen.length > 0 && !isOver() ? untilMs : 0);
     const started = await startTestServer({ heartbeat }, {}, machine, muted);
     running.push(started);
-    const client = await byteClient(started.server.port);
-    client.send(Buffer.concat([heartbeatFrame(1), heartbeatFrame(2)]));
+    const client = await connectRawTcpClient(started.server.port);
+    client.send(Buffer.concat([encodeHeartbeatFrame(1), encodeHeartbeatFrame(2)]));
     expect(correlationIds(await client.frames(2))).toEqual([1, 2]);
     expect(answeredWhen).toEqual([false, true]);
   });
@@ -542,42 +544,42 @@ describe('shared request memory (queued.max.request.bytes)', () => {
   function largeFrame(correlationId: number, bytes: number): { head: Buffer; rest: Buffer } {
     const frame = Buffer.alloc(4 + bytes);
     frame.writeInt32BE(bytes, 0);
-    heartbeatFrame(correlationId).copy(frame, 4, 4);
+    encodeHeartbeatFrame(correlationId).copy(frame, 4, 4);
     return { head: frame.subarray(0, 1000), rest: frame.subarray(1000) };
   }
 
   it('above the limit, finishes reading a partial request and pauses new ones until memory is released', async () => {
     const { server } = await start({}, { queuedRequestBytesMax: 100_000 });
-    const slow = await byteClient(server.port);
+    const slow = await connectRawTcpClient(server.port);
     const { head, rest } = largeFrame(1, 150_000);
     slow.send(head);
     await until(() => server.counters.bytesIn >= head.length);
-    const other = await byteClient(server.port);
-    other.send(heartbeatFrame(2));
+    const other = await connectRawTcpClient(server.port);
+    other.send(encodeHeartbeatFrame(2));
     await until(() => server.counters.bytesIn > head.length);
     // This request arrived complete and is served, but the connection reads no more while memory is full.
     expect(correlationIds(await other.frames(1))).toEqual([2]);
-    other.send(heartbeatFrame(3));
+    other.send(encodeHeartbeatFrame(3));
     const before = server.counters.bytesIn;
-    const third = await byteClient(server.port);
+    const third = await connectRawTcpClient(server.port);
     await until(() => server.counters.connectionsOpen === 3);
     expect(server.counters.bytesIn).toBe(before);
     slow.send(rest);
     expect(correlationIds(await slow.frames(1))).toEqual([1]);
     expect(correlationIds(await other.frames(2))).toEqual([2, 3]);
-    third.send(heartbeatFrame(4));
+    third.send(encodeHeartbeatFrame(4));
     expect(correlationIds(await third.frames(1))).toEqual([4]);
   });
 
   it('releases the memory of a partial request when its client disconnects', async () => {
     const { server } = await start({}, { queuedRequestBytesMax: 10_000 });
-    const slow = await byteClient(server.port);
+    const slow = await connectRawTcpClient(server.port);
     slow.send(largeFrame(1, 50_000).head);
     await until(() => server.counters.bytesIn >= 1000);
-    const other = await byteClient(server.port);
-    other.send(heartbeatFrame(2));
+    const other = await connectRawTcpClient(server.port);
+    other.send(encodeHeartbeatFrame(2));
     expect(correlationIds(await other.frames(1))).toEqual([2]);
-    other.send(heartbeatFrame(3));
+    other.send(encodeHeartbeatFrame(3));
     slow.socket.destroy();
     expect(correlationIds(await other.frames(2))).toEqual([2, 3]);
   });

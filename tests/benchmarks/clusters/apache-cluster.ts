@@ -6,7 +6,14 @@ import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ClusterObserver } from '../observer.ts';
-import { freePorts, killAndWait, pollUntil, type Cluster, type ClusterOptions, type Node } from './cluster.ts';
+import {
+  findFreePorts,
+  killAndWait,
+  pollUntil,
+  type BenchmarkCluster,
+  type ClusterOptions,
+  type NodeAddress,
+} from './cluster.ts';
 
 const performanceOptions = [
   '-server',
@@ -18,13 +25,13 @@ const performanceOptions = [
   '-Djava.awt.headless=true',
 ];
 
-type Member = Node & { readonly directory: string; process: ChildProcess | null };
+type Member = NodeAddress & { readonly directory: string; process: ChildProcess | null };
 
-export async function startApacheKafka(jars: string, options: ClusterOptions): Promise<Cluster> {
+export async function startApacheKafka(jars: string, options: ClusterOptions): Promise<BenchmarkCluster> {
   const { nodeCount = 3, heapMegabytes = 1024 } = options;
   const heap = [`-Xmx${heapMegabytes}m`, `-Xms${heapMegabytes}m`];
   const directory = mkdtempSync(join(tmpdir(), 'apache-kafka-'));
-  const ports = await freePorts(3 * nodeCount);
+  const ports = await findFreePorts(3 * nodeCount);
   const controllerPorts = ports.slice(nodeCount, 2 * nodeCount);
   const loginPorts = options.users === undefined ? [] : ports.slice(2 * nodeCount);
   const members: Member[] = ports.slice(0, nodeCount).map((port, index) => {

@@ -6,9 +6,9 @@ import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export type ClusterName = 'highwater' | 'kafka';
+export type ProductName = 'highwater' | 'kafka';
 
-export type Node = {
+export type NodeAddress = {
   readonly id: number;
   readonly host: string;
   readonly port: number;
@@ -28,9 +28,9 @@ export type ClusterOptions = {
   readonly heapMegabytes?: number;
 };
 
-export type Cluster = {
-  readonly name: ClusterName;
-  readonly nodes: readonly Node[];
+export type BenchmarkCluster = {
+  readonly name: ProductName;
+  readonly nodes: readonly NodeAddress[];
   readonly bootstrap: string;
   /** Time from the start command until every broker reports all brokers to clients, excluding storage formatting. */
   readonly startMs: number;
@@ -52,7 +52,7 @@ export type Cluster = {
  * Returns the repository root: the working directory under npm, otherwise the matching ancestor of this script or its
  * bundle.
  */
-export function projectRoot(): string {
+export function findProjectRoot(): string {
   const marker = 'tests/benchmarks/run.ts';
   if (existsSync(join(process.cwd(), marker))) return process.cwd();
   let directory = dirname(fileURLToPath(import.meta.url));
@@ -64,7 +64,7 @@ export function projectRoot(): string {
   return directory;
 }
 
-export async function freePorts(count: number): Promise<number[]> {
+export async function findFreePorts(count: number): Promise<number[]> {
   const servers = await Promise.all(
     Array.from(
       { length: count },
@@ -103,7 +103,7 @@ export async function pollUntil<T>(
   }
 }
 
-export function isAlive(pid: number): boolean {
+export function isProcessAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;
@@ -114,5 +114,5 @@ export function isAlive(pid: number): boolean {
 
 export async function killAndWait(pid: number): Promise<void> {
   process.kill(pid, 'SIGKILL');
-  await pollUntil(`the end of process ${pid}`, 10_000, () => Promise.resolve(isAlive(pid) ? null : true), 5);
+  await pollUntil(`the end of process ${pid}`, 10_000, () => Promise.resolve(isProcessAlive(pid) ? null : true), 5);
 }

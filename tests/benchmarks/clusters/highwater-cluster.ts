@@ -6,15 +6,15 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   killAndWait,
-  projectRoot,
+  findProjectRoot,
   pollUntil,
-  isAlive,
-  type Cluster,
+  isProcessAlive,
+  type BenchmarkCluster,
   type ClusterOptions,
-  type Node,
+  type NodeAddress,
 } from './cluster.ts';
 
-type BrokerLine = Node & { readonly pid: number | null };
+type BrokerLine = NodeAddress & { readonly pid: number | null };
 type ReadyLine = {
   readonly bootstrap: string;
   /** Addresses of the SASL listeners, in node order. */
@@ -25,8 +25,10 @@ type ReadyLine = {
 
 const readyTimeoutMs = 60_000;
 
-export async function startHighwater(options: ClusterOptions): Promise<Cluster & { readonly dataDir: string }> {
-  const cli = join(projectRoot(), 'dist/cli/main.js');
+export async function startHighwater(
+  options: ClusterOptions,
+): Promise<BenchmarkCluster & { readonly dataDir: string }> {
+  const cli = join(findProjectRoot(), 'dist/cli/main.js');
   if (!existsSync(cli)) throw new Error('dist/cli/main.js is missing: run `npm run build` first');
   // The `kafka` profile gives Highwater the same timeouts as Apache Kafka, unless the given configs override them.
   const configs = Object.entries(options.configs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
@@ -91,7 +93,7 @@ export async function startHighwater(options: ClusterOptions): Promise<Cluster &
       const gone = new Promise((resolve) => supervisor.once('exit', resolve));
       supervisor.kill('SIGTERM');
       await gone;
-      const left = [...pids.values()].filter(isAlive);
+      const left = [...pids.values()].filter(isProcessAlive);
       if (left.length > 0) throw new Error(`processes ${left.join(', ')} outlived highwater up`);
     },
   };

@@ -4,12 +4,15 @@
 import { connect, type Socket } from 'node:net';
 import { encodeRequest } from '../../../main/wire/protocol/headers.ts';
 import { metadataApi } from '../../../main/wire/protocol/messages/metadata.ts';
-import { pause, type Node } from '../clusters/cluster.ts';
+import { pause, type NodeAddress } from '../clusters/cluster.ts';
 
 const everyMs = 5;
 
 /** Returns the longest wait at any node while `work` runs. If a broker dies, its waits up to that point count. */
-export async function longestWaitMs(nodes: readonly Node[], work: () => Promise<void>): Promise<number> {
+export async function measureLongestResponseWaitMs(
+  nodes: readonly NodeAddress[],
+  work: () => Promise<void>,
+): Promise<number> {
   let isOver = false;
   const done = work().finally(() => (isOver = true));
   const waits = await Promise.all(nodes.map((node) => longestAt(node, () => isOver)));
@@ -17,7 +20,7 @@ export async function longestWaitMs(nodes: readonly Node[], work: () => Promise<
   return Math.max(...waits);
 }
 
-async function longestAt(node: Node, isOver: () => boolean): Promise<number> {
+async function longestAt(node: NodeAddress, isOver: () => boolean): Promise<number> {
   const socket = await openSocket(node);
   const header = { correlationId: 1, clientId: 'bystander' };
   const question = Buffer.concat(encodeRequest(metadataApi, 12, header, { topics: [] }).chunks);
@@ -37,7 +40,7 @@ async function longestAt(node: Node, isOver: () => boolean): Promise<number> {
 }
 
 /** Connects to a node. If connecting fails, resolves with the closed socket instead of rejecting. */
-export function openSocket({ host, port }: Node): Promise<Socket> {
+export function openSocket({ host, port }: NodeAddress): Promise<Socket> {
   return new Promise((resolve) => {
     const socket = connect({ host, port });
     socket.on('error', () => resolve(socket));

@@ -5,7 +5,7 @@ import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../../main/wire/protocol/messages/fetch.ts';
 import { RecordBatch, logOverheadBytes, recordBatchOverheadBytes } from '../../../main/wire/records/record-batch.ts';
-import type { Node } from '../clusters/cluster.ts';
+import type { NodeAddress } from '../clusters/cluster.ts';
 import { connectClient, type TopicView } from '../observer.ts';
 
 export const fetchSizes = { maxWaitMs: 500, minBytes: 1, maxBytes: 50 * 1024 * 1024, partitionMaxBytes: 1024 * 1024 };
@@ -16,10 +16,10 @@ export type ConsumeResult = { readonly records: number; readonly seconds: number
 /** Reads every partition from its beginning to its end. */
 export async function runConsumeLoad(
   view: TopicView,
-  nodes: readonly Node[],
+  nodes: readonly NodeAddress[],
   ends: ReadonlyMap<number, number>,
 ): Promise<ConsumeResult> {
-  const connections = new Map<Node, RpcClient>();
+  const connections = new Map<NodeAddress, RpcClient>();
   for (const node of nodes) connections.set(node, await connectClient(node, timeoutMs));
   const startedMs = performance.now();
   try {

@@ -4,7 +4,7 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { pollUntil, type Node } from '../clusters/cluster.ts';
+import { pollUntil, type NodeAddress } from '../clusters/cluster.ts';
 import { connectClient, type ClusterObserver } from '../observer.ts';
 
 const pollMs = 20;
@@ -12,14 +12,14 @@ const timeoutMs = 60_000;
 
 /** Resolves once a record has been acknowledged on every partition of the topics. */
 export async function writeToEveryPartition(
-  nodes: readonly Node[],
+  nodes: readonly NodeAddress[],
   observer: ClusterObserver,
   names: readonly string[],
   patienceMs: number,
 ): Promise<void> {
   const records = buildBatch({}, [{ key: null, value: Buffer.from('x'), timestamp: Date.now() }]);
   const clients = new Map<number, RpcClient>();
-  const clientOf = async (node: Node): Promise<RpcClient> => {
+  const clientOf = async (node: NodeAddress): Promise<RpcClient> => {
     const known = clients.get(node.id);
     if (known?.isOpen === true) return known;
     const client = await connectClient(node, timeoutMs);
@@ -31,7 +31,7 @@ export async function writeToEveryPartition(
     const view = await observer.topic(name).catch(() => null);
     if (view === null) return null;
     const left = view.partitions.filter(({ partitionIndex }) => !acknowledged.has(`${name}-${partitionIndex}`));
-    const toLeader = async (node: Node): Promise<void> => {
+    const toLeader = async (node: NodeAddress): Promise<void> => {
       const led = left.filter(({ leaderId }) => leaderId === node.id);
       if (led.length === 0) return;
       const partitionData = led.map(({ partitionIndex }) => ({ index: partitionIndex, records }));

@@ -23,7 +23,11 @@ const leadMs = 200;
  * Calls `tick` `count` times, `intervalMs` apart. `firstMs` is the time of the first tick on the `performance.now()`
  * clock.
  */
-export function startMetronome(count: number, intervalMs: number, tick: () => void): { firstMs: number; stop(): void } {
+export function startPreciseTicker(
+  count: number,
+  intervalMs: number,
+  tick: () => void,
+): { firstMs: number; stop(): void } {
   const [seconds, nanoseconds] = process.hrtime();
   const firstMs = performance.now() + leadMs;
   const workerData = { firstMs: seconds * 1000 + nanoseconds / 1e6 + leadMs, count, intervalMs };

@@ -5,9 +5,9 @@ import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch, type NewRecord } from '../../../main/wire/records/batch-builder.ts';
-import type { Node } from '../clusters/cluster.ts';
+import type { NodeAddress } from '../clusters/cluster.ts';
 import { connectClient, type TopicView } from '../observer.ts';
-import { startMetronome } from './metronome.ts';
+import { startPreciseTicker } from './metronome.ts';
 
 const inFlightMax = 5;
 const timeoutMs = 30_000;
@@ -66,7 +66,7 @@ export class PacedProducer {
     this.#laneOf = laneOf;
   }
 
-  static async connect(topic: string, view: TopicView, nodes: readonly Node[]): Promise<PacedProducer> {
+  static async connect(topic: string, view: TopicView, nodes: readonly NodeAddress[]): Promise<PacedProducer> {
     const lanes: Lane[] = [];
     const laneOf: Lane[] = [];
     for (const node of nodes) {
@@ -84,7 +84,7 @@ export class PacedProducer {
     const dueMs = new Float64Array(count);
     let next = 0;
     await new Promise<void>((resolve, reject) => {
-      const metronome = startMetronome(count, 1000 / perSecond, () => {
+      const metronome = startPreciseTicker(count, 1000 / perSecond, () => {
         const partition = next % this.#laneOf.length;
         this.#laneOf[partition]?.add(partition, recordAt(next++));
         const failure = this.failure;

@@ -4,9 +4,9 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
-import type { Node } from '../clusters/cluster.ts';
+import type { NodeAddress } from '../clusters/cluster.ts';
 import { connectClient, type TopicView } from '../observer.ts';
-import { startMetronome } from './metronome.ts';
+import { startPreciseTicker } from './metronome.ts';
 
 const connectionsPerBroker = 48;
 const timeoutMs = 30_000;
@@ -14,7 +14,7 @@ const timeoutMs = 30_000;
 export type SteadyLoadOptions = {
   readonly topic: string;
   readonly view: TopicView;
-  readonly nodes: readonly Node[];
+  readonly nodes: readonly NodeAddress[];
   readonly requests: number;
   readonly perSecond: number;
   /** Returns the batch to send in request `n`. */
@@ -59,7 +59,7 @@ export async function runSteadyLoad({
     await new Promise<void>((resolve, reject) => {
       let next = 0;
       let answered = 0;
-      const metronome = startMetronome(requests, 1000 / perSecond, () => {
+      const metronome = startPreciseTicker(requests, 1000 / perSecond, () => {
         if (next === requests) return;
         sendOne(next++).then(
           () => {

@@ -20,7 +20,7 @@ function createRandom(seed: number): () => number {
   };
 }
 
-export function createValue(seed: number): Buffer {
+export function createRecordValue(seed: number): Buffer {
   const random = createRandom(seed);
   let text = '{';
   while (text.length < recordBytes) {
@@ -43,7 +43,7 @@ export function prepareBatches(count: number, compression: CompressionType): Pre
     const timestamp = Date.now();
     const records = Array.from({ length: recordCount }, (_, index) => ({
       key: null,
-      value: createValue(1 + batch * recordCount + index),
+      value: createRecordValue(1 + batch * recordCount + index),
       timestamp,
     }));
     return { bytes: buildBatch({ compression }, records), recordCount };

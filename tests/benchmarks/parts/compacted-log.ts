@@ -5,7 +5,7 @@ import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { describeLogDirsApi } from '../../../main/wire/protocol/messages/describe-log-dirs.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { pollUntil, type Node } from '../clusters/cluster.ts';
+import { pollUntil, type NodeAddress } from '../clusters/cluster.ts';
 import { connectClient } from '../observer.ts';
 import type { BenchmarkContext } from './figures.ts';
 
@@ -15,12 +15,12 @@ const batches = 200;
 const configs = { 'cleanup.policy': 'compact', 'segment.bytes': '8388608', 'min.cleanable.dirty.ratio': '0.01' };
 
 export class CompactedLog {
-  readonly leader: Node;
+  readonly leader: NodeAddress;
   readonly #name: string;
   readonly #topicId: string;
   readonly #client: RpcClient;
 
-  private constructor(name: string, topicId: string, leader: Node, client: RpcClient) {
+  private constructor(name: string, topicId: string, leader: NodeAddress, client: RpcClient) {
     this.#name = name;
     this.#topicId = topicId;
     this.leader = leader;

@@ -6,11 +6,16 @@ import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages
 import { pause } from '../clusters/cluster.ts';
 import { CompactedLog } from './compacted-log.ts';
 import { connectClient } from '../observer.ts';
-import { cpuSeconds } from '../processes.ts';
-import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
+import { readCpuSeconds } from '../processes.ts';
+import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
-const shrunk: Metric = { key: 'compaction-time', title: '96 MB written and compacted', unit: 's', better: 'less' };
-const cpu: Metric = { key: 'compaction-cpu', title: 'broker CPU for that', unit: 'CPU s', better: 'less' };
+const shrunk: BenchmarkMetric = {
+  key: 'compaction-time',
+  title: '96 MB written and compacted',
+  unit: 's',
+  better: 'less',
+};
+const cpu: BenchmarkMetric = { key: 'compaction-cpu', title: 'broker CPU for that', unit: 'CPU s', better: 'less' };
 
 const pauseMs = 1000;
 /** The default cleaner backoff. Waiting this long lets a backoff that began under the old setting expire. */
@@ -27,11 +32,11 @@ export const compactionBenchmark: Benchmark = {
     try {
       await pause(formerPauseMs);
       const pids = [...input.cluster.brokerPids().values()];
-      const usedBefore = cpuSeconds(pids);
+      const usedBefore = readCpuSeconds(pids);
       const startedMs = performance.now();
       await log.fillAndShrink();
       input.note(shrunk, (performance.now() - startedMs) / 1000);
-      input.note(cpu, cpuSeconds(pids) - usedBefore);
+      input.note(cpu, readCpuSeconds(pids) - usedBefore);
     } finally {
       log.close();
     }

@@ -5,12 +5,12 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { pause, pollUntil, type Node } from '../clusters/cluster.ts';
-import { createValue } from '../load/values.ts';
+import { pause, pollUntil, type NodeAddress } from '../clusters/cluster.ts';
+import { createRecordValue } from '../load/values.ts';
 import { connectClient, findActiveController, ClusterObserver } from '../observer.ts';
-import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
+import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
-const figure = (key: string, title: string): Metric => ({ key, title, unit: 'ms', better: 'less' });
+const figure = (key: string, title: string): BenchmarkMetric => ({ key, title, unit: 'ms', better: 'less' });
 const newLeader = figure('leader-killed-leader', 'leader killed: until a new one is known');
 const leaderAck = figure('leader-killed-ack', 'leader killed: until acks=all succeeds');
 const newController = figure('controller-killed-controller', 'controller killed: until a new one is active');
@@ -103,19 +103,19 @@ async function round({ cluster, note, say }: BenchmarkContext, victimIs: 'leader
 
 /** Retries a single record until it is acknowledged with acks=all. */
 class Writer {
-  readonly #nodes: readonly Node[];
+  readonly #nodes: readonly NodeAddress[];
   readonly #topicId: string;
   readonly #partition: number;
   #connection: { readonly id: number; readonly client: RpcClient } | null = null;
 
-  constructor(nodes: readonly Node[], topicId: string, partition: number) {
+  constructor(nodes: readonly NodeAddress[], topicId: string, partition: number) {
     this.#nodes = nodes;
     this.#topicId = topicId;
     this.#partition = partition;
   }
 
   async untilAcknowledged(leader: number): Promise<void> {
-    const records = buildBatch({}, [{ key: null, value: createValue(1), timestamp: Date.now() }]);
+    const records = buildBatch({}, [{ key: null, value: createRecordValue(1), timestamp: Date.now() }]);
     const partitionData = [{ index: this.#partition, records }];
     const topicData = [{ name: topic, topicId: this.#topicId, partitionData }];
     await pollUntil(

@@ -1,19 +1,19 @@
 // Types for benchmarks and their metrics. Each benchmark records samples of its metrics, and the report prints them.
 
 import type { ProfileName } from '../../../main/cluster/supervisor/profiles.ts';
-import type { Cluster } from '../clusters/cluster.ts';
+import type { BenchmarkCluster } from '../clusters/cluster.ts';
 import type { ClusterObserver } from '../observer.ts';
 
-export type Unit = 'ms' | 's' | 'MB' | 'MB/s' | '% of a core' | 'CPU s/GB' | 'CPU s' | 'records/s';
+export type MetricUnit = 'ms' | 's' | 'MB' | 'MB/s' | '% of a core' | 'CPU s/GB' | 'CPU s' | 'records/s';
 
-export type Metric = {
+export type BenchmarkMetric = {
   readonly key: string;
   readonly title: string;
-  readonly unit: Unit;
+  readonly unit: MetricUnit;
   readonly better: 'less' | 'more';
 };
 
-export type Samples = Map<string, number[]>;
+export type SamplesByMetric = Map<string, number[]>;
 
 export type BenchmarkOptions = {
   readonly megabytes: number;
@@ -28,11 +28,11 @@ export type BenchmarkOptions = {
 };
 
 export type BenchmarkContext = {
-  readonly cluster: Cluster;
+  readonly cluster: BenchmarkCluster;
   readonly observer: ClusterObserver;
   readonly options: BenchmarkOptions;
   /** Records one sample of a metric. */
-  note(figure: Metric, value: number): void;
+  note(figure: BenchmarkMetric, value: number): void;
   /** Logs progress. */
   say(text: string): void;
 };
@@ -44,7 +44,7 @@ export type Benchmark = {
    * that brokers keep their sessions under load.
    */
   readonly profile: ProfileName;
-  readonly figures: readonly Metric[];
+  readonly figures: readonly BenchmarkMetric[];
   /** The benchmark's own page in docs/reports, if it has one. */
   readonly report?: string;
   run(input: BenchmarkContext): Promise<void>;

@@ -10,14 +10,14 @@ import { listOffsetsApi } from '../../../main/wire/protocol/messages/list-offset
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
-import { mutate } from '../../fuzz/mutate.ts';
-import type { Node } from '../clusters/cluster.ts';
+import { mutateBytes } from '../../fuzz/mutate.ts';
+import type { NodeAddress } from '../clusters/cluster.ts';
 import { pause } from '../clusters/cluster.ts';
-import { longestWaitMs, openSocket } from '../load/bystander.ts';
+import { measureLongestResponseWaitMs, openSocket } from '../load/bystander.ts';
 import { connectClient } from '../observer.ts';
-import { cpuSeconds, proportionalSetBytes } from '../processes.ts';
+import { readCpuSeconds, readProportionalSetBytes } from '../processes.ts';
 import { measureResponseLimitCost } from './bound-cost.ts';
-import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
+import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
 const mebibyte = 1024 * 1024;
 const silentClients = 100;
@@ -30,7 +30,12 @@ const settleMs = 5000;
 /** The last Fetch version that identifies topics by name. */
 const fetchVersion = 12;
 
-const figure = (key: string, title: string, unit: Metric['unit']): Metric => ({ key, title, unit, better: 'less' });
+const figure = (key: string, title: string, unit: BenchmarkMetric['unit']): BenchmarkMetric => ({
+  key,
+  title,
+  unit,
+  better: 'less',
+});
 const fetching = figure('silent-fetch', `largest broker, ${silentClients} consumers that never read`, 'MB');
 const asking = figure('silent-configs', `the same with ${silentClients} clients that asked for settings`, 'MB');
 const beside = figure('beside-silent', 'a client beside them: longest wait for Metadata', 'ms');
@@ -44,7 +49,7 @@ function framesOf<Q, P>(api: Api<Q, P>, version: number, request: Writable<Q>): 
   return Buffer.concat(encodeRequest(api, version, { correlationId: 1, clientId: 'hostile' }, request).chunks);
 }
 
-async function fill(node: Node, name: string, topicId: string): Promise<void> {
+async function fill(node: NodeAddress, name: string, topicId: string): Promise<void> {
   const client = await connectClient(node);
   const row = { key: null, value: Buffer.alloc(recordBytes, 'x'), timestamp: Date.now() };
   for (let count = 0; count < records; count++) {
@@ -55,7 +60,11 @@ async function fill(node: Node, name: string, topicId: string): Promise<void> {
 }
 
 /** Opens connections that each send the request once and never read. Returns the memory of the largest broker in MB. */
-async function measureNonReadingClients({ cluster }: BenchmarkContext, node: Node, request: Buffer): Promise<number> {
+async function measureNonReadingClients(
+  { cluster }: BenchmarkContext,
+  node: NodeAddress,
+  request: Buffer,
+): Promise<number> {
   const sockets: Socket[] = [];
   for (let count = 0; count < silentClients; count++) {
     const socket = await openSocket(node);
@@ -64,12 +73,12 @@ async function measureNonReadingClients({ cluster }: BenchmarkContext, node: Nod
     sockets.push(socket);
   }
   await pause(settleMs);
-  const bytes = Math.max(...[...cluster.brokerPids().values()].map((pid) => proportionalSetBytes([pid])));
+  const bytes = Math.max(...[...cluster.brokerPids().values()].map((pid) => readProportionalSetBytes([pid])));
   for (const socket of sockets) socket.destroy();
   return bytes / 1e6;
 }
 
-async function sendCorruptedRequests(node: Node): Promise<void> {
+async function sendCorruptedRequests(node: NodeAddress): Promise<void> {
   const random = seededRandom(1, 'damaged requests');
   // Use ListOffsets rather than Metadata, where a corrupted topic name would create a topic.
   const asked = { name: 'heavy', partitions: [{ partitionIndex: 0, timestamp: -1 }] };
@@ -86,7 +95,7 @@ async function sendCorruptedRequests(node: Node): Promise<void> {
             };
             // The broker may close the connection, respond, or keep waiting for the rest of a truncated request.
             socket.once('data', end).once('close', end).setTimeout(200, end);
-            socket.write(mutate(whole, random));
+            socket.write(mutateBytes(whole, random));
           }),
       ),
     );
@@ -116,15 +125,15 @@ export const hostileClientsBenchmark: Benchmark = {
     const resources = Array.from({ length: 1000 }, () => ({ resourceType: 2, resourceName: topic }));
     const settings = { includeSynonyms: true, includeDocumentation: true, resources };
     say('clients that never read');
-    const waitedMs = await longestWaitMs([node], async () => {
+    const waitedMs = await measureLongestResponseWaitMs([node], async () => {
       note(fetching, await measureNonReadingClients(input, node, framesOf(fetchApi, fetchVersion, all)));
       note(asking, await measureNonReadingClients(input, node, framesOf(describeConfigsApi, 4, settings)));
     });
     note(beside, waitedMs);
     say('damaged requests');
-    const before = cpuSeconds(cluster.brokerPids().values());
-    note(besideDamaged, await longestWaitMs([node], () => sendCorruptedRequests(node)));
-    note(refusing, cpuSeconds(cluster.brokerPids().values()) - before);
+    const before = readCpuSeconds(cluster.brokerPids().values());
+    note(besideDamaged, await measureLongestResponseWaitMs([node], () => sendCorruptedRequests(node)));
+    note(refusing, readCpuSeconds(cluster.brokerPids().values()) - before);
     await observer.deleteTopic(topic);
     if (cluster.name !== 'highwater') return;
     const cost = await measureResponseLimitCost();

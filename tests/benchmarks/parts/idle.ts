@@ -1,16 +1,21 @@
 // Measures the memory and CPU of an idle cluster with one topic of 12 partitions and no clients.
 
 import { pause } from '../clusters/cluster.ts';
-import { cpuSeconds, proportionalSetBytes } from '../processes.ts';
-import type { Metric, Benchmark } from './figures.ts';
+import { readCpuSeconds, readProportionalSetBytes } from '../processes.ts';
+import type { BenchmarkMetric, Benchmark } from './figures.ts';
 
-const memory: Metric = {
+const memory: BenchmarkMetric = {
   key: 'idle-memory',
   title: 'idle memory (PSS of all processes)',
   unit: 'MB',
   better: 'less',
 };
-const cpu: Metric = { key: 'idle-cpu', title: 'idle CPU (all processes)', unit: '% of a core', better: 'less' };
+const cpu: BenchmarkMetric = {
+  key: 'idle-cpu',
+  title: 'idle CPU (all processes)',
+  unit: '% of a core',
+  better: 'less',
+};
 
 /** The time allowed for the brokers to finish their startup work before measuring. */
 const settleMs = 10_000;
@@ -26,11 +31,11 @@ export const idleClusterBenchmark: Benchmark = {
     await pause(settleMs);
     say(`idle for ${options.idleSeconds} s`);
     const startedMs = performance.now();
-    const before = cpuSeconds(cluster.pids());
+    const before = readCpuSeconds(cluster.pids());
     await pause(options.idleSeconds * 1000);
-    const used = cpuSeconds(cluster.pids()) - before;
+    const used = readCpuSeconds(cluster.pids()) - before;
     note(cpu, (100 * used) / ((performance.now() - startedMs) / 1000));
-    note(memory, proportionalSetBytes(cluster.pids()) / 1e6);
+    note(memory, readProportionalSetBytes(cluster.pids()) / 1e6);
     await observer.deleteTopic(topic);
   },
 };

@@ -7,11 +7,11 @@ import { RecordCursor } from '../../../main/wire/records/record.ts';
 import { pollUntil } from '../clusters/cluster.ts';
 import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
 import { PacedProducer } from '../load/paced-producer.ts';
-import { createValue } from '../load/values.ts';
+import { createRecordValue } from '../load/values.ts';
 import { connectClient, type TopicView } from '../observer.ts';
-import { quantile, type Metric, type Benchmark, type BenchmarkContext } from './figures.ts';
+import { quantile, type BenchmarkMetric, type Benchmark, type BenchmarkContext } from './figures.ts';
 
-const figure = (key: string, title: string): Metric => ({
+const figure = (key: string, title: string): BenchmarkMetric => ({
   key,
   title: `end-to-end latency, ${title}`,
   unit: 'ms',
@@ -44,7 +44,7 @@ export const latencyBenchmark: Benchmark = {
     const failed = Promise.all(readers).then(() => undefined);
     failed.catch(() => undefined);
     const producer = await PacedProducer.connect(topic, view, cluster.nodes);
-    const pad = createValue(1);
+    const pad = createRecordValue(1);
     say(`${options.ratePerSecond} records/s for ${options.latencySeconds} s`);
     const dueMs = await producer.run(count, options.ratePerSecond, (n) => {
       const value = Buffer.from(pad);

@@ -3,13 +3,18 @@
 // machine.
 
 import { pause, pollUntil } from '../clusters/cluster.ts';
-import { longestWaitMs } from '../load/bystander.ts';
+import { measureLongestResponseWaitMs } from '../load/bystander.ts';
 import { writeToEveryPartition } from '../load/every-partition.ts';
 import { findActiveController, ClusterObserver } from '../observer.ts';
-import { cpuSeconds, proportionalSetBytes } from '../processes.ts';
-import type { Metric, Benchmark, Unit } from './figures.ts';
+import { readCpuSeconds, readProportionalSetBytes } from '../processes.ts';
+import type { BenchmarkMetric, Benchmark, MetricUnit } from './figures.ts';
 
-const figure = (key: string, title: string, unit: Unit = 's'): Metric => ({ key, title, unit, better: 'less' });
+const figure = (key: string, title: string, unit: MetricUnit = 's'): BenchmarkMetric => ({
+  key,
+  title,
+  unit,
+  better: 'less',
+});
 const create = figure('many-create', 'slowest CreateTopics');
 const ready = figure('many-ready', 'until each has acknowledged a record');
 const createCpu = figure('many-create-cpu', 'CPU until then', 'CPU s');
@@ -71,8 +76,8 @@ export const manyPartitionsBenchmark: Benchmark = {
     const isWhole = (each: Partition): boolean => each.isrNodes.length === each.replicaNodes.length;
     const seconds = (sinceMs: number): number => (performance.now() - sinceMs) / 1000;
 
-    let usedBefore = cpuSeconds(cluster.pids());
-    const createMs = await longestWaitMs(cluster.nodes, async () => {
+    let usedBefore = readCpuSeconds(cluster.pids());
+    const createMs = await measureLongestResponseWaitMs(cluster.nodes, async () => {
       const startedMs = performance.now();
       let slowest = 0;
       for (const name of names) {
@@ -84,25 +89,25 @@ export const manyPartitionsBenchmark: Benchmark = {
       await writeToEveryPartition(cluster.nodes, observer, names, patienceMs);
       note(ready, seconds(startedMs));
     });
-    note(createCpu, cpuSeconds(cluster.pids()) - usedBefore);
+    note(createCpu, readCpuSeconds(cluster.pids()) - usedBefore);
     note(createWait, createMs);
     observer.close();
 
-    usedBefore = cpuSeconds(cluster.pids());
+    usedBefore = readCpuSeconds(cluster.pids());
     await pause(afterCreateMs);
-    note(afterCpu, cpuSeconds(cluster.pids()) - usedBefore);
-    usedBefore = cpuSeconds(cluster.pids());
+    note(afterCpu, readCpuSeconds(cluster.pids()) - usedBefore);
+    usedBefore = readCpuSeconds(cluster.pids());
     await pause(options.idleSeconds * 1000);
-    note(idle, (100 * (cpuSeconds(cluster.pids()) - usedBefore)) / options.idleSeconds);
-    note(memory, proportionalSetBytes(cluster.pids()) / 1e6);
+    note(idle, (100 * (readCpuSeconds(cluster.pids()) - usedBefore)) / options.idleSeconds);
+    note(memory, readProportionalSetBytes(cluster.pids()) / 1e6);
 
     const controller = await pollUntil('a controller', patienceMs, () => findActiveController(cluster.nodes));
     const victim = cluster.nodes.find(({ id }) => id !== controller.id)?.id ?? 0;
     const others = cluster.nodes.filter(({ id }) => id !== victim);
     const survivors = new ClusterObserver(others);
     const pids = [...cluster.pids()].filter((pid) => pid !== cluster.brokerPids().get(victim));
-    usedBefore = cpuSeconds(pids);
-    const failoverMs = await longestWaitMs(others, async () => {
+    usedBefore = readCpuSeconds(pids);
+    const failoverMs = await measureLongestResponseWaitMs(others, async () => {
       const killedMs = performance.now();
       await cluster.kill(victim);
       await all('new leaders', survivors, ({ leaderId }) => leaderId !== victim && leaderId >= 0);
@@ -112,10 +117,10 @@ export const manyPartitionsBenchmark: Benchmark = {
       await all('every replica in sync again', survivors, isWhole);
       note(back, seconds(restartedMs));
     });
-    note(failoverCpu, cpuSeconds(pids) - usedBefore);
+    note(failoverCpu, readCpuSeconds(pids) - usedBefore);
     note(failoverWait, failoverMs);
     say(`broker ${victim} is back among ${names.length * options.partitions} partitions`);
-    const deleteMs = await longestWaitMs(cluster.nodes, async () => {
+    const deleteMs = await measureLongestResponseWaitMs(cluster.nodes, async () => {
       for (const name of names) await survivors.deleteTopic(name);
       await pause(afterDeleteMs);
     });

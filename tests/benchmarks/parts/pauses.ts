@@ -3,14 +3,14 @@
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { consumerGroupHeartbeatApi } from '../../../main/wire/protocol/messages/consumer-group-heartbeat.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
-import { pollUntil, type Node } from '../clusters/cluster.ts';
-import { longestWaitMs } from '../load/bystander.ts';
+import { pollUntil, type NodeAddress } from '../clusters/cluster.ts';
+import { measureLongestResponseWaitMs } from '../load/bystander.ts';
 import { CompactedLog } from './compacted-log.ts';
 import { connectClient } from '../observer.ts';
-import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
+import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
 const members = 100;
-const figure = (key: string, title: string): Metric => ({ key, title, unit: 'ms', better: 'less' });
+const figure = (key: string, title: string): BenchmarkMetric => ({ key, title, unit: 'ms', better: 'less' });
 const compacting = figure('compaction-wait', 'longest wait beside compaction');
 const joining = figure('join-wait', `longest wait while ${members} consumers join`);
 const joined = figure('join-time', 'until all of them have their partitions');
@@ -30,7 +30,7 @@ export const brokerPausesBenchmark: Benchmark = {
 async function whileCompacting(input: BenchmarkContext): Promise<number> {
   const log = await CompactedLog.create(input, 'compacted');
   try {
-    return await longestWaitMs([log.leader], () => log.fillAndShrink());
+    return await measureLongestResponseWaitMs([log.leader], () => log.fillAndShrink());
   } finally {
     log.close();
   }
@@ -45,7 +45,7 @@ async function whileJoining({ cluster, observer, note }: BenchmarkContext): Prom
   const coordinator = await coordinatorOf(cluster.nodes, any, groupId);
   const clients = await Promise.all(Array.from({ length: members }, () => connectClient(coordinator)));
   try {
-    return await longestWaitMs([coordinator], async () => {
+    return await measureLongestResponseWaitMs([coordinator], async () => {
       const startedMs = performance.now();
       const settled = new Set<string>();
       await Promise.all(
@@ -58,7 +58,7 @@ async function whileJoining({ cluster, observer, note }: BenchmarkContext): Prom
   }
 }
 
-async function coordinatorOf(nodes: readonly Node[], any: Node, groupId: string): Promise<Node> {
+async function coordinatorOf(nodes: readonly NodeAddress[], any: NodeAddress, groupId: string): Promise<NodeAddress> {
   const client = await connectClient(any);
   try {
     return await pollUntil('a coordinator', patienceMs, async () => {

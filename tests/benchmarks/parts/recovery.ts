@@ -5,17 +5,22 @@ import { pollUntil } from '../clusters/cluster.ts';
 import { runProduceLoad } from '../load/produce-load.ts';
 import { prepareBatches } from '../load/values.ts';
 import { findActiveController, ClusterObserver } from '../observer.ts';
-import { cpuSeconds } from '../processes.ts';
-import { warmMemory } from '../warm-memory.ts';
-import type { Metric, Benchmark } from './figures.ts';
+import { readCpuSeconds } from '../processes.ts';
+import { pretouchMemoryPages } from '../warm-memory.ts';
+import type { BenchmarkMetric, Benchmark } from './figures.ts';
 
-const back: Metric = {
+const back: BenchmarkMetric = {
   key: 'recovery-back',
   title: 'SIGKILL with 1.3 GB: restart until in sync',
   unit: 's',
   better: 'less',
 };
-const cpu: Metric = { key: 'recovery-cpu', title: 'CPU of the broker until then', unit: 'CPU s', better: 'less' };
+const cpu: BenchmarkMetric = {
+  key: 'recovery-cpu',
+  title: 'CPU of the broker until then',
+  unit: 'CPU s',
+  better: 'less',
+};
 
 const topic = 'recovery';
 const bytes = 1.3e9;
@@ -30,7 +35,7 @@ export const crashRecoveryBenchmark: Benchmark = {
   run: async ({ cluster, observer, note, say }) => {
     const view = await observer.createTopic(topic, 1);
     const { nodes } = cluster;
-    await warmMemory(bytes * replicas);
+    await pretouchMemoryPages(bytes * replicas);
     await runProduceLoad({ topic, view, nodes, batches: prepareBatches(24, 'none'), acks: -1, bytes });
     await observer.untilInSync(topic);
     const controller = await pollUntil('a controller', patienceMs, () => findActiveController(nodes));
@@ -46,7 +51,7 @@ export const crashRecoveryBenchmark: Benchmark = {
     await cluster.start(victim);
     await survivors.untilInSync(topic);
     note(back, (performance.now() - startedMs) / 1000);
-    note(cpu, cpuSeconds([cluster.brokerPids().get(victim) ?? 0]));
+    note(cpu, readCpuSeconds([cluster.brokerPids().get(victim) ?? 0]));
     survivors.close();
     await observer.deleteTopic(topic);
   },

@@ -10,10 +10,10 @@ import { RecordPacker } from '../../../main/serde/records/packed-records.ts';
 import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
 import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
 import { TestCluster } from '../../support/cluster.ts';
-import { createTopic, kafkaFor } from '../../support/kafkajs.ts';
+import { createTopic, createKafkaJsClient } from '../../support/kafkajs.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
-import { proportionalSetBytes } from '../processes.ts';
-import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
+import { readProportionalSetBytes } from '../processes.ts';
+import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
 const figures = {
   rate: { key: 'search-rate', title: 'filtered search, Avro', unit: 'records/s', better: 'more' },
@@ -21,7 +21,7 @@ const figures = {
   step: { key: 'search-step', title: 'longest wait for progress or Stop', unit: 'ms', better: 'less' },
   firstHalf: { key: 'search-memory-1', title: 'peak engine memory (PSS), first half', unit: 'MB', better: 'less' },
   secondHalf: { key: 'search-memory-2', title: 'peak engine memory (PSS), second half', unit: 'MB', better: 'less' },
-} satisfies Record<string, Metric>;
+} satisfies Record<string, BenchmarkMetric>;
 
 const partitions = 3;
 const recordsPerImport = 10_000;
@@ -73,7 +73,8 @@ async function writeOrders(cluster: TestCluster, engine: Bridge, count: number):
     writers.push((json: string) => addConfluentFraming(id, null, writeJson(writer, json)));
   }
   const packers = { avro: new RecordPacker(), json: new RecordPacker() };
-  for (const topic of Object.keys(packers)) await createTopic(kafkaFor(cluster.ready.bootstrap), topic, partitions, 1);
+  for (const topic of Object.keys(packers))
+    await createTopic(createKafkaJsClient(cluster.ready.bootstrap), topic, partitions, 1);
   for (let id = 0; id < count; id++) {
     const version = id < count / 2 ? 0 : 1;
     const json = JSON.stringify({
@@ -116,7 +117,7 @@ async function searchWithEngine(engine: Bridge, pid: number, { options, note }: 
       throw new Error(`the search failed: ${JSON.stringify([result.problems, result.undecoded])}`);
     }
     const half = total.scanned < options.searchRecords / 2 ? 'firstHalf' : 'secondHalf';
-    peak[half] = Math.max(peak[half], proportionalSetBytes([pid]) / 1e6);
+    peak[half] = Math.max(peak[half], readProportionalSetBytes([pid]) / 1e6);
     peak.stepMs = Math.max(peak.stepMs, stepMs);
     total.scanned += result.scanned;
     total.matched += result.messages.length;

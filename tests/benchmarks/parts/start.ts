@@ -1,9 +1,14 @@
 // Reports the time from the start command until the cluster serves requests, as measured while starting it.
 
-import type { Metric, Benchmark } from './figures.ts';
+import type { BenchmarkMetric, Benchmark } from './figures.ts';
 
-const start: Metric = { key: 'start', title: 'start: command to ready', unit: 'ms', better: 'less' };
-const format: Metric = { key: 'format', title: 'formatting before the first start', unit: 'ms', better: 'less' };
+const start: BenchmarkMetric = { key: 'start', title: 'start: command to ready', unit: 'ms', better: 'less' };
+const format: BenchmarkMetric = {
+  key: 'format',
+  title: 'formatting before the first start',
+  unit: 'ms',
+  better: 'less',
+};
 
 export const startupBenchmark: Benchmark = {
   name: 'start',

@@ -5,19 +5,19 @@ import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { fetchPartitions, forEachWholeBatch } from '../load/consume-load.ts';
 import { runSteadyLoad, type SteadyLoadOptions } from '../load/steady-load.ts';
-import { createValue, recordBytes } from '../load/values.ts';
+import { createRecordValue, recordBytes } from '../load/values.ts';
 import { connectClient, type TopicView } from '../observer.ts';
-import { cpuSeconds } from '../processes.ts';
-import { warmMemory } from '../warm-memory.ts';
-import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
+import { readCpuSeconds } from '../processes.ts';
+import { pretouchMemoryPages } from '../warm-memory.ts';
+import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
-const single: Metric = {
+const single: BenchmarkMetric = {
   key: 'steady-single',
   title: 'broker CPU for 75,000 records, one a request',
   unit: 'CPU s',
   better: 'less',
 };
-const tail: Metric = {
+const tail: BenchmarkMetric = {
   key: 'steady-tail',
   title: 'broker CPU at 20 MB/s with a consumer at the end',
   unit: 'CPU s/GB',
@@ -56,17 +56,21 @@ async function measure(
   isRead: boolean,
 ): Promise<number> {
   const view = await observer.createTopic(topic, partitionCount);
-  const rows = Array.from({ length: records }, (_, n) => ({ key: null, value: createValue(n), timestamp: Date.now() }));
+  const rows = Array.from({ length: records }, (_, n) => ({
+    key: null,
+    value: createRecordValue(n),
+    timestamp: Date.now(),
+  }));
   const batch = buildBatch({}, rows);
   const load = { topic, view, nodes: cluster.nodes, perSecond, batchAt: () => batch };
   const run = (overSeconds: number): SteadyLoadOptions => ({ ...load, requests: Math.round(perSecond * overSeconds) });
   const reader = isRead ? await Reader.start(cluster.nodes, view) : null;
   await runSteadyLoad(run(warmUpSeconds));
-  await warmMemory(batch.length * run(seconds).requests * cluster.nodes.length);
+  await pretouchMemoryPages(batch.length * run(seconds).requests * cluster.nodes.length);
   const pids = [...cluster.brokerPids().values()];
-  const usedBefore = cpuSeconds(pids);
+  const usedBefore = readCpuSeconds(pids);
   await runSteadyLoad(run(seconds));
-  const used = cpuSeconds(pids) - usedBefore;
+  const used = readCpuSeconds(pids) - usedBefore;
   await reader?.stop((run(warmUpSeconds).requests + run(seconds).requests) * records);
   await observer.deleteTopic(topic);
   return used;

@@ -7,18 +7,18 @@ import { runConsumeLoad } from '../load/consume-load.ts';
 import { runProduceLoad } from '../load/produce-load.ts';
 import { prepareBatches, recordBytes, type PreparedBatch } from '../load/values.ts';
 import type { ClusterObserver, TopicView } from '../observer.ts';
-import { cpuSeconds } from '../processes.ts';
-import { warmMemory } from '../warm-memory.ts';
-import type { Metric, Benchmark, BenchmarkContext } from './figures.ts';
+import { readCpuSeconds } from '../processes.ts';
+import { pretouchMemoryPages } from '../warm-memory.ts';
+import type { BenchmarkMetric, Benchmark, BenchmarkContext } from './figures.ts';
 
 type Case = {
   readonly name: string;
   readonly acks: 1 | -1;
   readonly compression: 'none' | 'lz4';
-  readonly produced: Metric;
-  readonly produceCpu: Metric;
-  readonly consumed: Metric;
-  readonly consumeCpu: Metric;
+  readonly produced: BenchmarkMetric;
+  readonly produceCpu: BenchmarkMetric;
+  readonly consumed: BenchmarkMetric;
+  readonly consumeCpu: BenchmarkMetric;
 };
 
 const partitionCount = 12;
@@ -30,7 +30,12 @@ const megabyte = 1e6;
 
 const caseOf = (acks: 1 | -1, compression: 'none' | 'lz4'): Case => {
   const name = `acks=${acks === 1 ? '1' : 'all'}, ${compression}`;
-  const figure = (key: string, title: string, unit: Metric['unit'], better: Metric['better']): Metric => ({
+  const figure = (
+    key: string,
+    title: string,
+    unit: BenchmarkMetric['unit'],
+    better: BenchmarkMetric['better'],
+  ): BenchmarkMetric => ({
     key: `${key}-acks-${acks === 1 ? '1' : 'all'}-${compression}`,
     title: `${title} (${name})`,
     unit,
@@ -78,10 +83,10 @@ async function measure(input: BenchmarkContext, what: Case, batches: readonly Pr
   const { nodes } = cluster;
   const topic = `throughput-${what.acks === 1 ? '1' : 'all'}-${what.compression}`;
   const view = await observer.createTopic(topic, partitionCount);
-  const cpu = (): number => cpuSeconds(cluster.brokerPids().values());
+  const cpu = (): number => readCpuSeconds(cluster.brokerPids().values());
 
   const bytes = options.megabytes * megabyte;
-  await warmMemory(bytes * pageCacheShare);
+  await pretouchMemoryPages(bytes * pageCacheShare);
   const beforeProduce = cpu();
   const produced = await runProduceLoad({ topic, view, nodes, batches, acks: what.acks, bytes });
   const ends = await untilReplicated(observer, topic, produced.bytes / recordBytes);

@@ -3,7 +3,7 @@
 
 import type { RecordedStep } from './side.ts';
 
-export type Difference = {
+export type ResponseDifference = {
   /** The location of the difference, as `scenario / step: field`. */
   readonly at: string;
   readonly ours: string;
@@ -18,9 +18,9 @@ export function compareResponses(
   scenario: string,
   ours: readonly RecordedStep[],
   kafkas: readonly RecordedStep[],
-): readonly Difference[] {
+): readonly ResponseDifference[] {
   const known = new Map(kafkas.map(({ step, answer }) => [step, answer]));
-  const found = ours.flatMap(({ step, answer }): Difference[] => {
+  const found = ours.flatMap(({ step, answer }): ResponseDifference[] => {
     const at = `${scenario} / ${step}`;
     if (!known.has(step)) return [{ at, ours: JSON.stringify(answer), kafkas: 'was not asked' }];
     const theirs = known.get(step);
@@ -40,7 +40,7 @@ export function compareResponses(
   ];
 }
 
-function differentLeaves(at: string, ours: Leaves, kafkas: Leaves): Difference[] {
+function differentLeaves(at: string, ours: Leaves, kafkas: Leaves): ResponseDifference[] {
   const paths = new Set([...kafkas.keys(), ...ours.keys()]);
   return [...paths].flatMap((path) => {
     const [a, b] = [ours.get(path) ?? absent, kafkas.get(path) ?? absent];
@@ -91,8 +91,10 @@ function nameOf(row: unknown): string | null {
 }
 
 /** Merges a difference that occurs in several API versions into one entry, such as `(Fetch 4, 5, 7)`. */
-export function mergeAcrossVersions(differences: readonly Difference[]): readonly Difference[] {
-  const rows = new Map<string, { difference: Difference; versions: string[] }>();
+export function mergeDifferencesAcrossVersions(
+  differences: readonly ResponseDifference[],
+): readonly ResponseDifference[] {
+  const rows = new Map<string, { difference: ResponseDifference; versions: string[] }>();
   for (const difference of differences) {
     const { at, ours, kafkas } = difference;
     const version = versionIn.exec(at)?.[2] ?? '';

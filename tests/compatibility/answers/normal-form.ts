@@ -2,7 +2,7 @@
 // error codes, summarizes record batches by their headers, and replaces random, time-dependent and machine-dependent
 // values with placeholders.
 
-import type { Node } from '../../benchmarks/clusters/cluster.ts';
+import type { NodeAddress } from '../../benchmarks/clusters/cluster.ts';
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import type { Field, Fields } from '../../../main/wire/protocol/fields.ts';
 import type { Api } from '../../../main/wire/protocol/schema.ts';
@@ -47,11 +47,11 @@ const clusterIds = /(?<=cluster id )"[\w-]{22}"/g;
 const dashedUuid = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
 export class ResponseNormalizer {
-  readonly #nodes: readonly Node[];
+  readonly #nodes: readonly NodeAddress[];
   /** The placeholder for each random value, numbered in order of first appearance. */
   readonly #known = new Map<string, string>();
 
-  constructor(nodes: readonly Node[]) {
+  constructor(nodes: readonly NodeAddress[]) {
     this.#nodes = nodes;
   }
 

@@ -1,6 +1,6 @@
 // The intentional differences from Kafka, each with its reason. Any other difference counts as a Highwater bug.
 
-import type { Difference } from './differences.ts';
+import type { ResponseDifference } from './differences.ts';
 
 type Reason = { readonly at: RegExp; readonly because: string };
 
@@ -58,6 +58,6 @@ const reasons: readonly Reason[] = [
   },
 ];
 
-export function knownDifferenceReason({ at }: Difference): string | null {
+export function findKnownDifferenceReason({ at }: ResponseDifference): string | null {
   return reasons.find((reason) => reason.at.test(at))?.because ?? null;
 }

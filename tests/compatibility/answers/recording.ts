@@ -4,14 +4,15 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot } from '../../benchmarks/clusters/cluster.ts';
+import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
 import type { RecordedStep } from './side.ts';
 
-export type Recording = ReadonlyMap<string, readonly RecordedStep[]>;
+export type RecordedStepsByScenario = ReadonlyMap<string, readonly RecordedStep[]>;
 
-export const recordingFile = (): string => join(projectRoot(), 'tests/compatibility/answers/kafka-4.3.1.txt');
+export const resolveRecordingPath = (): string =>
+  join(findProjectRoot(), 'tests/compatibility/answers/kafka-4.3.1.txt');
 
-export function readRecording(file: string): Recording {
+export function readRecording(file: string): RecordedStepsByScenario {
   const recording = new Map<string, RecordedStep[]>();
   let notes: RecordedStep[] = [];
   for (const line of readFileSync(file, 'utf8').split('\n')) {
@@ -26,7 +27,7 @@ export function readRecording(file: string): Recording {
   return recording;
 }
 
-export function writeRecording(file: string, recording: Recording): void {
+export function writeRecording(file: string, recording: RecordedStepsByScenario): void {
   const lines = [...recording].flatMap(([scenario, notes]) => [
     `# ${scenario}`,
     ...notes.map(({ step, answer }) => `${step}\t${JSON.stringify(answer)}`),

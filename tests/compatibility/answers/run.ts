@@ -5,15 +5,15 @@ import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { resolve } from 'node:path';
 import { startApacheKafka } from '../../benchmarks/clusters/apache-cluster.ts';
-import type { Cluster } from '../../benchmarks/clusters/cluster.ts';
+import type { BenchmarkCluster } from '../../benchmarks/clusters/cluster.ts';
 import { startHighwater } from '../../benchmarks/clusters/highwater-cluster.ts';
-import { mergeAcrossVersions, compareResponses, type Difference } from './differences.ts';
-import { knownDifferenceReason } from './reasons.ts';
-import { readRecording, recordingFile, writeRecording, type Recording } from './recording.ts';
+import { mergeDifferencesAcrossVersions, compareResponses, type ResponseDifference } from './differences.ts';
+import { findKnownDifferenceReason } from './reasons.ts';
+import { readRecording, resolveRecordingPath, writeRecording, type RecordedStepsByScenario } from './recording.ts';
 import { scenarios } from './scenarios/index.ts';
-import { generatedScenario } from './scenarios/generated.ts';
-import { sequences } from './sequences/index.ts';
-import { clusterOptions, clusterSetups, type ClusterSetup } from './settings.ts';
+import { generateRandomRequestScenario } from './scenarios/generated.ts';
+import { randomSequences } from './sequences/index.ts';
+import { buildClusterOptions, clusterSetups, type ClusterSetup } from './settings.ts';
 import { ScenarioClient, type RecordedStep, type Scenario } from './side.ts';
 
 const usage = `usage: npm run differ -- [options]
@@ -45,19 +45,19 @@ async function main(): Promise<number> {
     return 0;
   }
   const chosen = scenariosOf(values).filter(({ name }) => new RegExp(values.only, 'i').test(name));
-  const file = values.recording === undefined ? recordingFile() : resolve(values.recording);
+  const file = values.recording === undefined ? resolveRecordingPath() : resolve(values.recording);
   const jars = values['kafka-libs'];
   const kafkas =
     jars === undefined
       ? readRecording(file)
-      : await answersOf((place) => startApacheKafka(resolve(jars), clusterOptions(place)), chosen);
+      : await answersOf((place) => startApacheKafka(resolve(jars), buildClusterOptions(place)), chosen);
   if (values.record) {
     // Keep the recorded responses of scenarios that did not run this time.
     const before = existsSync(file) ? [...readRecording(file)] : [];
     writeRecording(file, new Map([...before, ...kafkas]));
     console.log(`${[...kafkas.values()].flat().length} answers are in ${file}`);
   }
-  const ours = await answersOf((place) => startHighwater(clusterOptions(place)), chosen);
+  const ours = await answersOf((place) => startHighwater(buildClusterOptions(place)), chosen);
   const differences = [...ours].flatMap(([name, notes]) => compareResponses(name, notes, kafkas.get(name) ?? []));
   return report(differences, [...ours.values()].flat().length, values.all);
 }
@@ -65,8 +65,10 @@ async function main(): Promise<number> {
 type Wanted = { readonly seeds?: string; readonly count: string; readonly sequences?: string };
 
 function scenariosOf({ seeds, count, sequences: wanted }: Wanted): readonly Scenario[] {
-  if (wanted !== undefined) return seedsIn(wanted).flatMap((seed) => sequences.map((each) => each(seed)));
-  return seeds === undefined ? scenarios : seedsIn(seeds).map((seed) => generatedScenario(seed, Number(count)));
+  if (wanted !== undefined) return seedsIn(wanted).flatMap((seed) => randomSequences.map((each) => each(seed)));
+  return seeds === undefined
+    ? scenarios
+    : seedsIn(seeds).map((seed) => generateRandomRequestScenario(seed, Number(count)));
 }
 
 function seedsIn(range: string): number[] {
@@ -74,9 +76,9 @@ function seedsIn(range: string): number[] {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
 
-type Start = (place: ClusterSetup) => Promise<Cluster>;
+type Start = (place: ClusterSetup) => Promise<BenchmarkCluster>;
 
-async function answersOf(start: Start, chosen: readonly Scenario[]): Promise<Recording> {
+async function answersOf(start: Start, chosen: readonly Scenario[]): Promise<RecordedStepsByScenario> {
   const recording = new Map<string, readonly RecordedStep[]>();
   for (const place of clusterSetups) {
     const those = chosen.filter((scenario) => (scenario.place ?? 'one node') === place);
@@ -86,7 +88,7 @@ async function answersOf(start: Start, chosen: readonly Scenario[]): Promise<Rec
 }
 
 async function askAll(
-  cluster: Cluster,
+  cluster: BenchmarkCluster,
   chosen: readonly Scenario[],
   recording: Map<string, readonly RecordedStep[]>,
 ): Promise<void> {
@@ -101,11 +103,11 @@ async function askAll(
   }
 }
 
-function report(differences: readonly Difference[], count: number, isWhole: boolean): number {
-  const unexplained = differences.filter((each) => knownDifferenceReason(each) === null);
-  for (const each of mergeAcrossVersions(isWhole ? differences : unexplained)) {
+function report(differences: readonly ResponseDifference[], count: number, isWhole: boolean): number {
+  const unexplained = differences.filter((each) => findKnownDifferenceReason(each) === null);
+  for (const each of mergeDifferencesAcrossVersions(isWhole ? differences : unexplained)) {
     console.log(`${each.at}\n    ours   ${each.ours}\n    Kafka  ${each.kafkas}`);
-    const reason = knownDifferenceReason(each);
+    const reason = findKnownDifferenceReason(each);
     if (reason !== null) console.log(`    ${reason}`);
   }
   const explained = differences.length - unexplained.length;

@@ -13,7 +13,7 @@ export const clusterSetups = [
 export type ClusterSetup = (typeof clusterSetups)[number];
 
 /** An unprivileged user that may do only what ACLs allow. Unauthenticated clients are the super user. */
-export const guest = { name: 'guest', password: 'guest' } as const;
+export const guestCredentials = { name: 'guest', password: 'guest' } as const;
 
 /** Configs that shorten the broker's delays and minimum timeouts. */
 const shortTimeoutConfigs: Readonly<Record<string, string>> = {
@@ -33,10 +33,10 @@ const shortRetentionConfigs: Readonly<Record<string, string>> = {
   'offsets.retention.check.interval.ms': '500',
 };
 
-export const clusterOptions = (place: ClusterSetup): ClusterOptions => ({
+export const buildClusterOptions = (place: ClusterSetup): ClusterOptions => ({
   nodeCount: place === 'three nodes' ? 3 : 1,
   heapMegabytes: place === 'three nodes' ? 384 : 512,
-  ...(place === 'one node with guests' ? { users: { [guest.name]: guest.password } } : {}),
+  ...(place === 'one node with guests' ? { users: { [guestCredentials.name]: guestCredentials.password } } : {}),
   configs: {
     'num.partitions': '3',
     'default.replication.factor': '1',

@@ -1,7 +1,7 @@
 // A scenario's client for one of the two clusters being compared. It sends requests and records each response under the
 // name of its step.
 
-import type { Node } from '../../benchmarks/clusters/cluster.ts';
+import type { NodeAddress } from '../../benchmarks/clusters/cluster.ts';
 import { pause } from '../../benchmarks/clusters/cluster.ts';
 import { latestStableVersion } from '../../../main/wire/protocol/api-keys.ts';
 import { encodeRequest } from '../../../main/wire/protocol/headers.ts';
@@ -14,7 +14,7 @@ import { saslHandshakeApi } from '../../../main/wire/protocol/messages/sasl-hand
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import { RawClient } from '../../support/raw-client.ts';
 import { ResponseNormalizer } from './normal-form.ts';
-import { guest, type ClusterSetup } from './settings.ts';
+import { guestCredentials, type ClusterSetup } from './settings.ts';
 
 /** The recorded result of a step: the response, or what happened instead. */
 export type RecordedStep = { readonly step: string; readonly answer: unknown };
@@ -46,18 +46,18 @@ const silent = 'no answer';
 
 export class ScenarioClient {
   readonly notes: RecordedStep[] = [];
-  readonly nodes: readonly Node[];
+  readonly nodes: readonly NodeAddress[];
   readonly #form: ResponseNormalizer;
   readonly #asker: 'guest' | 'super user';
   readonly #connections = new Map<string, RawClient>();
 
-  constructor(nodes: readonly Node[], asker: 'guest' | 'super user' = 'super user') {
+  constructor(nodes: readonly NodeAddress[], asker: 'guest' | 'super user' = 'super user') {
     this.nodes = nodes;
     this.#asker = asker;
     this.#form = new ResponseNormalizer(nodes);
   }
 
-  static async answersTo(scenario: Scenario, nodes: readonly Node[]): Promise<readonly RecordedStep[]> {
+  static async answersTo(scenario: Scenario, nodes: readonly NodeAddress[]): Promise<readonly RecordedStep[]> {
     const side = new ScenarioClient(nodes, scenario.asker);
     try {
       await scenario.run(side);
@@ -246,7 +246,11 @@ export class ScenarioClient {
     return answer;
   }
 
-  private async connection(name: string, { host, port, loginPort }: Node, as?: AskOptions['as']): Promise<RawClient> {
+  private async connection(
+    name: string,
+    { host, port, loginPort }: NodeAddress,
+    as?: AskOptions['as'],
+  ): Promise<RawClient> {
     const known = this.#connections.get(name);
     if (known !== undefined && !known.isClosed) return known;
     const connection = await (as === 'guest' ? logIn(`${host}:${loginPort}`) : RawClient.connect(`${host}:${port}`));
@@ -258,7 +262,7 @@ export class ScenarioClient {
 async function logIn(address: string): Promise<RawClient> {
   const connection = await RawClient.connect(address);
   await connection.ask(saslHandshakeApi, 1, { mechanism: 'PLAIN' });
-  const authBytes = Buffer.from(`\0${guest.name}\0${guest.password}`);
+  const authBytes = Buffer.from(`\0${guestCredentials.name}\0${guestCredentials.password}`);
   const { errorCode, errorMessage } = await connection.ask(saslAuthenticateApi, 2, { authBytes });
   if (errorCode !== 0) throw new Error(`the guest can't log in: ${errorMessage}`);
   return connection;

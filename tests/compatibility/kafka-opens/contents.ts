@@ -12,17 +12,17 @@ import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../main/wire/records/compression-type.ts';
 import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
-import { kafkaFor } from '../../support/kafkajs.ts';
+import { createKafkaJsClient } from '../../support/kafkajs.ts';
 import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
 const codecs: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 export const recordsPerBatch = 20;
-export const group = 'billing';
+export const consumerGroupId = 'billing';
 /** The log start offset of plain-2 after its oldest records are deleted. */
 export const trimmedStartOffset = 30;
 
 /** The state of an idempotent producer, which is carried over from one cluster to the next. */
-export type Producer = {
+export type IdempotentProducerState = {
   readonly id: number;
   readonly epoch: number;
   readonly nextSequence: Map<string, number>;
@@ -33,19 +33,19 @@ export type Producer = {
   readonly startedMs: number;
 };
 
-export async function fillCluster(wire: RetryingClient): Promise<Producer> {
+export async function fillCluster(wire: RetryingClient): Promise<IdempotentProducerState> {
   await prepareCompression();
   await createTopic(wire, 'plain', 3, { 'segment.bytes': '1048576', 'retention.ms': '604800000' });
   await createTopic(wire, 'compacted', 1, { 'cleanup.policy': 'compact' });
   await createTopic(wire, 'stamped', 1, { 'message.timestamp.type': 'LogAppendTime' });
   await createTopic(wire, 'txn', 2, {});
   await createTopic(wire, 'doomed', 2, {});
-  const producer = await newProducer(wire);
+  const producer = await initIdempotentProducer(wire);
   for (const partition of [0, 1, 2]) {
-    for (const codec of codecs) await produce(wire, producer, 'plain', partition, codec);
+    for (const codec of codecs) await produceBatch(wire, producer, 'plain', partition, codec);
   }
-  for (let round = 0; round < 3; round++) await produce(wire, producer, 'compacted', 0, 'none');
-  await produce(wire, producer, 'stamped', 0, 'lz4');
+  for (let round = 0; round < 3; round++) await produceBatch(wire, producer, 'compacted', 0, 'none');
+  await produceBatch(wire, producer, 'stamped', 0, 'lz4');
   await deleteBefore(wire, 'plain', 2, trimmedStartOffset);
   await setClusterDefault(wire, 'log.retention.ms', '86400000');
   await commit(wire, 'plain', [7, 8, 35]);
@@ -82,7 +82,7 @@ export async function createTopic(
   });
 }
 
-export async function newProducer(wire: RetryingClient): Promise<Producer> {
+export async function initIdempotentProducer(wire: RetryingClient): Promise<IdempotentProducerState> {
   const answer = await retry('a producer id', async () => {
     const given = await wire.askAny(initProducerIdApi, 4, {
       transactionalId: null,
@@ -97,9 +97,9 @@ export async function newProducer(wire: RetryingClient): Promise<Producer> {
 }
 
 /** Writes one batch with acks=all and returns its base offset. */
-export async function produce(
+export async function produceBatch(
   wire: RetryingClient,
-  producer: Producer,
+  producer: IdempotentProducerState,
   topic: string,
   partition: number,
   codec: CompressionType = 'none',
@@ -113,7 +113,7 @@ export async function produce(
 
 async function send(
   wire: RetryingClient,
-  producer: Producer,
+  producer: IdempotentProducerState,
   topic: string,
   partition: number,
   sequence: number,
@@ -155,7 +155,7 @@ const outOfOrderSequence = 45;
  */
 export async function checkProducerState(
   wire: RetryingClient,
-  producer: Producer,
+  producer: IdempotentProducerState,
   endOf: (topic: string, partition: number) => number,
 ): Promise<string[]> {
   const problems: string[] = [];
@@ -169,7 +169,7 @@ export async function checkProducerState(
     const gap = await send(wire, producer, topic, partition, next + 5, 'none').catch((error: unknown) => error);
     if (!(gap instanceof ResponseError) || gap.errorCode !== outOfOrderSequence)
       problems.push(`${key}: a gap in the sequence was answered with ${String(gap)}`);
-    const offset = await produce(wire, producer, topic, partition);
+    const offset = await produceBatch(wire, producer, topic, partition);
     if (offset !== end) problems.push(`${key}: the next batch is at ${offset}, not at ${end}`);
   }
   return problems;
@@ -197,15 +197,15 @@ async function commit(wire: RetryingClient, topic: string, offsets: readonly num
     committedLeaderEpoch: 0,
     committedMetadata: `at ${committedOffset}`,
   }));
-  const body = { groupId: group, memberId: '', topics: [{ name: topic, partitions }] };
-  await wire.toCoordinator(group, offsetCommitApi, 8, body, (answer) => {
+  const body = { groupId: consumerGroupId, memberId: '', topics: [{ name: topic, partitions }] };
+  await wire.toCoordinator(consumerGroupId, offsetCommitApi, 8, body, (answer) => {
     for (const each of answer.topics[0]?.partitions ?? []) throwOnError('OffsetCommit', each.errorCode);
   });
 }
 
 /** Uses kafkajs to commit one transaction that includes group offsets, and to abort another. */
 async function transactions(wire: RetryingClient): Promise<void> {
-  const kafka = kafkaFor(wire.addresses.join(','));
+  const kafka = createKafkaJsClient(wire.addresses.join(','));
   const producer = kafka.producer({ transactionalId: 'ledger', idempotent: true, maxInFlightRequests: 1 });
   await producer.connect();
   const messages = [0, 1].flatMap((partition) => [{ partition, key: 'a', value: '1' }]);

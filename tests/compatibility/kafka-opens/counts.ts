@@ -2,13 +2,13 @@
 
 import type { ClusterState } from './facts.ts';
 
-export type HandoverCounts = {
+export type RecordCountComparison = {
   /** Names which of Highwater and Kafka wrote the directories and which opened them. */
   readonly label: string;
   readonly topics: readonly { readonly name: string; readonly before: string; readonly after: string }[];
 };
 
-export function compareRecordCounts(label: string, before: ClusterState, after: ClusterState): HandoverCounts {
+export function compareRecordCounts(label: string, before: ClusterState, after: ClusterState): RecordCountComparison {
   const names = [...new Set([...Object.keys(before.topics), ...Object.keys(after.topics)])].sort();
   return { label, topics: names.map((name) => ({ name, before: held(before, name), after: held(after, name) })) };
 }
@@ -23,7 +23,7 @@ function held({ topics }: ClusterState, name: string): string {
 }
 
 /** Formats a table with one row per topic and one `before → after` column per handover. */
-export function countsTable(handovers: readonly HandoverCounts[]): string[] {
+export function formatRecordCountTable(handovers: readonly RecordCountComparison[]): string[] {
   const names = [...new Set(handovers.flatMap(({ topics }) => topics.map(({ name }) => name)))].sort();
   const cells = names.map((name) => [
     name,

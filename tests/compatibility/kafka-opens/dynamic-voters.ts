@@ -6,22 +6,22 @@ import { addRaftVoterApi } from '../../../main/wire/protocol/messages/add-raft-v
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { removeRaftVoterApi } from '../../../main/wire/protocol/messages/remove-raft-voter.ts';
 import { updateFeaturesApi } from '../../../main/wire/protocol/messages/update-features.ts';
-import { createTopic, fillCluster, group, produce } from './contents.ts';
+import { createTopic, fillCluster, consumerGroupId, produceBatch } from './contents.ts';
 import { listDifferences, readClusterState } from './facts.ts';
 import {
   KafkaNode,
   nodeIds,
   HighwaterCluster,
-  freePortArguments,
+  findFreePortArguments,
   untilClusterInSync,
-  type Properties,
+  type BrokerProperties,
 } from './nodes.ts';
 import type { StageContext } from './stage.ts';
 import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.ts';
 
 /** The id of the node that Kafka replaces. */
 const kafkaId = 3;
-const read = { groups: [group, 'till'], cleaned: ['compacted'] };
+const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 type Quorum = {
   readonly leader: number;
@@ -30,11 +30,11 @@ type Quorum = {
 };
 
 export async function runDynamicVotersStage({ jars, directory, say }: StageContext): Promise<string[]> {
-  const ours = await HighwaterCluster.up(`${directory}/cluster`, await freePortArguments());
+  const ours = await HighwaterCluster.up(`${directory}/cluster`, await findFreePortArguments());
   const { wire } = ours;
   const quorum = new Voters(wire, (id) => controllerOf(ours, id));
   const running: { kafka: KafkaNode | null } = { kafka: null };
-  const begin = (more: Properties): KafkaNode =>
+  const begin = (more: BrokerProperties): KafkaNode =>
     (running.kafka = KafkaNode.start(jars, directory, propertiesOf(ours, more)));
   try {
     const producer = await fillCluster(wire);
@@ -59,7 +59,7 @@ export async function runDynamicVotersStage({ jars, directory, say }: StageConte
       ({ leader, voters }) => leader === kafkaId && voters.join() === String(kafkaId),
     );
     await createTopic(wire, 'made-by-kafka', 2, {});
-    await produce(wire, producer, 'made-by-kafka', 1, 'snappy');
+    await produceBatch(wire, producer, 'made-by-kafka', 1, 'snappy');
     say('Kafka leads as the only voter; ours follow as observers');
 
     for (const id of [1, 2]) await quorum.add(id);
@@ -97,7 +97,7 @@ function controllerOf(ours: HighwaterCluster, id: number): { host: string; port:
 }
 
 /** Returns the properties of a node with dynamic voters: bootstrap servers instead of a static voter list. */
-function propertiesOf(ours: HighwaterCluster, more: Properties): Properties {
+function propertiesOf(ours: HighwaterCluster, more: BrokerProperties): BrokerProperties {
   const { 'controller.quorum.voters': _, ...properties } = ours.properties(kafkaId);
   const servers = nodeIds.map((id) => controllerOf(ours, id)).map(({ host, port }) => `${host}:${port}`);
   return { ...properties, 'controller.quorum.bootstrap.servers': servers.join(','), ...more };

@@ -8,7 +8,14 @@ import { join } from 'node:path';
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { wholeBatchSize } from '../../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../../main/wire/records/record.ts';
-import { createTopic, fillCluster, newProducer, produce, recordsPerBatch, type Producer } from './contents.ts';
+import {
+  createTopic,
+  fillCluster,
+  initIdempotentProducer,
+  produceBatch,
+  recordsPerBatch,
+  type IdempotentProducerState,
+} from './contents.ts';
 import { MixedCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
 import { readBatches } from './reading.ts';
@@ -20,7 +27,7 @@ const partitions = [0, 1, 2];
 /** Batches that each partition must acknowledge while a node is down, before the node is restarted. */
 const batchesPerKill = 5;
 
-export async function runMixedKillsStage({ jars, directory, say }: StageContext): Promise<string[]> {
+export async function runMixedClusterFailoverStage({ jars, directory, say }: StageContext): Promise<string[]> {
   const problems: string[] = [];
   const cluster = await MixedCluster.up(jars, directory);
   const { wire } = cluster;
@@ -29,7 +36,9 @@ export async function runMixedKillsStage({ jars, directory, say }: StageContext)
     await fillCluster(wire);
     await createTopic(wire, topic, partitions.length, { 'min.insync.replicas': '2' });
     await cluster.untilInSync();
-    const writers = await Promise.all(partitions.map(async (each) => new Writer(wire, await newProducer(wire), each)));
+    const writers = await Promise.all(
+      partitions.map(async (each) => new Writer(wire, await initIdempotentProducer(wire), each)),
+    );
     const kill = async (id: number, why: string): Promise<void> => {
       await cluster.killed(id, async () => {
         await Promise.all(writers.map((writer) => writer.more(batchesPerKill)));
@@ -63,14 +72,14 @@ export async function runMixedKillsStage({ jars, directory, say }: StageContext)
 /** Writes batches to one partition continuously, retrying each until it is acknowledged. */
 class Writer {
   readonly #wire: RetryingClient;
-  readonly #producer: Producer;
+  readonly #producer: IdempotentProducerState;
   readonly #partition: number;
   /** Offset of each acknowledged batch. */
   readonly #offsets: number[] = [];
   #writing: Promise<void> | null = null;
   #isEnding = false;
 
-  constructor(wire: RetryingClient, producer: Producer, partition: number) {
+  constructor(wire: RetryingClient, producer: IdempotentProducerState, partition: number) {
     this.#wire = wire;
     this.#producer = producer;
     this.#partition = partition;
@@ -103,7 +112,7 @@ class Writer {
 
   async #write(): Promise<void> {
     while (!this.#isEnding) {
-      this.#offsets.push(await produce(this.#wire, this.#producer, topic, this.#partition, 'lz4'));
+      this.#offsets.push(await produceBatch(this.#wire, this.#producer, topic, this.#partition, 'lz4'));
     }
   }
 

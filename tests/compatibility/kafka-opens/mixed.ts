@@ -3,7 +3,7 @@
 
 import { describeQuorumApi } from '../../../main/wire/protocol/messages/describe-quorum.ts';
 import { electLeadersApi } from '../../../main/wire/protocol/messages/elect-leaders.ts';
-import { fillCluster, group, produce, type Producer } from './contents.ts';
+import { fillCluster, consumerGroupId, produceBatch, type IdempotentProducerState } from './contents.ts';
 import { listDifferences, readClusterState, type ClusterState } from './facts.ts';
 import { MixedCluster } from './mixed-cluster.ts';
 import { nodeIds } from './nodes.ts';
@@ -11,17 +11,17 @@ import type { StageContext } from './stage.ts';
 import { throwOnError, retry, type RetryingClient } from './wire.ts';
 
 const partitions = [0, 1, 2];
-const read = { groups: [group, 'till'], cleaned: ['compacted'] };
+const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
-export function runMixedStage(setting: StageContext): Promise<string[]> {
+export function runRollingNodeSwapStage(setting: StageContext): Promise<string[]> {
   return exchanged(setting, nodeIds, []);
 }
 
 /**
- * Swaps Highwater and Kafka nodes like `runMixedStage`, but with nodes that authenticate to each other over TLS and
+ * Swaps Highwater and Kafka nodes like `runRollingNodeSwapStage`, but with nodes that authenticate to each other over TLS and
  * SASL.
  */
-export function runMixedSecuredStage(setting: StageContext): Promise<string[]> {
+export function runSecuredRollingNodeSwapStage(setting: StageContext): Promise<string[]> {
   return exchanged(setting, [1, 2], ['--tls', '--user', 'alice:secret', '--secure-internal']);
 }
 
@@ -69,9 +69,13 @@ function untouched(facts: ClusterState): ClusterState {
   return { ...facts, topics };
 }
 
-async function write(wire: RetryingClient, producer: Producer, written: Map<string, number>): Promise<void> {
+async function write(
+  wire: RetryingClient,
+  producer: IdempotentProducerState,
+  written: Map<string, number>,
+): Promise<void> {
   for (const partition of partitions) {
-    const offset = await produce(wire, producer, 'plain', partition, 'lz4');
+    const offset = await produceBatch(wire, producer, 'plain', partition, 'lz4');
     written.set(`plain-${partition}`, offset + 20);
   }
 }

@@ -5,7 +5,7 @@ import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { freePorts, killAndWait, projectRoot, pollUntil } from '../../benchmarks/clusters/cluster.ts';
+import { findFreePorts, killAndWait, findProjectRoot, pollUntil } from '../../benchmarks/clusters/cluster.ts';
 import { retry, RetryingClient } from './wire.ts';
 
 const readyTimeoutMs = 240_000;
@@ -20,7 +20,7 @@ export const nodeIds = [1, 2, 3] as const;
  * Configs for both Highwater and Kafka nodes. Internal topics are small, and timeouts are long so that three JVMs
  * starting at once on a busy machine still form a quorum.
  */
-export const sharedConfigs: Properties = {
+export const sharedConfigs: BrokerProperties = {
   'controller.quorum.election.timeout.ms': '4000',
   'controller.quorum.fetch.timeout.ms': '10000',
   'controller.quorum.request.timeout.ms': '10000',
@@ -36,7 +36,7 @@ export const sharedConfigs: Properties = {
 /** Flags that minimize the overhead of a JVM that runs for about a minute. */
 const javaFlags = ['-Xmx512m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
-export type Properties = Readonly<Record<string, string>>;
+export type BrokerProperties = Readonly<Record<string, string>>;
 
 /** A Highwater cluster in `directory`, controlled through the CLI. */
 export class HighwaterCluster {
@@ -53,7 +53,7 @@ export class HighwaterCluster {
   static async up(directory: string, args: readonly string[]): Promise<HighwaterCluster> {
     const configs = Object.entries(sharedConfigs).flatMap(([name, value]) => ['--config', `${name}=${value}`]);
     const all = ['up', '--json', '--data', directory, '--profile', 'kafka', ...configs, ...args];
-    const supervisor = spawn(process.execPath, [cliPath(), ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
+    const supervisor = spawn(process.execPath, [resolveCliPath(), ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
     killOnExit(supervisor);
     let output = '';
     const line = await new Promise<string>((resolve, reject) => {
@@ -73,9 +73,9 @@ export class HighwaterCluster {
   }
 
   /** Returns the properties that a Kafka node needs to replace Highwater's node `id`. */
-  properties(id: number, logDir = join(this.directory, `node-${id}`)): Properties {
+  properties(id: number, logDir = join(this.directory, `node-${id}`)): BrokerProperties {
     const file = join(this.directory, `highwater/broker-${id}.json`);
-    const { properties } = JSON.parse(readFileSync(file, 'utf8')) as { properties: Properties };
+    const { properties } = JSON.parse(readFileSync(file, 'utf8')) as { properties: BrokerProperties };
     return { ...properties, 'log.dirs': logDir };
   }
 
@@ -83,7 +83,7 @@ export class HighwaterCluster {
     await new Promise<void>((resolve, reject) => {
       execFile(
         process.execPath,
-        [cliPath(), 'broker', verb, String(id), '--data', this.directory],
+        [resolveCliPath(), 'broker', verb, String(id), '--data', this.directory],
         (error, _, stderr) =>
           error === null ? resolve() : reject(new Error(`highwater broker ${verb} ${id}: ${stderr}`)),
       );
@@ -113,7 +113,7 @@ export class KafkaNode {
     this.#child = child;
   }
 
-  static start(jars: string, directory: string, properties: Properties): KafkaNode {
+  static start(jars: string, directory: string, properties: BrokerProperties): KafkaNode {
     const id = properties['node.id'] ?? '';
     const file = join(directory, `kafka-${id}.properties`);
     writeProperties(file, properties);
@@ -135,7 +135,7 @@ export class KafkaNode {
   }
 }
 
-export function writeProperties(file: string, properties: Properties): void {
+export function writeProperties(file: string, properties: BrokerProperties): void {
   writeFileSync(
     file,
     Object.entries(properties)
@@ -151,7 +151,7 @@ export function spawnJava(jars: string, outputFile: string, args: readonly strin
   return child;
 }
 
-export function startKafka(jars: string, directory: string, properties: readonly Properties[]): KafkaNode[] {
+export function startKafka(jars: string, directory: string, properties: readonly BrokerProperties[]): KafkaNode[] {
   return properties.map((each) => KafkaNode.start(jars, directory, each));
 }
 
@@ -176,8 +176,8 @@ export async function untilClusterInSync(wire: RetryingClient, nodes: readonly K
   );
 }
 
-export function cliPath(): string {
-  return join(projectRoot(), 'dist/cli/main.js');
+export function resolveCliPath(): string {
+  return join(findProjectRoot(), 'dist/cli/main.js');
 }
 
 /** Kills the child when this process exits. */
@@ -199,9 +199,9 @@ async function end(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
 }
 
 /** Returns `--port` arguments for which the broker ports and the controller ports, 100 higher, are all free. */
-export async function freePortArguments(): Promise<string[]> {
+export async function findFreePortArguments(): Promise<string[]> {
   const first = await pollUntil('six ports in a row and a hundred above', 10_000, async () => {
-    const [port = 0] = await freePorts(1);
+    const [port = 0] = await findFreePorts(1);
     const wanted = nodeIds.flatMap((id) => [port + id - 1, port + id + 99]);
     const free = await Promise.all(wanted.map((each) => isFree(each)));
     return free.every(Boolean) ? port : null;

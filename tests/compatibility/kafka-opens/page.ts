@@ -1,20 +1,20 @@
 // Generates docs/reports/kafka-opens.md from the outcomes of a run.
 
-import { provenanceLine } from '../../support/reports.ts';
-import { countsTable, type HandoverCounts } from './counts.ts';
-import { stages } from './stages.ts';
+import { formatProvenanceLine } from '../../support/reports.ts';
+import { formatRecordCountTable, type RecordCountComparison } from './counts.ts';
+import { interoperabilityStages } from './stages.ts';
 
-export type Outcome = {
+export type StageOutcome = {
   /** The name of the stage. */
   readonly name: string;
   readonly problems: readonly string[];
-  readonly handovers: readonly HandoverCounts[];
+  readonly handovers: readonly RecordCountComparison[];
 };
 
 /** Renders the page. If a stage has several outcomes, the last one is used. */
-export function renderReport(outcomes: readonly Outcome[]): string {
+export function renderReport(outcomes: readonly StageOutcome[]): string {
   const last = new Map(outcomes.map((each) => [each.name, each]));
-  const known = stages.flatMap(({ name, title }) => {
+  const known = interoperabilityStages.flatMap(({ name, title }) => {
     const outcome = last.get(name);
     return outcome === undefined ? [] : [{ ...outcome, title }];
   });
@@ -29,7 +29,7 @@ export function renderReport(outcomes: readonly Outcome[]): string {
   return `${[
     '# Directories and clusters shared with Apache Kafka 4.3.1',
     '',
-    `${provenanceLine('npm run kafka-opens -- --kafka-libs DIR --write-docs')} It needs Java 17 and the jars of Apache Kafka 4.3.1.`,
+    `${formatProvenanceLine('npm run kafka-opens -- --kafka-libs DIR --write-docs')} It needs Java 17 and the jars of Apache Kafka 4.3.1.`,
     'Three nodes are swapped one at a time or all at once, keeping their node ids, ports and directories.',
     '',
     '| stage | result |',
@@ -39,7 +39,7 @@ export function renderReport(outcomes: readonly Outcome[]): string {
     ...(handovers.length === 0
       ? []
       : ['Records in each topic, before and after the other product opened the directories:', '']),
-    ...(handovers.length === 0 ? [] : [...countsTable(handovers), '']),
+    ...(handovers.length === 0 ? [] : [...formatRecordCountTable(handovers), '']),
     'The cluster is filled with all five codecs, an idempotent producer, a compacted topic, LogAppendTime timestamps,',
     'deleted records, a deleted topic, and one committed and one aborted transaction.',
     '',

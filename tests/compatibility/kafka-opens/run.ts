@@ -7,16 +7,16 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { projectRoot } from '../../benchmarks/clusters/cluster.ts';
-import { compareRecordCounts, type HandoverCounts } from './counts.ts';
+import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
+import { compareRecordCounts, type RecordCountComparison } from './counts.ts';
 import type { StageContext } from './stage.ts';
-import { stages } from './stages.ts';
-import { renderReport, type Outcome } from './page.ts';
-import { cliPath } from './nodes.ts';
+import { interoperabilityStages } from './stages.ts';
+import { renderReport, type StageOutcome } from './page.ts';
+import { resolveCliPath } from './nodes.ts';
 
 const usage = `usage: npm run kafka-opens -- --kafka-libs DIR [options]
   --kafka-libs DIR   jars of Apache Kafka 4.3.1 (requires Java 17 or later)
-  --only NAME,…      run only these stages: ${stages.map(({ name }) => name).join(', ')}
+  --only NAME,…      run only these stages: ${interoperabilityStages.map(({ name }) => name).join(', ')}
   --keep DIR         create the data directories in DIR and keep them
   --json FILE        save the outcomes as JSON
   --with FILE,…      include the outcomes of earlier runs in the report
@@ -38,17 +38,17 @@ async function main(): Promise<number> {
   const jars = values['kafka-libs'] === undefined ? null : resolve(values['kafka-libs']);
   if (jars === null || !existsSync(jars)) return say(`skipped: no directory of Kafka's jars\n${usage}`, 0);
   if (spawnSync('java', ['-version']).status !== 0) return say('skipped: no Java here', 0);
-  if (!existsSync(cliPath())) return say('dist/cli/main.js is missing: run `npm run build` first', 1);
+  if (!existsSync(resolveCliPath())) return say('dist/cli/main.js is missing: run `npm run build` first', 1);
   const only = values.only?.split(',');
-  const chosen = stages.filter(({ name }) => only?.includes(name) ?? true);
+  const chosen = interoperabilityStages.filter(({ name }) => only?.includes(name) ?? true);
   const directory = values.keep ?? mkdtempSync(join(tmpdir(), 'kafka-opens-'));
   mkdirSync(directory, { recursive: true });
-  const outcomes: Outcome[] = [];
+  const outcomes: StageOutcome[] = [];
   for (const stage of chosen) {
     const startedMs = performance.now();
     const own = join(directory, stage.name);
     mkdirSync(own);
-    const handovers: HandoverCounts[] = [];
+    const handovers: RecordCountComparison[] = [];
     const setting: StageContext = {
       jars,
       directory: own,
@@ -66,10 +66,10 @@ async function main(): Promise<number> {
   else console.log(`directories and logs are in ${directory}`);
   if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(outcomes, null, 2)}\n`);
   const earlier = (values.with?.split(',') ?? []).flatMap(
-    (file) => JSON.parse(readFileSync(file, 'utf8')) as Outcome[],
+    (file) => JSON.parse(readFileSync(file, 'utf8')) as StageOutcome[],
   );
   if (values['write-docs'] === true) {
-    writeFileSync(join(projectRoot(), 'docs/reports/kafka-opens.md'), renderReport([...earlier, ...outcomes]));
+    writeFileSync(join(findProjectRoot(), 'docs/reports/kafka-opens.md'), renderReport([...earlier, ...outcomes]));
   }
   return say(`${outcomes.length - failed} passed, ${failed} failed`, failed === 0 ? 0 : 1);
 }

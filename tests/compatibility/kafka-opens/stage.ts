@@ -10,7 +10,7 @@ export type StageContext = {
   handedOver(label: string, before: ClusterState, after: ClusterState): void;
 };
 
-export type Stage = {
+export type InteroperabilityStage = {
   readonly name: string;
   readonly title: string;
   run(setting: StageContext): Promise<readonly string[]>;

@@ -3,16 +3,16 @@
 
 import { cpSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts } from '../../benchmarks/clusters/cluster.ts';
+import { findFreePorts } from '../../benchmarks/clusters/cluster.ts';
 import {
   checkProducerState,
   createTopic,
   trimmedStartOffset,
   fillCluster,
-  group,
-  newProducer,
-  produce,
-  type Producer,
+  consumerGroupId,
+  initIdempotentProducer,
+  produceBatch,
+  type IdempotentProducerState,
 } from './contents.ts';
 import { runDumpLogSegments } from './dumps.ts';
 import { runDynamicVotersStage } from './dynamic-voters.ts';
@@ -24,19 +24,19 @@ import {
   HighwaterCluster,
   startKafka,
   untilLogStartCheckpointed,
-  freePortArguments,
+  findFreePortArguments,
   untilClusterInSync,
   writeProperties,
   type KafkaNode,
-  type Properties,
+  type BrokerProperties,
 } from './nodes.ts';
 import { checkWithMetadataShell, hasMetadataShell } from './metadata-shell.ts';
-import { runMixedStage, runMixedSecuredStage } from './mixed.ts';
-import { runMixedKillsStage } from './mixed-kills.ts';
-import type { StageContext, Stage } from './stage.ts';
+import { runRollingNodeSwapStage, runSecuredRollingNodeSwapStage } from './mixed.ts';
+import { runMixedClusterFailoverStage } from './mixed-kills.ts';
+import type { StageContext, InteroperabilityStage } from './stage.ts';
 import { RetryingClient } from './wire.ts';
 
-export const stages: readonly Stage[] = [
+export const interoperabilityStages: readonly InteroperabilityStage[] = [
   {
     name: 'stopped',
     title: 'Kafka opens Highwater’s data after a clean stop, and Highwater reopens it',
@@ -57,16 +57,20 @@ export const stages: readonly Stage[] = [
     title: 'Highwater opens data written by Kafka, after a clean stop and after SIGKILL',
     run: runKafkaCreatedStage,
   },
-  { name: 'mixed', title: 'Nodes are swapped for Kafka and back, one at a time, under traffic', run: runMixedStage },
+  {
+    name: 'mixed',
+    title: 'Nodes are swapped for Kafka and back, one at a time, under traffic',
+    run: runRollingNodeSwapStage,
+  },
   {
     name: 'mixed-secured',
     title: 'Nodes of both products authenticate to each other over TLS and SASL',
-    run: runMixedSecuredStage,
+    run: runSecuredRollingNodeSwapStage,
   },
   {
     name: 'mixed-kills',
     title: 'Nodes of a mixed cluster, including the active controller, are killed under traffic',
-    run: runMixedKillsStage,
+    run: runMixedClusterFailoverStage,
   },
   {
     name: 'dynamic-voters',
@@ -75,7 +79,7 @@ export const stages: readonly Stage[] = [
   },
 ];
 
-const read = { groups: [group, 'till'], cleaned: ['compacted'] };
+const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 /**
  * Renames a partition directory to the name that Highwater uses on case-insensitive file systems (Windows, macOS) when
@@ -93,7 +97,7 @@ async function runHandoverStage(
   const { directory, say } = setting;
   const problems: string[] = [];
   const original = join(directory, 'ours');
-  const ours = await HighwaterCluster.up(original, await freePortArguments());
+  const ours = await HighwaterCluster.up(original, await findFreePortArguments());
   const wire = ours.wire;
   const producer = await fillCluster(wire);
   await untilClusterInSync(wire);
@@ -163,10 +167,10 @@ function topicsOf(facts: ClusterState): string[] {
 async function inKafka(
   { jars, directory, say, handedOver }: StageContext,
   run: {
-    properties: readonly Properties[];
+    properties: readonly BrokerProperties[];
     wire: RetryingClient;
     before: ClusterState;
-    producer: Producer;
+    producer: IdempotentProducerState;
     isKilled: boolean;
     problems: string[];
   },
@@ -181,8 +185,8 @@ async function inKafka(
     problems.push(...listDifferences(run.before, served).map((line) => `Kafka: ${line}`));
     problems.push(...(await continued(wire, producer, served)).map((line) => `Kafka: ${line}`));
     await createTopic(wire, 'made-by-kafka', 2, { 'max.message.bytes': '200000' });
-    await produce(wire, producer, 'made-by-kafka', 1, 'snappy');
-    const other = await newProducer(wire);
+    await produceBatch(wire, producer, 'made-by-kafka', 1, 'snappy');
+    const other = await initIdempotentProducer(wire);
     if (other.id <= producer.id) problems.push(`Kafka gave producer id ${other.id} after ${producer.id}`);
     await untilClusterInSync(wire, nodes);
     return await readClusterState(wire, read);
@@ -191,7 +195,7 @@ async function inKafka(
   }
 }
 
-function continued(wire: RetryingClient, producer: Producer, facts: ClusterState): Promise<string[]> {
+function continued(wire: RetryingClient, producer: IdempotentProducerState, facts: ClusterState): Promise<string[]> {
   return checkProducerState(
     wire,
     producer,
@@ -201,7 +205,7 @@ function continued(wire: RetryingClient, producer: Producer, facts: ClusterState
 
 async function runKafkaCreatedStage({ jars, directory, say, handedOver }: StageContext): Promise<string[]> {
   const problems: string[] = [];
-  const ports = await freePorts(6);
+  const ports = await findFreePorts(6);
   const properties = nodeIds.map((id) => kafkaProperties(id, ports, join(directory, `node-${id}`)));
   for (const each of properties) await format(jars, directory, each);
   const wire = new RetryingClient(
@@ -222,7 +226,7 @@ async function runKafkaCreatedStage({ jars, directory, say, handedOver }: StageC
     const copy = join(directory, isKilled ? 'killed' : 'stopped');
     mkdirSync(copy);
     for (const id of nodeIds) cpSync(join(directory, `node-${id}`), join(copy, `node-${id}`), { recursive: true });
-    const ours = await HighwaterCluster.up(copy, await freePortArguments());
+    const ours = await HighwaterCluster.up(copy, await findFreePortArguments());
     try {
       await untilClusterInSync(ours.wire);
       const label = `ours after Kafka ${isKilled ? 'killed' : 'stopped'}`;
@@ -242,7 +246,7 @@ async function runKafkaCreatedStage({ jars, directory, say, handedOver }: StageC
   return problems;
 }
 
-function kafkaProperties(id: number, ports: readonly number[], logDir: string): Properties {
+function kafkaProperties(id: number, ports: readonly number[], logDir: string): BrokerProperties {
   const host = '127.0.0.1';
   const [port, controllerPort] = [ports[id - 1] ?? 0, ports[id + 2] ?? 0];
   return {
@@ -262,7 +266,7 @@ function kafkaProperties(id: number, ports: readonly number[], logDir: string): 
   };
 }
 
-async function format(jars: string, directory: string, properties: Properties): Promise<void> {
+async function format(jars: string, directory: string, properties: BrokerProperties): Promise<void> {
   const file = join(directory, `format-${properties['node.id'] ?? ''}.properties`);
   writeProperties(file, properties);
   const args = ['kafka.tools.StorageTool', 'format', '-t', 'highwaterKafkaOpens000', '-c', file];

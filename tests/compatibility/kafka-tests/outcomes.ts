@@ -1,6 +1,6 @@
 // Classifies and formats the outcome of each Kafka test.
 
-import { knownFailureReason } from './reasons.ts';
+import { findKnownFailureReason } from './reasons.ts';
 
 /** A test result as printed by `RunTests.java`. */
 export type RawTestResult = {
@@ -13,7 +13,7 @@ export type RawTestResult = {
   readonly ms: number;
 };
 
-export type Outcome = {
+export type KafkaTestOutcome = {
   readonly className: string;
   readonly name: string;
   readonly id: string;
@@ -27,27 +27,27 @@ export type Outcome = {
   readonly reason: string;
 };
 
-export function classifyResult({ className, name, id, outcome, reason }: RawTestResult): Outcome {
+export function classifyResult({ className, name, id, outcome, reason }: RawTestResult): KafkaTestOutcome {
   const told = { className, name, id, reason };
   if (outcome === 'successful') return { ...told, is: 'passed' };
   if (outcome === 'aborted') return { ...told, is: reason.includes('repeated: ') ? 'repeated' : 'inside' };
-  const known = knownFailureReason(className, name);
+  const known = findKnownFailureReason(className, name);
   return known === null ? { ...told, is: 'failed' } : { ...told, is: 'differs', reason: known };
 }
 
 /** Keeps only the last outcome of each test. */
-export const latestOutcomes = (outcomes: readonly Outcome[]): Outcome[] => [
+export const keepLatestOutcomePerTest = (outcomes: readonly KafkaTestOutcome[]): KafkaTestOutcome[] => [
   ...new Map(outcomes.map((each) => [each.id, each])).values(),
 ];
 
-export function countOutcomes(outcomes: readonly Outcome[]): Record<Outcome['is'], number> {
+export function countOutcomes(outcomes: readonly KafkaTestOutcome[]): Record<KafkaTestOutcome['is'], number> {
   const counts = { passed: 0, failed: 0, differs: 0, inside: 0, repeated: 0 };
   for (const { is } of outcomes) counts[is] += 1;
   return counts;
 }
 
 /** Formats a class's outcomes for the terminal. */
-export function formatOutcomes(className: string, outcomes: readonly Outcome[]): string[] {
+export function formatOutcomes(className: string, outcomes: readonly KafkaTestOutcome[]): string[] {
   const { passed, failed, differs, inside } = countOutcomes(outcomes);
   const others = [
     ...(failed === 0 ? [] : [`${failed} FAILED`]),

@@ -1,10 +1,10 @@
 // Generates docs/reports/kafka-tests.md from the outcomes.
 
-import { provenanceLine } from '../../support/reports.ts';
+import { formatProvenanceLine } from '../../support/reports.ts';
 import { testClassGroups } from './classes.ts';
-import { countOutcomes, simpleClassName, type Outcome } from './outcomes.ts';
+import { countOutcomes, simpleClassName, type KafkaTestOutcome } from './outcomes.ts';
 
-export function renderReport(found: readonly Outcome[]): string {
+export function renderReport(found: readonly KafkaTestOutcome[]): string {
   const known = new Set(testClassGroups.flatMap(({ classes }) => classes));
   const outcomes = found.filter(({ className }) => known.has(className));
   const all = countOutcomes(outcomes);
@@ -34,7 +34,7 @@ export function renderReport(found: readonly Outcome[]): string {
   return `${[
     '# Apache Kafka’s own tests',
     '',
-    provenanceLine('npm run kafka-tests -- --write-docs'),
+    formatProvenanceLine('npm run kafka-tests -- --write-docs'),
     '',
     'Apache Kafka 4.3.1 ships its integration tests as jars. Here they run against real Highwater clusters, with Kafka’s own clients and',
     'assertions. See `tests/compatibility/kafka-tests/README.md`.',

@@ -51,7 +51,7 @@ const reasons: readonly Reason[] = [
   },
 ];
 
-export function knownFailureReason(className: string, name: string): string | null {
+export function findKnownFailureReason(className: string, name: string): string | null {
   const test = `${className.slice(className.lastIndexOf('.') + 1)}.${name}`;
   return reasons.find(({ tests }) => tests.test(test))?.reason ?? null;
 }

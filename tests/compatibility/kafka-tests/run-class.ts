@@ -3,8 +3,8 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot } from '../../benchmarks/clusters/cluster.ts';
-import { classifyResult, type Outcome, type RawTestResult } from './outcomes.ts';
+import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
+import { classifyResult, type KafkaTestOutcome, type RawTestResult } from './outcomes.ts';
 
 const flags = ['-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:+EnableDynamicAgentLoading'];
 const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j2.level=OFF'];
@@ -13,8 +13,8 @@ const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j2.level=O
 const classTimeoutMs = 20 * 60_000;
 
 /** Runs the tests of class `name` whose names match the pattern `tests`. */
-export async function runClass(name: string, classPath: string, tests: string): Promise<Outcome[]> {
-  const cli = join(projectRoot(), 'dist/cli/main.js');
+export async function runKafkaTestClass(name: string, classPath: string, tests: string): Promise<KafkaTestOutcome[]> {
+  const cli = join(findProjectRoot(), 'dist/cli/main.js');
   if (!existsSync(cli)) throw new Error('dist/cli/main.js is missing: run `npm run build` first');
   const args = [...flags, ...quiet, `-Dhighwater.cli=${cli}`, `-Dhighwater.tests=${tests}`, '-cp', classPath];
   const child = spawn('java', [...args, 'highwater.RunTests', name], { stdio: ['ignore', 'pipe', 'pipe'] });

@@ -5,13 +5,13 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { projectRoot } from '../../benchmarks/clusters/cluster.ts';
-import { requireCommand, pinnedVersions, run } from '../clients.ts';
+import { findProjectRoot } from '../../benchmarks/clusters/cluster.ts';
+import { requireCommand, pinnedVersions, runCommand } from '../clients.ts';
 import { fetchJars, requireJava } from '../programs/jvm.ts';
 import { testClassGroups } from './classes.ts';
-import { latestOutcomes, formatOutcomes, type Outcome } from './outcomes.ts';
+import { keepLatestOutcomePerTest, formatOutcomes, type KafkaTestOutcome } from './outcomes.ts';
 import { renderReport } from './page.ts';
-import { runClass } from './run-class.ts';
+import { runKafkaTestClass } from './run-class.ts';
 
 const usage = `usage: npm run kafka-tests -- [options]
   --only PATTERN   run only classes whose name matches; they cover ${testClassGroups.map(({ title }) => `"${title}"`).join(', ')}
@@ -62,8 +62,8 @@ async function main(): Promise<number> {
   const cache = resolve(values.cache ?? join(tmpdir(), 'highwater-clients'));
   const jars = await testJars(cache);
   const classes = await compileShim(jars);
-  const outcomes: Outcome[] = (values.with?.split(',') ?? []).flatMap(
-    (file) => JSON.parse(readFileSync(file, 'utf8')) as Outcome[],
+  const outcomes: KafkaTestOutcome[] = (values.with?.split(',') ?? []).flatMap(
+    (file) => JSON.parse(readFileSync(file, 'utf8')) as KafkaTestOutcome[],
   );
   try {
     const wanted = testClassGroups
@@ -72,7 +72,7 @@ async function main(): Promise<number> {
     for (const name of wanted) {
       // The shim overrides Kafka's classes of the same name only if it comes first on the class path.
       const classPath = values.kafka ? `${jars}/*:${classes}` : `${classes}:${jars}/*`;
-      const found = await runClass(name, classPath, values.tests);
+      const found = await runKafkaTestClass(name, classPath, values.tests);
       outcomes.push(...found);
       for (const line of formatOutcomes(name, found)) console.log(line);
       if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(outcomes, null, 1)}\n`);
@@ -80,8 +80,8 @@ async function main(): Promise<number> {
   } finally {
     rmSync(classes, { recursive: true, force: true });
   }
-  const last = latestOutcomes(outcomes);
-  if (values['write-docs']) writeFileSync(join(projectRoot(), 'docs/reports/kafka-tests.md'), renderReport(last));
+  const last = keepLatestOutcomePerTest(outcomes);
+  if (values['write-docs']) writeFileSync(join(findProjectRoot(), 'docs/reports/kafka-tests.md'), renderReport(last));
   const unexplained = last.filter(({ is }) => is === 'failed');
   console.log(`${last.filter(({ is }) => is === 'passed').length} passed, ${unexplained.length} failed`);
   return unexplained.length === 0 ? 0 : 1;
@@ -103,11 +103,11 @@ async function testJars(cache: string): Promise<string> {
 async function compileShim(jars: string): Promise<string> {
   await requireJava();
   await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
-  const sources = join(projectRoot(), 'tests/compatibility/kafka-tests/shim');
+  const sources = join(findProjectRoot(), 'tests/compatibility/kafka-tests/shim');
   const files = readdirSync(sources).map((file) => join(sources, file));
   const classes = mkdtempSync(join(tmpdir(), 'highwater-kafka-tests-classes-'));
   mkdirSync(classes, { recursive: true });
-  await run('javac', ['-nowarn', '-cp', `${jars}/*`, '-d', classes, ...files]);
+  await runCommand('javac', ['-nowarn', '-cp', `${jars}/*`, '-d', classes, ...files]);
   return classes;
 }
 

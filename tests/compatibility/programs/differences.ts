@@ -3,7 +3,7 @@
 
 import type { ProgramResult } from './program.ts';
 
-export type Difference = {
+export type OutputDifference = {
   readonly program: string;
   readonly case: string;
   /** Lines that appear only with Highwater. */
@@ -22,11 +22,11 @@ const reasons: readonly Reason[] = [];
 export function compareResults(
   ours: readonly ProgramResult[],
   kafkas: readonly ProgramResult[],
-): readonly Difference[] {
+): readonly OutputDifference[] {
   return ours.flatMap((program) => {
     const other = kafkas.find(({ name }) => name === program.name);
     if (!('cases' in program) || other === undefined || !('cases' in other)) return [];
-    return program.cases.flatMap((each): Difference[] => {
+    return program.cases.flatMap((each): OutputDifference[] => {
       const theirs = other.cases.find(({ name }) => name === each.name);
       if (theirs === undefined) return [];
       const ourText = each.is === 'ok' ? each.answer : `FAILED: ${each.why}`;
@@ -46,7 +46,7 @@ export function compareResults(
 }
 
 /** Counts the cases that ran against both Highwater and Kafka. */
-export function comparedCount(ours: readonly ProgramResult[], kafkas: readonly ProgramResult[]): number {
+export function countComparedCases(ours: readonly ProgramResult[], kafkas: readonly ProgramResult[]): number {
   const names = (results: readonly ProgramResult[]): string[] =>
     results.flatMap((each) => ('cases' in each ? each.cases.map(({ name }) => `${each.name}, ${name}`) : []));
   const theirs = new Set(names(kafkas));

@@ -6,8 +6,14 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { projectRoot, pollUntil } from '../../benchmarks/clusters/cluster.ts';
-import { MissingPrerequisiteError, requireCommand, pinnedVersions, run, type InstallOptions } from '../clients.ts';
+import { findProjectRoot, pollUntil } from '../../benchmarks/clusters/cluster.ts';
+import {
+  MissingPrerequisiteError,
+  requireCommand,
+  pinnedVersions,
+  runCommand,
+  type InstallOptions,
+} from '../clients.ts';
 
 const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-Dlog4j2.level=ERROR'];
 /** Flags that minimize the overhead of a JVM that runs for a few seconds. */
@@ -17,7 +23,7 @@ const shortLived = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
  * Returns a directory with the jars of the Kafka server, its tools, Streams, and Connect with its file connectors.
  * Fetches them if necessary.
  */
-export async function kafkaJars({ cache, kafkaLibs }: InstallOptions): Promise<string> {
+export async function ensureKafkaJars({ cache, kafkaLibs }: InstallOptions): Promise<string> {
   if (kafkaLibs !== null) return kafkaLibs;
   const directory = join(cache, `kafka-${pinnedVersions.java}`);
   const jars = join(directory, 'jars');
@@ -48,16 +54,20 @@ export async function fetchJars(directory: string, jars: string, artifacts: read
     '</dependencies></project>',
   ];
   writeFileSync(join(directory, 'pom.xml'), project.join('\n'));
-  await run('mvn', ['-q', '-B', 'dependency:copy-dependencies', `-DoutputDirectory=${jars}`], directory);
+  await runCommand('mvn', ['-q', '-B', 'dependency:copy-dependencies', `-DoutputDirectory=${jars}`], directory);
 }
 
 /** Compiles `clients/java/NAME.java` for each name, and returns the class path to run them with. */
-export async function compile(names: readonly string[], jars: string, { cache }: InstallOptions): Promise<string> {
+export async function compileJavaClients(
+  names: readonly string[],
+  jars: string,
+  { cache }: InstallOptions,
+): Promise<string> {
   await requireCommand('javac', ['-version'], 'apt-get install default-jdk-headless (17 or newer)');
   const classes = join(cache, 'java', 'classes');
   mkdirSync(classes, { recursive: true });
-  const sources = names.map((name) => join(projectRoot(), 'tests/compatibility/clients/java', `${name}.java`));
-  await run('javac', ['-cp', `${jars}/*`, '-d', classes, ...sources]);
+  const sources = names.map((name) => join(findProjectRoot(), 'tests/compatibility/clients/java', `${name}.java`));
+  await runCommand('javac', ['-cp', `${jars}/*`, '-d', classes, ...sources]);
   // The jars must come first, or the JVM rejects the class archive that was created from them.
   return `${jars}/*:${classes}`;
 }
@@ -69,13 +79,13 @@ function archiveOf(classPath: string): string {
 }
 
 /** Creates the class data sharing archive from one run of kafka-topics, for use by all tools. */
-export async function archiveClasses(jars: string, bootstrap: string): Promise<void> {
+export async function createClassDataSharingArchive(jars: string, bootstrap: string): Promise<void> {
   const classPath = `${jars}/*`;
   const archive = archiveOf(classPath);
   if (existsSync(archive)) return;
   const flags = [...quiet, ...shortLived, '-Xlog:disable', `-XX:ArchiveClassesAtExit=${archive}`];
   const tool = ['org.apache.kafka.tools.TopicCommand', '--describe', '--bootstrap-server', bootstrap];
-  await run('java', [...flags, '-cp', classPath, ...tool]);
+  await runCommand('java', [...flags, '-cp', classPath, ...tool]);
 }
 
 export async function requireJava(): Promise<void> {
@@ -100,7 +110,7 @@ export type JavaOptions = {
 const withoutLoggerNotes = (text: string): string => text.replace(/^SLF4J: .*\n/gm, '');
 
 /** A running JVM whose stdout and stderr are collected as one text. */
-export class Jvm {
+export class JvmProcess {
   readonly #child: ChildProcess;
   #out = '';
   #end: number | string | null = null;
@@ -172,5 +182,5 @@ export async function runJava(
   args: readonly string[],
   options: JavaOptions = {},
 ): Promise<JvmExit> {
-  return new Jvm(classPath, main, args, { stdin: '', ...options }).ended(options.timeoutMs);
+  return new JvmProcess(classPath, main, args, { stdin: '', ...options }).ended(options.timeoutMs);
 }

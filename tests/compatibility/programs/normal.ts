@@ -38,7 +38,7 @@ export function sortLines(text: string): string {
 }
 
 /** Keeps only the lines that match. */
-export function matchingLines(text: string, pattern: RegExp): string {
+export function keepMatchingLines(text: string, pattern: RegExp): string {
   return text
     .split('\n')
     .filter((line) => pattern.test(line))

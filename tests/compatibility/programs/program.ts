@@ -1,25 +1,25 @@
 // Runs a third-party program against a cluster, case by case. Each case makes its own assertions and returns normalized
 // output (without ports, ids and times), so that two clusters can be compared.
 
-import type { Cluster } from '../../benchmarks/clusters/cluster.ts';
+import type { BenchmarkCluster } from '../../benchmarks/clusters/cluster.ts';
 import { ClusterObserver } from '../../benchmarks/observer.ts';
 import type { InstallOptions } from '../clients.ts';
 
 export type CaseContext = {
-  readonly cluster: Cluster;
+  readonly cluster: BenchmarkCluster;
   readonly bootstrap: string;
   /** A temporary directory for this run's files, removed afterwards. */
   readonly directory: string;
 };
 
-export type Case = {
+export type ProgramTestCase = {
   /** Unique within its program. */
   readonly name: string;
   /** Returns the normalized output. Throws if an assertion fails. */
   run(): Promise<string>;
 };
 
-export type Program = {
+export type ThirdPartyProgram = {
   readonly name: string;
   /**
    * Installs the program. Throws MissingPrerequisiteError if a prerequisite is missing that cannot be installed into
@@ -30,7 +30,7 @@ export type Program = {
 
 export type PreparedProgram = {
   readonly version: string;
-  cases(around: CaseContext): readonly Case[];
+  cases(around: CaseContext): readonly ProgramTestCase[];
 };
 
 export type CaseResult = { readonly name: string; readonly ms: number } & (
@@ -44,7 +44,7 @@ export type ProgramResult = { readonly name: string } & (
 
 /** Runs all cases in order. It continues after a failure, since most cases are independent. */
 export async function runCases(
-  cases: readonly Case[],
+  cases: readonly ProgramTestCase[],
   onResult: (result: CaseResult) => void,
 ): Promise<readonly CaseResult[]> {
   const results: CaseResult[] = [];

@@ -3,18 +3,18 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Cluster } from '../../benchmarks/clusters/cluster.ts';
+import type { BenchmarkCluster } from '../../benchmarks/clusters/cluster.ts';
 import { MissingPrerequisiteError, type InstallOptions } from '../clients.ts';
 import { compactionProgram } from './compaction/program.ts';
 import { connectProgram } from './connect/program.ts';
-import { archiveClasses, kafkaJars } from './jvm.ts';
-import { runCases, type CaseResult, type Program, type ProgramResult } from './program.ts';
+import { createClassDataSharingArchive, ensureKafkaJars } from './jvm.ts';
+import { runCases, type CaseResult, type ThirdPartyProgram, type ProgramResult } from './program.ts';
 import { javaPrograms } from './java/program.ts';
 import { serializersProgram } from './serializers/program.ts';
-import { kafkaTools } from './tools/program.ts';
+import { kafkaCliToolsProgram } from './tools/program.ts';
 
-export const programs: readonly Program[] = [
-  kafkaTools,
+export const thirdPartyPrograms: readonly ThirdPartyProgram[] = [
+  kafkaCliToolsProgram,
   javaPrograms,
   connectProgram,
   compactionProgram,
@@ -22,7 +22,7 @@ export const programs: readonly Program[] = [
 ];
 
 /** Broker configs for both Highwater and Kafka: an authorizer, small internal topics and short delays. */
-export const programSettings: Readonly<Record<string, string>> = {
+export const programBrokerConfigs: Readonly<Record<string, string>> = {
   'num.partitions': '4',
   'log.cleaner.backoff.ms': '1000',
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
@@ -45,8 +45,8 @@ export const programSettings: Readonly<Record<string, string>> = {
 };
 
 export async function runProgram(
-  { name, prepare }: Program,
-  cluster: Cluster,
+  { name, prepare }: ThirdPartyProgram,
+  cluster: BenchmarkCluster,
   setting: InstallOptions,
   options: {
     readonly cases: RegExp;
@@ -58,7 +58,7 @@ export async function runProgram(
   const directory = mkdtempSync(join(tmpdir(), 'highwater-programs-'));
   try {
     const prepared = await prepare(setting);
-    await archiveClasses(await kafkaJars(setting), cluster.bootstrap);
+    await createClassDataSharingArchive(await ensureKafkaJars(setting), cluster.bootstrap);
     const around = { cluster, bootstrap: cluster.bootstrap, directory };
     const all = prepared.cases(around).filter((each) => options.cases.test(each.name));
     const cases: CaseResult[] = [];

@@ -12,22 +12,22 @@ import type { Disk } from '../../../main/runtime/runtime.ts';
 import { forEachBatch } from '../../../main/wire/records/record-batch.ts';
 import {
   parseJson,
-  sameJson,
+  isSameJson,
   formatJsonForFailure,
   type Json,
   type JsonObject,
   type CaseReporter,
-  type Suite,
+  type ConformanceSuite,
 } from '../suite.ts';
-import { fixedClock, type TestDisk } from './partition-files.ts';
-import { simulatedDisk } from './suite.ts';
+import { createFixedClock, type TestDisk } from './partition-files.ts';
+import { createSimulatedTestDisk } from './suite.ts';
 import { readTarGz } from './tar.ts';
 
 /** A time shortly after the vectors were generated, so that no producer state has expired. */
 const nowMs = 1_795_360_000_000;
 const config = logConfigFromSettings({ 'segment.index.bytes': '65536' });
 
-export const datadirSuite = (makeDisk: () => TestDisk = simulatedDisk): Suite => ({
+export const createDataDirectorySuite = (makeDisk: () => TestDisk = createSimulatedTestDisk): ConformanceSuite => ({
   name: 'data directories of a live cluster',
   run(directory, report) {
     const path = join(directory, 'datadir', 'expected.json');
@@ -108,7 +108,7 @@ function unpack(archive: string, { disk, root }: TestDisk): void {
 function openDirectory({ disk, root }: TestDisk, nodeId: number): LogDirectory {
   return LogDirectory.open({
     disk,
-    clock: fixedClock(nowMs),
+    clock: createFixedClock(nowMs),
     random: { next: () => 0, below: () => 0, bytes: (count) => new Uint8Array(count) },
     path: `${root}/node-${nodeId}`,
     nodeId,
@@ -186,7 +186,7 @@ function compare(found: JsonObject, expected: JsonObject): string | null {
   if (found['readable'] !== expected['logEndOffset'])
     return `reading ended at ${formatJsonForFailure(found['readable'])}`;
   const differing = Object.keys(expected).filter(
-    (name) => !sameJson(wholeSeconds(found[name]), wholeSeconds(expected[name])),
+    (name) => !isSameJson(wholeSeconds(found[name]), wholeSeconds(expected[name])),
   );
   const line = (name: string): string =>
     `${name}: ours ${formatJsonForFailure(found[name])}, Kafka ${formatJsonForFailure(expected[name] as Json)}`;

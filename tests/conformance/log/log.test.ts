@@ -6,10 +6,16 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { nodeDisk } from '../../../main/runtime/node/node-disk.ts';
-import type { Suite } from '../suite.ts';
+import type { ConformanceSuite } from '../suite.ts';
 import type { TestDisk } from './partition-files.ts';
-import { datadirSuite } from './datadir-suite.ts';
-import { compactionSuite, recoverySuite, segmentsSuite, sequencesSuite, simulatedDisk } from './suite.ts';
+import { createDataDirectorySuite } from './datadir-suite.ts';
+import {
+  createCompactionSuite,
+  createRecoverySuite,
+  createSegmentsSuite,
+  createProducerSequencesSuite,
+  createSimulatedTestDisk,
+} from './suite.ts';
 
 const vectors = fileURLToPath(new URL('../vectors', import.meta.url));
 
@@ -18,7 +24,7 @@ function realDisk(): TestDisk {
   return { disk: nodeDisk(), root, dispose: () => rmSync(root, { recursive: true }) };
 }
 
-function outcome(suite: Suite): { passed: number; failures: string[] } {
+function outcome(suite: ConformanceSuite): { passed: number; failures: string[] } {
   let passed = 0;
   const failures: string[] = [];
   suite.run(vectors, (ok, name, detail) => {
@@ -30,14 +36,18 @@ function outcome(suite: Suite): { passed: number; failures: string[] } {
 
 describe.each([
   { name: 'the real disk', makeDisk: realDisk },
-  { name: 'the simulated disk', makeDisk: simulatedDisk },
+  { name: 'the simulated disk', makeDisk: createSimulatedTestDisk },
 ])('the log matches Kafka’s test vectors on $name', ({ makeDisk }) => {
   test.each([
-    { suite: segmentsSuite(makeDisk), count: 15, fact: 'writes the same partition files as Kafka' },
-    { suite: recoverySuite(makeDisk), count: 22, fact: 'recovers a damaged directory as Kafka does' },
-    { suite: sequencesSuite(makeDisk), count: 21, fact: 'checks producer sequences as Kafka does' },
-    { suite: compactionSuite(makeDisk), count: 18, fact: 'compacts batches as Kafka does' },
-    { suite: datadirSuite(makeDisk), count: 210, fact: 'opens and reads the data directories of a real Kafka cluster' },
+    { suite: createSegmentsSuite(makeDisk), count: 15, fact: 'writes the same partition files as Kafka' },
+    { suite: createRecoverySuite(makeDisk), count: 22, fact: 'recovers a damaged directory as Kafka does' },
+    { suite: createProducerSequencesSuite(makeDisk), count: 21, fact: 'checks producer sequences as Kafka does' },
+    { suite: createCompactionSuite(makeDisk), count: 18, fact: 'compacts batches as Kafka does' },
+    {
+      suite: createDataDirectorySuite(makeDisk),
+      count: 210,
+      fact: 'opens and reads the data directories of a real Kafka cluster',
+    },
   ])('$fact', ({ suite, count }) => {
     const { passed, failures } = outcome(suite);
     expect(failures).toEqual([]);

@@ -13,14 +13,14 @@ import type { JsonObject } from '../suite.ts';
 /** A fresh disk for one case. `root` exists and is empty. */
 export type TestDisk = { readonly disk: Disk; readonly root: string; dispose(): void };
 
-export function fixedClock(nowMs: number): Clock {
+export function createFixedClock(nowMs: number): Clock {
   const never = { cancel: () => undefined };
   return { wallMs: () => nowMs, monotonicMs: () => nowMs, at: () => never, soon: () => never };
 }
 
 /** Deferred writes are collected in `later` instead of being scheduled, so that the test decides when they run. */
 export function createLogEnvironment(disk: Disk, nowMs: number, later: (() => void)[] = []): LogEnvironment {
-  const clock = fixedClock(nowMs);
+  const clock = createFixedClock(nowMs);
   const never = clock.at(0, () => undefined);
   return {
     pool: new FilePool(disk, 8),

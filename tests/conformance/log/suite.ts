@@ -13,16 +13,16 @@ import { recordsOf } from '../../../main/wire/records/record.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import {
   readGzippedJsonLines,
-  sameJson,
+  isSameJson,
   formatJsonForFailure,
   type Json,
   type JsonObject,
   type CaseReporter,
-  type Suite,
+  type ConformanceSuite,
 } from '../suite.ts';
 import { compareFiles, openLog, readFiles, writeFiles, type TestDisk } from './partition-files.ts';
 
-export function simulatedDisk(): TestDisk {
+export function createSimulatedTestDisk(): TestDisk {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   disk.makeDirectory('/data');
   return { disk, root: '/data', dispose: () => undefined };
@@ -30,7 +30,7 @@ export function simulatedDisk(): TestDisk {
 
 type Check = (line: JsonObject, testDisk: TestDisk) => string | null;
 
-function suiteOf(name: string, file: string, check: Check, makeDisk: () => TestDisk): Suite {
+function suiteOf(name: string, file: string, check: Check, makeDisk: () => TestDisk): ConformanceSuite {
   return {
     name,
     run(directory: string, report: CaseReporter) {
@@ -50,18 +50,23 @@ function suiteOf(name: string, file: string, check: Check, makeDisk: () => TestD
   };
 }
 
-export const segmentsSuite = (makeDisk = simulatedDisk): Suite =>
+export const createSegmentsSuite = (makeDisk = createSimulatedTestDisk): ConformanceSuite =>
   suiteOf('log segments', 'segments.jsonl.gz', checkSegments, makeDisk);
-export const recoverySuite = (makeDisk = simulatedDisk): Suite =>
+export const createRecoverySuite = (makeDisk = createSimulatedTestDisk): ConformanceSuite =>
   suiteOf('log recovery', 'recovery.jsonl.gz', checkRecovery, makeDisk);
-export const sequencesSuite = (makeDisk = simulatedDisk): Suite =>
+export const createProducerSequencesSuite = (makeDisk = createSimulatedTestDisk): ConformanceSuite =>
   suiteOf('producer sequences', 'sequences.jsonl.gz', checkSequences, makeDisk);
 
-export const compactionSuite = (makeDisk = simulatedDisk): Suite =>
+export const createCompactionSuite = (makeDisk = createSimulatedTestDisk): ConformanceSuite =>
   suiteOf('compaction', 'compaction.jsonl.gz', checkCompaction, makeDisk);
 
 /** The log suites on the simulated disk, for `npm run conformance`. */
-export const logSuites: readonly Suite[] = [segmentsSuite(), recoverySuite(), sequencesSuite(), compactionSuite()];
+export const logSuites: readonly ConformanceSuite[] = [
+  createSegmentsSuite(),
+  createRecoverySuite(),
+  createProducerSequencesSuite(),
+  createCompactionSuite(),
+];
 
 function topicConfigOf(line: JsonObject): Record<string, string> {
   return { ...(line['topicConfig'] as Record<string, string> | undefined) };
@@ -246,7 +251,7 @@ function checkCompaction(line: JsonObject): string | null {
   const expected = { ...(line['result'] as JsonObject) };
   // Compressors produce different bytes, so compare the contents of compressed batches instead.
   if (isCompressed) expected['bytesRetained'] = result.bytesRetained;
-  if (!sameJson(result, expected)) return `${formatJsonForFailure(result)}, not ${formatJsonForFailure(expected)}`;
+  if (!isSameJson(result, expected)) return `${formatJsonForFailure(result)}, not ${formatJsonForFailure(expected)}`;
   const ours = Buffer.concat(output);
   if (!isCompressed)
     return ours.toString('hex') === line['hex']

@@ -10,10 +10,10 @@ import { bootstrapRecords } from '../../../main/broker/metadata/features.ts';
 import { MetadataLoader } from '../../../main/broker/metadata/metadata-loader.ts';
 import { imageToRecords, type MetadataImage } from '../../../main/broker/metadata/metadata-image.ts';
 import { encodeMetadataRecord, type MetadataRecord } from '../../../main/wire/protocol/metadata-record-frame.ts';
-import type { CaseReporter, Suite } from '../suite.ts';
+import type { CaseReporter, ConformanceSuite } from '../suite.ts';
 import { readMetadata, type DecodedMetadata, type DecodedSnapshot } from './metadata-log.ts';
 
-export const metadataSuite: Suite = {
+export const metadataSuite: ConformanceSuite = {
   name: 'metadata logs of a live cluster',
   run(directory, report) {
     const place = join(directory, 'datadir');

@@ -15,7 +15,14 @@ import { uuidFromBytes, uuidHash, uuidToBytes } from '../../../main/wire/protoco
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { WireWriter } from '../../../main/wire/protocol/wire-writer.ts';
 import { crc32c, crc32cPortable } from '../../../main/wire/records/crc32c.ts';
-import { parseJson, sameJson, formatJsonForFailure, type Json, type JsonObject, type Suite } from '../suite.ts';
+import {
+  parseJson,
+  isSameJson,
+  formatJsonForFailure,
+  type Json,
+  type JsonObject,
+  type ConformanceSuite,
+} from '../suite.ts';
 
 /** Computes the results for one entry. Each must equal the entry's field of the same name. */
 type Check = (entry: JsonObject) => JsonObject;
@@ -135,7 +142,7 @@ function expectedOf(section: string, entry: JsonObject, actual: JsonObject): Jso
   return Object.fromEntries(names.map((name) => [name, isBad ? 'refused' : (entry[name] ?? null)]));
 }
 
-export const partitioningSuite: Suite = {
+export const partitioningSuite: ConformanceSuite = {
   name: 'partitioning',
   run(directory, report) {
     const path = join(directory, 'partitioning.json');
@@ -151,7 +158,7 @@ export const partitioningSuite: Suite = {
         const actual = check(entry);
         const expected = expectedOf(section, entry, actual);
         report(
-          sameJson(actual, expected),
+          isSameJson(actual, expected),
           name,
           `${formatJsonForFailure(actual)} instead of ${formatJsonForFailure(expected)}`,
         );

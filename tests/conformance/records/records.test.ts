@@ -2,12 +2,12 @@
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { Suite } from '../suite.ts';
+import type { ConformanceSuite } from '../suite.ts';
 import { appendSuite, batchesSuite, invalidBatchesSuite, kraftControlSuite, legacyFormatsSuite } from './suite.ts';
 
 const vectors = fileURLToPath(new URL('../vectors', import.meta.url));
 
-function outcome(suite: Suite): { passed: number; failures: string[] } {
+function outcome(suite: ConformanceSuite): { passed: number; failures: string[] } {
   let passed = 0;
   const failures: string[] = [];
   suite.run(vectors, (ok, name, detail) => {

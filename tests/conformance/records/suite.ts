@@ -28,15 +28,15 @@ import {
   type JsonObject,
   readGzippedJsonLines,
   type CaseReporter,
-  sameJson,
+  isSameJson,
   formatJsonForFailure,
-  type Suite,
+  type ConformanceSuite,
 } from '../suite.ts';
 import { describeBatch } from './describe-batch.ts';
 
 await prepareCompression('zstd');
 
-function suiteOf(name: string, file: string, check: (line: JsonObject) => string | null): Suite {
+function suiteOf(name: string, file: string, check: (line: JsonObject) => string | null): ConformanceSuite {
   return {
     name,
     run(directory: string, report: CaseReporter) {
@@ -65,7 +65,7 @@ export const kraftControlSuite = suiteOf('kraft control records', 'kraft-control
 export const appendSuite = suiteOf('append as leader', 'append.jsonl.gz', checkAppend);
 export const invalidBatchesSuite = suiteOf('refused records', 'invalid.jsonl.gz', checkInvalid);
 
-export const recordSuites: readonly Suite[] = [
+export const recordSuites: readonly ConformanceSuite[] = [
   batchesSuite,
   legacyFormatsSuite,
   kraftControlSuite,
@@ -80,7 +80,7 @@ function checkBatches(line: JsonObject): string | null {
     batch.ensureValid();
     found.push(describeBatch(batch));
   });
-  if (!sameJson(found, line['batches']))
+  if (!isSameJson(found, line['batches']))
     return `read as ${formatJsonForFailure(found, 2000)} instead of ${formatJsonForFailure(line['batches'], 2000)}`;
   const validBytes = (line['validBytes'] ?? buffer.length) as number;
   if (end !== validBytes) return `whole batches end at ${end}, not ${validBytes}`;
@@ -122,7 +122,7 @@ function checkRewrite(batch: RecordBatch): string | null {
     }
     again.ensureValid();
     const contents = comparable(again);
-    if (!sameJson(contents, comparable(batch)))
+    if (!isSameJson(contents, comparable(batch)))
       return `built with ${batch.compression} it reads ${formatJsonForFailure(contents, 2000)}`;
   }
   return null;
@@ -201,7 +201,7 @@ function checkAppend(line: JsonObject): string | null {
   stored.ensureValid();
   const expected = new RecordBatch(bytesOf(line, 'hex'));
   if (settings.compressionType === 'gzip') {
-    if (!sameJson(comparable(stored), comparable(expected)))
+    if (!isSameJson(comparable(stored), comparable(expected)))
       return `stored ${formatJsonForFailure(describeBatch(stored), 2000)}`;
   } else if (result.records.toString('hex') !== line['hex']) {
     return `stored ${result.records.toString('hex')}`;
@@ -291,7 +291,8 @@ function compare(expected: Expected, result: AppendFailure | AppendValidation | 
   const message = expected.innerMessage ?? expected.message;
   if (result.message !== message) return `says "${result.message}" instead of "${message ?? ''}"`;
   const recordErrors = expected.recordErrors ?? [];
-  if (!sameJson(result.recordErrors, recordErrors)) return `record errors ${formatJsonForFailure(result.recordErrors)}`;
+  if (!isSameJson(result.recordErrors, recordErrors))
+    return `record errors ${formatJsonForFailure(result.recordErrors)}`;
   return null;
 }
 

@@ -25,12 +25,12 @@ import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { WireWriter } from '../../../main/wire/protocol/wire-writer.ts';
 import {
   readGzippedJsonLines,
-  sameJson,
+  isSameJson,
   formatJsonForFailure,
   type Json,
   type JsonObject,
   type CaseReporter,
-  type Suite,
+  type ConformanceSuite,
 } from '../suite.ts';
 import { fromJson, toJson } from './json-form.ts';
 
@@ -71,7 +71,7 @@ function checkBody(line: JsonObject, message: Message<unknown>): string | null {
     const values = message.decode(reader, version) as Values;
     if (reader.remaining !== 0) return `${reader.remaining} bytes are left after decoding`;
     const json = toJson(message.fields, version, values);
-    if (!sameJson(json, line['json']))
+    if (!isSameJson(json, line['json']))
       return `decoded to ${formatJsonForFailure(json)} instead of ${formatJsonForFailure(line['json'])}`;
     const tagProblem = checkUnknownTags(line, values);
     if (tagProblem !== null) return tagProblem;
@@ -178,7 +178,7 @@ function text(value: Json | undefined): string {
   return typeof value === 'string' || typeof value === 'number' ? String(value) : '';
 }
 
-export const wireSuite: Suite = {
+export const wireSuite: ConformanceSuite = {
   name: 'wire',
   run(directory, report) {
     const folder = join(directory, 'wire');

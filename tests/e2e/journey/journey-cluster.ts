@@ -5,7 +5,7 @@
 import { expect, type Page } from '@playwright/test';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
 import { TestCluster } from '../../support/cluster.ts';
-import { createTopic, durableProducer } from '../../support/kafkajs.ts';
+import { createTopic, connectDurableProducer } from '../../support/kafkajs.ts';
 import { registerSchema } from '../../support/schema-registry.ts';
 import { WorkspacesPage } from '../pages/workspaces-page.ts';
 
@@ -69,7 +69,7 @@ export class JourneyCluster {
       key: customer.name,
       value: framed(ids[customer.country === undefined ? 0 : 1] ?? 0, Object.values(customer)),
     }));
-    const producer = await durableProducer(this.kafka);
+    const producer = await connectDurableProducer(this.kafka);
     await producer.send({ topic: 'customers', messages });
     await createTopic(this.kafka, 'accounts', 1);
     await this.cluster.untilInformed();

@@ -18,9 +18,9 @@ import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
 import type { Connection, Random } from '../../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
-import { cpuMs, Finding, isBug, oneOf, type FuzzTarget } from '../fuzz-target.ts';
-import { mutate } from '../mutate.ts';
-import { randomStruct, type KnownFieldValues } from '../schema-values.ts';
+import { readProcessCpuMs, FuzzFinding, isProgrammingError, pickRandom, type FuzzTarget } from '../fuzz-target.ts';
+import { mutateBytes } from '../mutate.ts';
+import { generateRandomStruct, type KnownFieldValues } from '../schema-values.ts';
 
 const clientNode = 1;
 const serverNode = 2;
@@ -162,7 +162,7 @@ class CorruptingCluster {
       ]);
       return Object.fromEntries(entries) as object;
     };
-    return clearErrors(randomStruct(api.response.fields, version, this.#random, words)) as object;
+    return clearErrors(generateRandomStruct(api.response.fields, version, this.#random, words)) as object;
   }
 
   #answer(connection: Connection, frame: Buffer): void {
@@ -184,10 +184,10 @@ class CorruptingCluster {
       kind > 5
         ? right
         : kind > 0
-          ? Buffer.concat([right.subarray(0, 4), mutate(right.subarray(4), random)])
-          : mutate(right, random);
+          ? Buffer.concat([right.subarray(0, 4), mutateBytes(right.subarray(4), random)])
+          : mutateBytes(right, random);
     const length = Buffer.alloc(4);
-    length.writeInt32BE(random.below(40) === 0 && !isRight ? oneOf(random, [-1, 0, 0x7fffffff]) : response.length);
+    length.writeInt32BE(random.below(40) === 0 && !isRight ? pickRandom(random, [-1, 0, 0x7fffffff]) : response.length);
     this.answers++;
     this.lastAnswers = [
       ...this.lastAnswers.slice(-5),
@@ -243,12 +243,12 @@ async function run(random: Random): Promise<number> {
   const trouble = (what: string, error: unknown): void => {
     troubles.push(`${what}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
   };
-  let busyFromMs = cpuMs();
+  let busyFromMs = readProcessCpuMs();
   const world = new SimulatedWorld({
     seed: random.below(1e9),
     onFailure: ({ nodeId, error }) => trouble(`node ${nodeId} ended`, error),
     afterEvent: () => {
-      const nowMs = cpuMs();
+      const nowMs = readProcessCpuMs();
       if (nowMs - busyFromMs > stallMsMax) trouble('standstill', `${Math.round(nowMs - busyFromMs)} ms`);
       busyFromMs = nowMs;
     },
@@ -260,11 +260,11 @@ async function run(random: Random): Promise<number> {
     try {
       return await world.settle(question(), 120_000);
     } catch (error) {
-      if (isBug(error) || String(error).includes('did not come true')) trouble(what, error);
+      if (isProgrammingError(error) || String(error).includes('did not come true')) trouble(what, error);
       return null;
     } finally {
       if (troubles.length > 0) {
-        throw new Finding(`${troubles.slice(0, 2).join('\n')}\nafter ${cluster.lastAnswers.join('\n')}`);
+        throw new FuzzFinding(`${troubles.slice(0, 2).join('\n')}\nafter ${cluster.lastAnswers.join('\n')}`);
       }
     }
   };
@@ -289,7 +289,7 @@ async function run(random: Random): Promise<number> {
   const { handlers, subscribe } = made.api();
   subscribe('cluster.delta', () => undefined);
   for (let count = 0; count < callCount; count++) {
-    const [endpoint, input] = oneOf(random, engineCalls);
+    const [endpoint, input] = pickRandom(random, engineCalls);
     const handler = handlers[endpoint] as (given: unknown) => unknown;
     await ask(endpoint, async () => handler(input));
     // Wait longer than the client's reconnect backoff.

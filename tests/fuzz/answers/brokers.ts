@@ -8,9 +8,9 @@ import { readResponseHeader } from '../../../main/wire/protocol/headers.ts';
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
-import { Finding, type FuzzTarget } from '../fuzz-target.ts';
-import { type SentRequest, ResponseCorrupter, corruptingNetwork } from './response-corrupter.ts';
-import { errorDetails, HealthMonitor } from './health-monitor.ts';
+import { FuzzFinding, type FuzzTarget } from '../fuzz-target.ts';
+import { type SentRequest, ResponseCorrupter, createResponseCorruptingNetwork } from './response-corrupter.ts';
+import { formatErrorWithStack, CrashAndStallMonitor } from './health-monitor.ts';
 
 const rounds = 3;
 const roundMs = 3000;
@@ -37,12 +37,15 @@ function isFair({ api, version }: SentRequest, right: Buffer, corrupted: Buffer)
 }
 
 async function run(random: Random): Promise<number> {
-  const watch = new HealthMonitor();
+  const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
   corrupter.allowsCorruption = isFair;
   const cluster = new SimulatedCluster(random.below(1e9), 3);
   cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
-  cluster.wrapRuntime = (runtime) => ({ ...runtime, network: corruptingNetwork(runtime.network, corrupter) });
+  cluster.wrapRuntime = (runtime) => ({
+    ...runtime,
+    network: createResponseCorruptingNetwork(runtime.network, corrupter),
+  });
   const { world } = cluster;
   try {
     await watch.over(async () => {
@@ -70,10 +73,12 @@ async function run(random: Random): Promise<number> {
         topics: [{ name: 'afterwards', numPartitions: 1, replicationFactor: 3 }],
         timeoutMs: 10_000,
       });
-      if (made.topics[0]?.errorCode !== ErrorCode.NONE) throw new Finding(`no new topic: ${JSON.stringify(made)}`);
+      if (made.topics[0]?.errorCode !== ErrorCode.NONE) throw new FuzzFinding(`no new topic: ${JSON.stringify(made)}`);
     });
   } catch (error) {
-    throw error instanceof Finding ? error : new Finding(`${errorDetails(error)}\nafter ${corrupter.last.join('\n')}`);
+    throw error instanceof FuzzFinding
+      ? error
+      : new FuzzFinding(`${formatErrorWithStack(error)}\nafter ${corrupter.last.join('\n')}`);
   }
   watch.check(corrupter);
   return corrupter.count;

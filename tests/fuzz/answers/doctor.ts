@@ -8,10 +8,10 @@ import type { ConnectionReport } from '../../../main/contract/connection-views.t
 import type { Random } from '../../../main/runtime/runtime.ts';
 import type { SaslCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
-import { Finding, oneOf, type FuzzTarget } from '../fuzz-target.ts';
+import { FuzzFinding, pickRandom, type FuzzTarget } from '../fuzz-target.ts';
 import { singleBrokerSettings } from './single-broker.ts';
-import { ResponseCorrupter, corruptingNetwork } from './response-corrupter.ts';
-import { HealthMonitor } from './health-monitor.ts';
+import { ResponseCorrupter, createResponseCorruptingNetwork } from './response-corrupter.ts';
+import { CrashAndStallMonitor } from './health-monitor.ts';
 
 const doctorNode = 50;
 const tests = 150;
@@ -32,7 +32,7 @@ const logins: readonly SaslCredentials[] = [
 ];
 
 async function run(random: Random): Promise<number> {
-  const watch = new HealthMonitor();
+  const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
   const wantsLogin = random.below(2) === 0;
   const cluster = new SimulatedCluster(
@@ -47,18 +47,18 @@ async function run(random: Random): Promise<number> {
   const settings = { bootstrap: [{ host: 'node-1', port: clientPortOf(1) }], tls: null };
   await watch.over(async () => {
     for (let count = 0; count < tests; count++) {
-      const credentials = wantsLogin && random.below(10) > 0 ? oneOf(random, logins) : null;
+      const credentials = wantsLogin && random.below(10) > 0 ? pickRandom(random, logins) : null;
       corrupter.oneIn = 1 + random.below(4);
       const report: Promise<ConnectionReport> = testConnection({
-        runtime: { clock, random: dice, network: corruptingNetwork(network, corrupter) },
+        runtime: { clock, random: dice, network: createResponseCorruptingNetwork(network, corrupter) },
         settings: { ...settings, credentials, protocol: credentials === null ? 'PLAINTEXT' : 'SASL_PLAINTEXT' },
         timeoutMs: 1000,
         surroundings: { resolve: () => Promise.resolve(['127.0.0.1']), speaksTls: () => Promise.resolve(false) },
       });
       const { steps } = await cluster.world.settle(report, 600_000).catch((error: unknown) => {
-        throw new Finding(`no report: ${String(error)}\nafter ${corrupter.last.join('\n')}`, { cause: error });
+        throw new FuzzFinding(`no report: ${String(error)}\nafter ${corrupter.last.join('\n')}`, { cause: error });
       });
-      if (steps.length === 0) throw new Finding('a report without a step');
+      if (steps.length === 0) throw new FuzzFinding('a report without a step');
       watch.check(corrupter);
     }
   });

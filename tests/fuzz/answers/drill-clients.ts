@@ -14,10 +14,10 @@ import type { Random } from '../../../main/runtime/runtime.ts';
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
-import { isBug, oneOf, type FuzzTarget } from '../fuzz-target.ts';
+import { isProgrammingError, pickRandom, type FuzzTarget } from '../fuzz-target.ts';
 import { singleBrokerSettings } from './single-broker.ts';
-import { ResponseCorrupter, corruptingNetwork } from './response-corrupter.ts';
-import { HealthMonitor } from './health-monitor.ts';
+import { ResponseCorrupter, createResponseCorruptingNetwork } from './response-corrupter.ts';
+import { CrashAndStallMonitor } from './health-monitor.ts';
 
 const clientNode = 50;
 const rounds = 3;
@@ -28,7 +28,7 @@ const presets: readonly PresetName[] = ['durable', 'kafka-defaults', 'fire-and-f
 async function run(random: Random): Promise<number> {
   // Load zstd first: loading takes real time, which the virtual clock would not wait for.
   await prepareCompression();
-  const watch = new HealthMonitor();
+  const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
   const cluster = new SimulatedCluster(random.below(1e9), 1, singleBrokerSettings);
   cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
@@ -38,10 +38,14 @@ async function run(random: Random): Promise<number> {
 
   const { world } = cluster;
   const own = world.runtimeFor(clientNode);
-  const runtime = { clock: own.clock, random: own.random, network: corruptingNetwork(own.network, corrupter) };
+  const runtime = {
+    clock: own.clock,
+    random: own.random,
+    network: createResponseCorruptingNetwork(own.network, corrupter),
+  };
   const bootstrap = [{ host: 'node-1', port: clientPortOf(1) }];
   const common = { runtime, random: own.random, bootstrap, addMark: () => undefined };
-  const { settings } = findProducerPreset(oneOf(random, presets)) ?? {};
+  const { settings } = findProducerPreset(pickRandom(random, presets)) ?? {};
   if (settings === undefined) throw new Error('there is no such preset');
   const producerPlan: ProducerPlan = {
     name: 'orders',
@@ -86,7 +90,7 @@ async function run(random: Random): Promise<number> {
     own.clock.soon(() => {
       void work()
         .catch((error: unknown) => {
-          if (isBug(error)) watch.trouble(what, error);
+          if (isProgrammingError(error)) watch.trouble(what, error);
         })
         .finally(() => (isOver = true));
     });
@@ -116,7 +120,7 @@ async function run(random: Random): Promise<number> {
       await ask('reading back', () => readFinalLogs(client, own.clock, ['orders'], deadlineMs));
       await ask('reading a topic', () => readTopic(client, own.clock, 'copies', () => undefined), 200_000);
       // A member may have stopped after a corrupted response, so add another.
-      own.clock.soon(() => void oneOf(random, groups).addMember());
+      own.clock.soon(() => void pickRandom(random, groups).addMember());
       corrupter.oneIn = Infinity;
       await world.runFor(500);
     }

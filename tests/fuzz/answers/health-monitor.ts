@@ -1,32 +1,32 @@
 // Checks that a process reading corrupted responses neither crashes nor blocks its event loop for more than a second.
 
-import { cpuMs, Finding } from '../fuzz-target.ts';
+import { readProcessCpuMs, FuzzFinding } from '../fuzz-target.ts';
 import type { ResponseCorrupter } from './response-corrupter.ts';
 
 const stallMsMax = 1000;
 /** This many events in one second of virtual time indicate a retry loop without backoff. */
 const eventsPerSecondMax = 100_000;
 
-export function errorDetails(error: unknown): string {
+export function formatErrorWithStack(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
 
-export class HealthMonitor {
+export class CrashAndStallMonitor {
   readonly #troubles: string[] = [];
-  #busyFromMs = cpuMs();
+  #busyFromMs = readProcessCpuMs();
   #secondFromMs = 0;
   #events = 0;
 
   trouble(what: string, error: unknown): void {
-    this.#troubles.push(`${what}: ${errorDetails(error)}`);
+    this.#troubles.push(`${what}: ${formatErrorWithStack(error)}`);
   }
 
   /** Call this after each event of a simulated world, with the world's current time. */
   afterTurn(worldMs: number): void {
     this.#events++;
     if (worldMs - this.#secondFromMs >= 1000) [this.#secondFromMs, this.#events] = [worldMs, 0];
-    if (this.#events === eventsPerSecondMax) throw new Finding('something tries again and again without a pause');
-    const nowMs = cpuMs();
+    if (this.#events === eventsPerSecondMax) throw new FuzzFinding('something tries again and again without a pause');
+    const nowMs = readProcessCpuMs();
     const tookMs = nowMs - this.#busyFromMs;
     this.#busyFromMs = nowMs;
     if (tookMs > stallMsMax) this.#troubles.push(`a standstill of ${Math.round(tookMs)} ms`);
@@ -34,7 +34,7 @@ export class HealthMonitor {
 
   /** Restarts the CPU timer, so that the test's own work does not count as a stall. */
   begin(): void {
-    this.#busyFromMs = cpuMs();
+    this.#busyFromMs = readProcessCpuMs();
   }
 
   /** Runs `work` and records unhandled rejections, which would crash a Node.js process. */
@@ -53,6 +53,6 @@ export class HealthMonitor {
   /** Throws a Finding if the process has crashed or stalled. */
   check(corrupter: ResponseCorrupter): void {
     if (this.#troubles.length === 0) return;
-    throw new Finding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${corrupter.last.join('\n')}`);
+    throw new FuzzFinding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${corrupter.last.join('\n')}`);
   }
 }

@@ -14,7 +14,7 @@ import { clientPortOf } from '../../simulation/ports.ts';
 import type { FuzzTarget } from '../fuzz-target.ts';
 import { singleBrokerSettings } from './single-broker.ts';
 import { ResponseInterceptor, ResponseCorrupter } from './response-corrupter.ts';
-import { HealthMonitor } from './health-monitor.ts';
+import { CrashAndStallMonitor } from './health-monitor.ts';
 
 const relayNode = 50;
 const workloads = 20;
@@ -55,7 +55,7 @@ async function relay(socket: Socket, cluster: SimulatedCluster, corrupter: Respo
 }
 
 async function run(random: Random): Promise<number> {
-  const watch = new HealthMonitor();
+  const watch = new CrashAndStallMonitor();
   const corrupter = new ResponseCorrupter(random);
   const cluster = new SimulatedCluster(random.below(1e9), 1, { ...singleBrokerSettings, ...anyTime });
   // Rarely corrupt ApiVersions, because a client with wrong versions sends no further requests.

@@ -1,8 +1,8 @@
 // Replaces one value in a decoded message with another of the same type, so that the message is still well-formed.
 
 import type { Random } from '../../../main/runtime/runtime.ts';
-import { oneOf } from '../fuzz-target.ts';
-import { mutate } from '../mutate.ts';
+import { pickRandom } from '../fuzz-target.ts';
+import { mutateBytes } from '../mutate.ts';
 
 type Place = { readonly holder: Record<string, unknown>; readonly name: string };
 
@@ -14,7 +14,7 @@ export function replaceRandomValue(message: unknown, random: Random): unknown {
   const places: Place[] = [];
   collect(message, places);
   if (places.length === 0) throw new Error('there is nothing to exchange');
-  const { holder, name } = oneOf(random, places);
+  const { holder, name } = pickRandom(random, places);
   holder[name] = other(holder[name], random);
   return message;
 }
@@ -29,13 +29,18 @@ function collect(value: unknown, places: Place[]): void {
 }
 
 function other(value: unknown, random: Random): unknown {
-  if (typeof value === 'number') return oneOf(random, [...boundaryValues, value + 1, value - 1, value * 2]);
-  if (typeof value === 'bigint') return oneOf(random, [0n, -1n, value + 1n, 2n ** 63n - 1n]);
+  if (typeof value === 'number') return pickRandom(random, [...boundaryValues, value + 1, value - 1, value * 2]);
+  if (typeof value === 'bigint') return pickRandom(random, [0n, -1n, value + 1n, 2n ** 63n - 1n]);
   if (typeof value === 'boolean') return !value;
-  if (typeof value === 'string') return oneOf(random, [...texts, `${value}x`]);
-  if (Buffer.isBuffer(value)) return mutate(value, random);
+  if (typeof value === 'string') return pickRandom(random, [...texts, `${value}x`]);
+  if (Buffer.isBuffer(value)) return mutateBytes(value, random);
   if (Array.isArray(value)) {
-    return oneOf(random, [[], [...(value as unknown[]), ...(value as unknown[])], value.slice(1), value.slice(0, -1)]);
+    return pickRandom(random, [
+      [],
+      [...(value as unknown[]), ...(value as unknown[])],
+      value.slice(1),
+      value.slice(0, -1),
+    ]);
   }
   return value;
 }

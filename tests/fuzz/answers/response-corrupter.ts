@@ -6,8 +6,8 @@ import { FrameSplitter } from '../../../main/wire/protocol/framing.ts';
 import { readRequestHeader, responseHeaderVersion } from '../../../main/wire/protocol/headers.ts';
 import type { Api } from '../../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
-import { oneOf } from '../fuzz-target.ts';
-import { mutate } from '../mutate.ts';
+import { pickRandom } from '../fuzz-target.ts';
+import { mutateBytes } from '../mutate.ts';
 import { replaceRandomValue } from './replace-value.ts';
 
 export type SentRequest = { readonly api: Api; readonly version: number };
@@ -42,7 +42,7 @@ export class ResponseCorrupter {
     const hasOtherLength = random.below(60) === 0;
     return framed(
       corrupted,
-      hasOtherLength ? oneOf(random, [-1, 0, 3, 0x7fffffff, corrupted.length - 1]) : corrupted.length,
+      hasOtherLength ? pickRandom(random, [-1, 0, 3, 0x7fffffff, corrupted.length - 1]) : corrupted.length,
     );
   }
 
@@ -50,14 +50,14 @@ export class ResponseCorrupter {
     const random = this.#random;
     const kind = random.below(20);
     // Rarely touch the correlation id, because the client rejects a mismatched response without decoding it.
-    if (kind === 0) return mutate(response, random);
+    if (kind === 0) return mutateBytes(response, random);
     if (kind < 12) {
       const other = withOtherValue(asked, response, random);
       if (other !== null) return other;
     }
     return Buffer.concat([
       response.subarray(0, correlationIdBytes),
-      mutate(response.subarray(correlationIdBytes), random),
+      mutateBytes(response.subarray(correlationIdBytes), random),
     ]);
   }
 }
@@ -112,7 +112,7 @@ export class ResponseInterceptor {
 }
 
 /** Wraps a network so that responses on its outgoing connections are corrupted. */
-export function corruptingNetwork(network: Network, corrupter: ResponseCorrupter): Network {
+export function createResponseCorruptingNetwork(network: Network, corrupter: ResponseCorrupter): Network {
   return {
     ...network,
     connect: async (options) => new CorruptingConnection(await network.connect(options), corrupter),

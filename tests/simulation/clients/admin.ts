@@ -16,7 +16,7 @@ import type { SimulatedClient } from './simulated-client.ts';
 /** The expected state of a topic. A null field is unknown, because its last change was not confirmed. */
 type Expected = { exists: boolean | null; partitionsMin: number; retentionMs: string | null };
 
-export type AdminOptions = {
+export type TopicAdminOptions = {
   /** The topics whose replicas are moved. */
   readonly workTopics: readonly string[];
   readonly brokerIds: readonly number[];
@@ -30,14 +30,14 @@ const timeoutMs = 1500;
 const partitionsMax = 6;
 const retryMs = 50;
 
-export class Admin {
+export class TopicAdmin {
   readonly #client: SimulatedClient;
   readonly #note: (text: string) => void;
   readonly #expected = new Map<string, Expected>();
-  readonly #world: AdminOptions;
+  readonly #world: TopicAdminOptions;
   #made = 0;
 
-  constructor(client: SimulatedClient, world: AdminOptions, note: (text: string) => void) {
+  constructor(client: SimulatedClient, world: TopicAdminOptions, note: (text: string) => void) {
     this.#client = client;
     this.#world = world;
     this.#note = note;

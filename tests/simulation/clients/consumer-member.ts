@@ -7,10 +7,10 @@ import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-co
 import { offsetCommitApi } from '../../../main/wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
 import type { HistoryRecorder } from '../history-recorder.ts';
-import { Fetcher } from './fetcher.ts';
+import { TopicFetcher } from './fetcher.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-export type ConsumerMemberOptions = {
+export type ConsumerProtocolMemberOptions = {
   readonly group: string;
   readonly topic: string;
   readonly pauseMs: number;
@@ -26,11 +26,11 @@ const commitVersion = 9;
 const offsetFetchVersion = 9;
 const leaveEpoch = -1;
 
-export class ConsumerMember {
+export class ConsumerProtocolMember {
   readonly #client: SimulatedClient;
-  readonly #options: ConsumerMemberOptions;
+  readonly #options: ConsumerProtocolMemberOptions;
   readonly #history: HistoryRecorder;
-  readonly #fetcher: Fetcher;
+  readonly #fetcher: TopicFetcher;
   readonly #committed = new Map<number, number>();
   #coordinator: number | null = null;
   #topicId = '';
@@ -41,13 +41,13 @@ export class ConsumerMember {
   /** If false, the next heartbeat resends the subscription and the rebalance timeout. */
   #isIntroduced = false;
 
-  constructor(client: SimulatedClient, options: ConsumerMemberOptions, history: HistoryRecorder) {
+  constructor(client: SimulatedClient, options: ConsumerProtocolMemberOptions, history: HistoryRecorder) {
     this.#client = client;
     this.#options = options;
     this.#history = history;
     const { topic, group } = options;
     const reading = { topic, reader: client.name, group, isolation: 'read_committed', waitMs: 100 } as const;
-    this.#fetcher = new Fetcher(client, reading, history);
+    this.#fetcher = new TopicFetcher(client, reading, history);
   }
 
   /** The partitions in which this member has committed up to the last known high watermark. */

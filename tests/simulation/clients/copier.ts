@@ -19,7 +19,7 @@ import {
   type TransactionRecord,
 } from '../../../main/rehearsal/delivery-checks/history.ts';
 import type { HistoryRecorder } from '../history-recorder.ts';
-import { Fetcher } from './fetcher.ts';
+import { TopicFetcher } from './fetcher.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
 export type TransactionalCopierOptions = {
@@ -68,7 +68,7 @@ export class TransactionalCopier {
   readonly #client: SimulatedClient;
   readonly #options: TransactionalCopierOptions;
   readonly #history: HistoryRecorder;
-  readonly #fetcher: Fetcher;
+  readonly #fetcher: TopicFetcher;
   readonly #coordinators = new Map<string, number>();
   readonly #producer: TransactionalProducer;
   #queue: Input[] = [];
@@ -90,7 +90,7 @@ export class TransactionalCopier {
       for (const record of records) this.#queue.push({ partition, record });
     };
     const reading = { topic, reader: client.name, group, isolation: 'read_committed', waitMs: 100, onRead } as const;
-    this.#fetcher = new Fetcher(client, reading, history);
+    this.#fetcher = new TopicFetcher(client, reading, history);
     this.#producer = new TransactionalProducer(
       {
         toCoordinator: (to, api, request, version) => this.#coordinated(to, api, request, version),

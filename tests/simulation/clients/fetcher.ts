@@ -7,10 +7,10 @@ import { listOffsetsApi } from '../../../main/wire/protocol/messages/list-offset
 import { batchesIn } from '../../../main/wire/records/record-batch.ts';
 import type { StoredRecord } from '../../../main/rehearsal/delivery-checks/history.ts';
 import { dropAbortedBatches } from './committed-only.ts';
-import { storedRecords, type HistoryRecorder } from '../history-recorder.ts';
-import { lastNameBasedVersion, type Leader, type SimulatedClient } from './simulated-client.ts';
+import { extractDataRecords, type HistoryRecorder } from '../history-recorder.ts';
+import { lastVersionWithTopicNames, type LeaderAndEpoch, type SimulatedClient } from './simulated-client.ts';
 
-export type FetcherOptions = {
+export type TopicFetcherOptions = {
   readonly topic: string;
   readonly reader: string;
   readonly group: string | null;
@@ -27,7 +27,7 @@ const backoffMs = 50;
 /** The ListOffsets timestamp that requests the log start offset. */
 const earliest = -2;
 
-export class Fetcher {
+export class TopicFetcher {
   readonly positions = new Map<number, number>();
   /**
    * The leader epoch of the record before each position. A leader with an older epoch is never fetched from, because it
@@ -38,10 +38,10 @@ export class Fetcher {
   readonly highWatermarks = new Map<number, number>();
   readonly logStartOffsets = new Map<number, number>();
   readonly #client: SimulatedClient;
-  readonly #options: FetcherOptions;
+  readonly #options: TopicFetcherOptions;
   readonly #history: HistoryRecorder;
 
-  constructor(client: SimulatedClient, options: FetcherOptions, history: HistoryRecorder) {
+  constructor(client: SimulatedClient, options: TopicFetcherOptions, history: HistoryRecorder) {
     this.#client = client;
     this.#options = options;
     this.#history = history;
@@ -63,7 +63,7 @@ export class Fetcher {
     await this.#client.sleep(backoffMs);
   }
 
-  #leaderFor(partition: number): Leader | null {
+  #leaderFor(partition: number): LeaderAndEpoch | null {
     const leader = this.#client.leaderOf(this.#options.topic, partition);
     return leader !== null && leader.epoch >= (this.epochs.get(partition) ?? -1) ? leader : null;
   }
@@ -84,7 +84,7 @@ export class Fetcher {
       topics: [{ topic, partitions: wanted }],
     };
     const startMs = this.#client.nowMs;
-    const response = await this.#client.request(leader, fetchApi, request, lastNameBasedVersion);
+    const response = await this.#client.request(leader, fetchApi, request, lastVersionWithTopicNames);
     if (response === null || response.errorCode !== ErrorCode.NONE) return false;
     if (!isStillWanted()) return true;
     let isWell = true;
@@ -95,7 +95,7 @@ export class Fetcher {
     return isWell;
   }
 
-  #take(response: PartitionResponse, leader: Leader | null, startMs: number): void {
+  #take(response: PartitionResponse, leader: LeaderAndEpoch | null, startMs: number): void {
     const { topic, reader, group, isolation } = this.#options;
     const { partitionIndex: partition, highWatermark } = response;
     const position = this.positions.get(partition);
@@ -103,7 +103,7 @@ export class Fetcher {
     const batches = [...batchesIn(response.records ?? Buffer.alloc(0))];
     const isCommittedOnly = isolation === 'read_committed';
     const shown = isCommittedOnly ? dropAbortedBatches(batches, response.abortedTransactions ?? []) : batches;
-    const records = storedRecords(shown, position);
+    const records = extractDataRecords(shown, position);
     const next = batches.at(-1)?.nextOffset ?? position;
     this.positions.set(partition, Math.max(position, next));
     const epoch = batches.at(-1)?.partitionLeaderEpoch;

@@ -10,10 +10,10 @@ import { offsetCommitApi } from '../../../main/wire/protocol/messages/offset-com
 import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
 import { syncGroupApi } from '../../../main/wire/protocol/messages/sync-group.ts';
 import type { HistoryRecorder } from '../history-recorder.ts';
-import { Fetcher } from './fetcher.ts';
+import { TopicFetcher } from './fetcher.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-export type GroupMemberOptions = {
+export type ClassicGroupMemberOptions = {
   readonly topic: string;
   readonly group: string;
   readonly sessionTimeoutMs: number;
@@ -30,14 +30,14 @@ const joinTimeoutMs = 6000;
 const commitVersion = 9;
 const offsetFetchVersion = 7;
 
-export class GroupMember {
+export class ClassicGroupMember {
   readonly #client: SimulatedClient;
-  readonly #options: GroupMemberOptions;
+  readonly #options: ClassicGroupMemberOptions;
   readonly #history: HistoryRecorder;
   #memberId = '';
   #coordinator: number | null = null;
 
-  constructor(client: SimulatedClient, options: GroupMemberOptions, history: HistoryRecorder) {
+  constructor(client: SimulatedClient, options: ClassicGroupMemberOptions, history: HistoryRecorder) {
     this.#client = client;
     this.#options = options;
     this.#history = history;
@@ -123,7 +123,7 @@ export class GroupMember {
   async #consume(generation: Generation & { readonly partitions: readonly number[] }): Promise<void> {
     const { topic, group, pauseMs, pollsPerCommit } = this.#options;
     const options = { topic, group, reader: this.#client.name, isolation: 'read_uncommitted', waitMs: 100 } as const;
-    const fetcher = new Fetcher(this.#client, options, this.#history);
+    const fetcher = new TopicFetcher(this.#client, options, this.#history);
     if (!(await this.#seek(generation, fetcher))) return;
     let isOver = false;
     const watch = this.#beat(generation, () => isOver).then(() => {
@@ -139,7 +139,10 @@ export class GroupMember {
   }
 
   /** Seeks to the group's committed offsets. Returns false if they could not be fetched. */
-  async #seek(generation: Generation & { readonly partitions: readonly number[] }, fetcher: Fetcher): Promise<boolean> {
+  async #seek(
+    generation: Generation & { readonly partitions: readonly number[] },
+    fetcher: TopicFetcher,
+  ): Promise<boolean> {
     const { topic, group } = this.#options;
     if (generation.partitions.length === 0) return true;
     const startMs = this.#client.nowMs;
@@ -174,7 +177,7 @@ export class GroupMember {
     }
   }
 
-  async #commit(generation: Generation, fetcher: Fetcher): Promise<boolean> {
+  async #commit(generation: Generation, fetcher: TopicFetcher): Promise<boolean> {
     const { topic, group } = this.#options;
     const startMs = this.#client.nowMs;
     const offsets = [...fetcher.positions];

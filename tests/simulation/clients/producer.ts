@@ -11,9 +11,9 @@ import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../main/wire/records/compression-type.ts';
 import { formatRecordName } from '../../../main/rehearsal/delivery-checks/history.ts';
 import type { HistoryRecorder } from '../history-recorder.ts';
-import { lastNameBasedVersion, type SimulatedClient } from './simulated-client.ts';
+import { lastVersionWithTopicNames, type SimulatedClient } from './simulated-client.ts';
 
-export type ProducerOptions = {
+export type SimulatedProducerOptions = {
   readonly topic: string;
   readonly acks: 'all' | 'leader';
   readonly isIdempotent: boolean;
@@ -74,9 +74,9 @@ const retriable: ReadonlySet<number> = new Set([
   ErrorCode.NETWORK_EXCEPTION,
 ]);
 
-export class Producer {
+export class SimulatedProducer {
   readonly #client: SimulatedClient;
-  readonly #options: ProducerOptions;
+  readonly #options: SimulatedProducerOptions;
   readonly #history: HistoryRecorder;
   readonly #lanes = new Map<number, PartitionQueue>();
   #identity: { readonly id: number; epoch: number } | null = null;
@@ -84,7 +84,7 @@ export class Producer {
   #nextNumber = 0;
   #isDone = false;
 
-  constructor(client: SimulatedClient, options: ProducerOptions, history: HistoryRecorder) {
+  constructor(client: SimulatedClient, options: SimulatedProducerOptions, history: HistoryRecorder) {
     this.#client = client;
     this.#options = options;
     this.#history = history;
@@ -185,7 +185,7 @@ export class Producer {
       timeoutMs: 1500,
       topicData: [{ name: topic, partitionData: [{ index: lane.partition, records }] }],
     };
-    const response = await this.#client.request(leader, produceApi, request, lastNameBasedVersion);
+    const response = await this.#client.request(leader, produceApi, request, lastVersionWithTopicNames);
     lane.inFlight.delete(batch);
     const result = response?.responses[0]?.partitionResponses[0];
     const code = result?.errorCode ?? ErrorCode.NETWORK_EXCEPTION;

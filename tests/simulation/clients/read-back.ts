@@ -4,20 +4,24 @@ import type { FinalLog } from '../../../main/rehearsal/delivery-checks/history.t
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
 import { HistoryRecorder } from '../history-recorder.ts';
-import { Fetcher } from './fetcher.ts';
+import { TopicFetcher } from './fetcher.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-export type Isolation = 'read_committed' | 'read_uncommitted';
+export type IsolationLevelName = 'read_committed' | 'read_uncommitted';
 
 const retryMs = 50;
 
 /** Reads every partition from its start to its high watermark. */
-export async function readTopic(client: SimulatedClient, topic: string, isolation: Isolation): Promise<FinalLog[]> {
+export async function readTopic(
+  client: SimulatedClient,
+  topic: string,
+  isolation: IsolationLevelName,
+): Promise<FinalLog[]> {
   const own = new HistoryRecorder(
     () => client.nowMs,
     () => undefined,
   );
-  const fetcher = new Fetcher(client, { topic, reader: 'final', group: null, isolation, waitMs: 0 }, own);
+  const fetcher = new TopicFetcher(client, { topic, reader: 'final', group: null, isolation, waitMs: 0 }, own);
   await client.refresh(topic);
   const partitions = client.partitionsOf(topic);
   for (const partition of partitions) fetcher.positions.set(partition, 0);

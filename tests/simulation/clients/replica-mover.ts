@@ -6,7 +6,7 @@ import { alterReplicaLogDirsApi } from '../../../main/wire/protocol/messages/alt
 import { describeLogDirsApi } from '../../../main/wire/protocol/messages/describe-log-dirs.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-export class ReplicaMover {
+export class LogDirReplicaMover {
   readonly #client: SimulatedClient;
   readonly #topic: string;
   readonly #note: (text: string) => void;

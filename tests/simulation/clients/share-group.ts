@@ -4,7 +4,7 @@
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
 import type { HistoryEvent } from '../../../main/rehearsal/delivery-checks/history.ts';
-import { ShareLedger } from '../share-ledger.ts';
+import { ShareDeliveryTracker } from '../share-ledger.ts';
 import { ShareMember } from './share-member.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
@@ -15,7 +15,7 @@ const retryMs = 50;
 const changesMax = 4;
 
 export class ShareGroup {
-  readonly ledger = new ShareLedger();
+  readonly ledger = new ShareDeliveryTracker();
   readonly #topic: string;
   readonly #newClient: (name: string) => SimulatedClient;
   readonly #watcher: SimulatedClient;

@@ -9,8 +9,8 @@ import { shareFetchApi, type ShareFetchResponse } from '../../../main/wire/proto
 import { shareGroupHeartbeatApi } from '../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { randomUuid } from '../../../main/wire/protocol/uuid.ts';
 import { batchesIn } from '../../../main/wire/records/record-batch.ts';
-import { storedRecords } from '../history-recorder.ts';
-import type { ShareGroupRecord, ShareLedger } from '../share-ledger.ts';
+import { extractDataRecords } from '../history-recorder.ts';
+import type { ShareGroupRecord, ShareDeliveryTracker } from '../share-ledger.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
 export type ShareMemberOptions = {
@@ -40,7 +40,7 @@ const finalEpoch = -1;
 export class ShareMember {
   readonly #client: SimulatedClient;
   readonly #options: ShareMemberOptions;
-  readonly #ledger: ShareLedger;
+  readonly #ledger: ShareDeliveryTracker;
   readonly #memberId: string;
   readonly #sessions = new Map<number, Session>();
   #memberEpoch = 0;
@@ -48,7 +48,7 @@ export class ShareMember {
   #topicId = '';
   #assigned: readonly number[] = [];
 
-  constructor(client: SimulatedClient, options: ShareMemberOptions, ledger: ShareLedger) {
+  constructor(client: SimulatedClient, options: ShareMemberOptions, ledger: ShareDeliveryTracker) {
     this.#client = client;
     this.#options = options;
     this.#ledger = ledger;
@@ -184,7 +184,9 @@ export class ShareMember {
     session.held = rows.flatMap(({ partitionIndex: partition, records, acquiredRecords }) => {
       const isGiven = (offset: number): boolean =>
         acquiredRecords.some(({ firstOffset, lastOffset }) => offset >= firstOffset && offset <= lastOffset);
-      const given = storedRecords(batchesIn(records ?? Buffer.alloc(0)), 0).filter(({ offset }) => isGiven(offset));
+      const given = extractDataRecords(batchesIn(records ?? Buffer.alloc(0)), 0).filter(({ offset }) =>
+        isGiven(offset),
+      );
       const offsets = given.map(({ offset }) => offset).join(' ');
       if (given.length > 0) this.#options.note(`partition ${partition}: ${offsets} from broker ${source.leader}`);
       return given.map(({ producer, number, offset }): Held => {

@@ -9,10 +9,10 @@ import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import { NetworkError, type Clock, type Random, type Runtime } from '../../../main/runtime/runtime.ts';
 import { clientPortOf } from '../ports.ts';
 
-export type Leader = { readonly id: number; readonly epoch: number };
+export type LeaderAndEpoch = { readonly id: number; readonly epoch: number };
 
 /** The environment that a client needs, provided by the simulated world or the real one (tests/campaign). */
-export type ClientWorld = {
+export type ClientEnvironment = {
   readonly nowMs: number;
   runtimeFor(nodeId: number): Pick<Runtime, 'clock' | 'network' | 'random'>;
   /** Returns a broker's endpoint. Defaults to the simulated hosts and ports. */
@@ -21,16 +21,16 @@ export type ClientWorld = {
 
 const requestTimeoutMs = 2000;
 /** The last version of Fetch and Produce that identifies topics by name. */
-export const lastNameBasedVersion = 12;
+export const lastVersionWithTopicNames = 12;
 
 export class SimulatedClient {
   readonly name: string;
   readonly clock: Clock;
   readonly random: Random;
-  readonly #world: ClientWorld;
+  readonly #world: ClientEnvironment;
   readonly #connections: NodeConnections;
   readonly #brokerIds: readonly number[];
-  readonly #leaders = new Map<string, Map<number, Leader>>();
+  readonly #leaders = new Map<string, Map<number, LeaderAndEpoch>>();
   readonly #refreshing = new Map<string, Promise<void>>();
   /**
    * Per broker, the end of the throttle time from its last response. The broker would not read a request before then
@@ -40,7 +40,7 @@ export class SimulatedClient {
   #asked: number;
   isStopped = false;
 
-  constructor(world: ClientWorld, nodeId: number, name: string, brokerIds: readonly number[]) {
+  constructor(world: ClientEnvironment, nodeId: number, name: string, brokerIds: readonly number[]) {
     const { clock, network, random } = world.runtimeFor(nodeId);
     this.name = name;
     this.clock = clock;
@@ -96,7 +96,7 @@ export class SimulatedClient {
     return this.#brokerIds[this.#asked++ % this.#brokerIds.length] ?? 1;
   }
 
-  leaderOf(topic: string, partition: number): Leader | null {
+  leaderOf(topic: string, partition: number): LeaderAndEpoch | null {
     const leader = this.#leaders.get(topic)?.get(partition) ?? null;
     return leader === null || leader.id < 0 ? null : leader;
   }
@@ -121,7 +121,7 @@ export class SimulatedClient {
 
   async #refresh(topic: string): Promise<void> {
     const response = await this.describe(this.anyBroker(), topic);
-    const known = this.#leaders.get(topic) ?? new Map<number, Leader>();
+    const known = this.#leaders.get(topic) ?? new Map<number, LeaderAndEpoch>();
     this.#leaders.set(topic, known);
     for (const { partitionIndex, leaderId, leaderEpoch } of response?.partitions ?? []) {
       if (leaderEpoch >= (known.get(partitionIndex)?.epoch ?? -1)) {

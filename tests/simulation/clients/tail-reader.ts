@@ -1,7 +1,7 @@
 // Reads all partitions of a topic from the start and keeps following their ends. It commits no offsets.
 
 import type { HistoryRecorder } from '../history-recorder.ts';
-import { Fetcher } from './fetcher.ts';
+import { TopicFetcher } from './fetcher.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
 export type TailReaderOptions = {
@@ -13,13 +13,17 @@ export type TailReaderOptions = {
 export class TailReader {
   readonly #client: SimulatedClient;
   readonly #options: TailReaderOptions;
-  readonly #fetcher: Fetcher;
+  readonly #fetcher: TopicFetcher;
 
   constructor(client: SimulatedClient, options: TailReaderOptions, history: HistoryRecorder) {
     this.#client = client;
     this.#options = options;
     const { topic, isolation } = options;
-    this.#fetcher = new Fetcher(client, { topic, isolation, reader: client.name, group: null, waitMs: 200 }, history);
+    this.#fetcher = new TopicFetcher(
+      client,
+      { topic, isolation, reader: client.name, group: null, waitMs: 200 },
+      history,
+    );
   }
 
   /** The position in each partition. With read_committed, every transaction below it has ended. */

@@ -8,7 +8,7 @@ import { PreventableEvent } from './events.ts';
 
 type Closable = { close(): boolean; destroy(): void };
 
-export class DoubleApp extends EventEmitter {
+export class ElectronAppDouble extends EventEmitter {
   readonly isPackaged: boolean;
   readonly #userData: string;
   #sessionData: string | null = null;

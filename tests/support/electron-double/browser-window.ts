@@ -4,16 +4,16 @@ import { randomUUID } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { Frame, Page } from '@playwright/test';
-import type { DoubleApp } from './app.ts';
-import type { ChromiumHost, PageOwner } from './chromium-host.ts';
+import type { ElectronAppDouble } from './app.ts';
+import type { ChromiumHost, WindowPageCallbacks } from './chromium-host.ts';
 import { PreventableEvent } from './events.ts';
-import { preloadScript } from './preload-page.ts';
+import { wrapPreloadScript } from './preload-page.ts';
 
 type Bounds = { x: number; y: number; width: number; height: number };
 export const wholeScreen: Bounds = { x: 0, y: 0, width: 1920, height: 1080 };
 type WebPreferences = { preload?: string } & Record<string, unknown>;
 type WindowOptions = Partial<Bounds> & { show?: boolean; title?: string; webPreferences?: WebPreferences };
-type World = { readonly app: DoubleApp; readonly chromium: ChromiumHost; readonly ipcMain: EventEmitter };
+type World = { readonly app: ElectronAppDouble; readonly chromium: ChromiumHost; readonly ipcMain: EventEmitter };
 type OpenHandler = (details: { url: string; disposition: string }) => { action: 'allow' | 'deny' };
 
 class NavigationEvent extends PreventableEvent {
@@ -27,7 +27,7 @@ class NavigationEvent extends PreventableEvent {
   }
 }
 
-class WebContents extends EventEmitter implements PageOwner {
+class WebContents extends EventEmitter implements WindowPageCallbacks {
   readonly id: number;
   readonly #world: World;
   readonly #preferences: WebPreferences;
@@ -130,7 +130,7 @@ class WebContents extends EventEmitter implements PageOwner {
     );
     const { preload } = this.#preferences;
     if (preload !== undefined) {
-      await page.addInitScript({ content: preloadScript(readFileSync(preload, 'utf8'), this.#names) });
+      await page.addInitScript({ content: wrapPreloadScript(readFileSync(preload, 'utf8'), this.#names) });
     }
     // This also fires for same-document navigations, such as those of the page's router.
     page.on('framenavigated', (frame) => {

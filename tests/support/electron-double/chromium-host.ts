@@ -11,11 +11,11 @@ import {
   type Request as PageRequest,
   type Route,
 } from '@playwright/test';
-import { chromiumArguments, chromiumPath } from '../chromium.ts';
-import type { DoubleProtocol, DoubleSession } from './session.ts';
+import { buildChromiumArguments, findChromiumPath } from '../chromium.ts';
+import type { ElectronProtocolDouble, ElectronSessionDouble } from './session.ts';
 
 /** The callbacks through which a window controls and observes its page. */
-export type PageOwner = {
+export type WindowPageCallbacks = {
   /** The `webContents` object that is passed to Electron's permission handlers. */
   readonly contents: unknown;
   /** Whether the page may navigate to `url`. */
@@ -36,10 +36,10 @@ const permissions: readonly (readonly [electron: string, chromium: string])[] = 
 ];
 
 export class ChromiumHost {
-  readonly protocol: DoubleProtocol;
-  readonly #session: DoubleSession;
+  readonly protocol: ElectronProtocolDouble;
+  readonly #session: ElectronSessionDouble;
   readonly #userDataDir: string;
-  readonly #owners = new Map<Page, PageOwner>();
+  readonly #owners = new Map<Page, WindowPageCallbacks>();
   #context: BrowserContext | null = null;
   #ownPagesExpected = 0;
   /**
@@ -49,7 +49,7 @@ export class ChromiumHost {
   readonly #refused: string[] = [];
   readonly #popUps: ((url: string) => void)[] = [];
 
-  constructor(options: { protocol: DoubleProtocol; session: DoubleSession; userDataDir: string }) {
+  constructor(options: { protocol: ElectronProtocolDouble; session: ElectronSessionDouble; userDataDir: string }) {
     this.protocol = options.protocol;
     this.#session = options.session;
     this.#userDataDir = join(options.userDataDir, 'chromium');
@@ -57,10 +57,10 @@ export class ChromiumHost {
 
   /** Launches Chromium and resolves with the debugging port through which the spec connects to the same pages. */
   async open(): Promise<number> {
-    const executablePath = chromiumPath();
+    const executablePath = findChromiumPath();
     const context = await chromium.launchPersistentContext(this.#userDataDir, {
       ...(executablePath === undefined ? {} : { executablePath }),
-      args: [...chromiumArguments(), '--remote-debugging-port=0'],
+      args: [...buildChromiumArguments(), '--remote-debugging-port=0'],
       viewport: { width: 1280, height: 800 },
     });
     this.#context = context;
@@ -74,7 +74,7 @@ export class ChromiumHost {
   }
 
   /** Opens a blank page for a window. The profile's initial page is left unused, to keep the browser alive. */
-  async openPage(owner: PageOwner, origin: string): Promise<Page> {
+  async openPage(owner: WindowPageCallbacks, origin: string): Promise<Page> {
     const context = this.#context;
     if (context === null) throw new Error('a window can be opened only once the app is ready');
     const granted = permissions.filter(([name]) => this.#session.isGranted(owner.contents, name));

@@ -1,19 +1,19 @@
 // Assembles the double's parts into the module that `require('electron')` returns.
 
 import { EventEmitter } from 'node:events';
-import { DoubleApp } from './app.ts';
+import { ElectronAppDouble } from './app.ts';
 import { createBrowserWindowClass } from './browser-window.ts';
 import { ChromiumHost } from './chromium-host.ts';
 import { Menu } from './menu.ts';
 import { net } from './net.ts';
 import { createNativeUiDoubles } from './natives.ts';
-import { DoubleProtocol, DoubleSession } from './session.ts';
+import { ElectronProtocolDouble, ElectronSessionDouble } from './session.ts';
 
-export function createElectron(options: { isPackaged: boolean; onReady: (debuggingPort: number) => void }) {
-  const protocol = new DoubleProtocol();
-  const defaultSession = new DoubleSession();
+export function createElectronModuleDouble(options: { isPackaged: boolean; onReady: (debuggingPort: number) => void }) {
+  const protocol = new ElectronProtocolDouble();
+  const defaultSession = new ElectronSessionDouble();
   const ipcMain = new EventEmitter();
-  const app = new DoubleApp(options.isPackaged);
+  const app = new ElectronAppDouble(options.isPackaged);
   const chromium = new ChromiumHost({ protocol, session: defaultSession, userDataDir: app.getPath('userData') });
   const BrowserWindow = createBrowserWindowClass({ app, chromium, ipcMain });
   const natives = createNativeUiDoubles();

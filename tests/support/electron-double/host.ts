@@ -14,7 +14,7 @@
 
 import Module from 'node:module';
 import { dirname } from 'node:path';
-import { createElectron } from './electron-module.ts';
+import { createElectronModuleDouble } from './electron-module.ts';
 import { PreventableEvent } from './events.ts';
 
 type Evaluation = { readonly id: number; readonly source: string; readonly argument: unknown };
@@ -29,7 +29,10 @@ const valueOf = (name: string): string | undefined =>
 // Mimic Electron's argv: the executable, the app's path unless it is packaged, and then the arguments.
 process.argv = [process.execPath, ...(isPackaged ? [] : [mainBundle]), ...args];
 
-const electron = createElectron({ isPackaged, onReady: (debuggingPort) => process.send?.({ debuggingPort }) });
+const electron = createElectronModuleDouble({
+  isPackaged,
+  onReady: (debuggingPort) => process.send?.({ debuggingPort }),
+});
 
 type Loader = { _load(request: string, ...others: unknown[]): unknown };
 const loader = Module as unknown as Loader;

@@ -8,15 +8,15 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { _electron, chromium, type Browser, type ElectronApplication, type Page } from '@playwright/test';
-import { electronBinary } from '../../../build/starting/electron-binary.mjs';
+import { findElectronBinary } from '../../../build/starting/electron-binary.mjs';
 import type * as Electron from 'electron';
-import type { createElectron } from './electron-module.ts';
+import type { createElectronModuleDouble } from './electron-module.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 /** The argument of functions that are evaluated in the main process. `double` exists only on the double. */
 export type ElectronModule = typeof Electron & {
-  readonly double: ReturnType<typeof createElectron>['double'];
+  readonly double: ReturnType<typeof createElectronModuleDouble>['double'];
 };
 
 export type LaunchOptions = {
@@ -26,7 +26,7 @@ export type LaunchOptions = {
   readonly packagedMain?: string;
 };
 
-export type ShellApp = {
+export type RunningDesktopApp = {
   readonly process: ChildProcess;
   /** Resolves with the exit code. */
   readonly exited: Promise<number | null>;
@@ -45,12 +45,12 @@ export type ShellApp = {
 export const electronArguments = (process.env['ELECTRON_ARGS'] ?? '').split(' ').filter((each) => each !== '');
 
 /** Returns the launcher for a Playwright project. */
-export function launcherForProject(project: string): (options: LaunchOptions) => Promise<ShellApp> {
-  return project === 'electron' ? launchElectron : launchDouble;
+export function selectLauncherForProject(project: string): (options: LaunchOptions) => Promise<RunningDesktopApp> {
+  return project === 'electron' ? launchElectron : launchOnElectronDouble;
 }
 
-async function launchElectron(options: LaunchOptions): Promise<ShellApp> {
-  const executablePath = electronBinary();
+async function launchElectron(options: LaunchOptions): Promise<RunningDesktopApp> {
+  const executablePath = findElectronBinary();
   if (executablePath === null) throw new Error('Electron’s binary is not installed');
   const { ELECTRON_RUN_AS_NODE: _, ...env } = { ...process.env, ...options.env } as Record<string, string>;
   const sandbox = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
@@ -82,7 +82,7 @@ async function evaluateDeferred(electron: unknown, [source, argument]: readonly 
   return run(electron, argument);
 }
 
-export async function launchDouble(options: LaunchOptions): Promise<ShellApp> {
+export async function launchOnElectronDouble(options: LaunchOptions): Promise<RunningDesktopApp> {
   const main = options.packagedMain ?? join(root, 'dist/electron/main.cjs');
   const child = spawn(
     process.execPath,

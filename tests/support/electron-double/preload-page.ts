@@ -3,7 +3,7 @@
 // isolation.
 
 /** `send` and `deliver` are the names of the hidden globals that carry messages between the page and the double. */
-export function preloadScript(source: string, names: { send: string; deliver: string }): string {
+export function wrapPreloadScript(source: string, names: { send: string; deliver: string }): string {
   return `(${runPreload.toString()})(${JSON.stringify(names)}, function (require, module, exports) {${source}\n});`;
 }
 

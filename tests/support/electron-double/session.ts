@@ -7,7 +7,7 @@ type PermissionHandler = (contents: unknown, permission: string, answer: Permiss
 type PermissionCheck = (contents: unknown, permission: string, origin: string, details: object) => boolean;
 type RequestListener = (details: { url: string }, answer: (response: { cancel?: boolean }) => void) => void;
 
-export class DoubleProtocol {
+export class ElectronProtocolDouble {
   readonly #handlers = new Map<string, Handler>();
   readonly #standard = new Set<string>();
 
@@ -41,7 +41,7 @@ export class DoubleProtocol {
   }
 }
 
-export class DoubleSession {
+export class ElectronSessionDouble {
   #permissionRequest: PermissionHandler | null = null;
   #permissionCheck: PermissionCheck | null = null;
   #beforeRequest: RequestListener | null = null;

@@ -3,8 +3,8 @@
 import { connect as connectPlain } from 'node:net';
 import { connect, type ConnectionOptions, type TLSSocket } from 'node:tls';
 import { afterEach, describe, expect, it } from 'vitest';
-import { byteClient } from '../../../../tests/support/byte-client.ts';
-import { testCertificates } from '../../../../tests/support/certificates.ts';
+import { connectRawTcpClient } from '../../../../tests/support/byte-client.ts';
+import { getTestCertificates } from '../../../../tests/support/certificates.ts';
 import { encodeRequest } from '../../protocol/headers.ts';
 import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
 import { FrameSplitter } from '../../protocol/framing.ts';
@@ -33,7 +33,7 @@ async function start(
   rules = 'DEFAULT',
   limits: Partial<ServerLimits> = {},
 ): Promise<Started> {
-  const { authority, broker } = await testCertificates();
+  const { authority, broker } = await getTestCertificates();
   const network = nodeNetwork();
   const problems: ConnectionProblem[] = [];
   const principals: string[] = [];
@@ -87,7 +87,7 @@ const heartbeat = (): Buffer =>
   Buffer.concat(encodeRequest(api, 4, { correlationId: 1, clientId: 'c' }, { groupId: 'g', memberId: 'm' }).chunks);
 
 async function open(server: RpcServer, options: ConnectionOptions = {}): Promise<TLSSocket> {
-  const { authority } = await testCertificates();
+  const { authority } = await getTestCertificates();
   const socket = connect({ host: '127.0.0.1', port: server.port, ca: authority.certificate, ...options });
   sockets.push(socket);
   return socket;
@@ -124,12 +124,12 @@ describe('TLS listener', () => {
     ['none', 'DEFAULT', 'User:ANONYMOUS'],
   ] as const)('with client auth %s and rules %s, maps a certificate to %s', async (clientAuth, rules, principal) => {
     const { server, principals } = await start({ clientAuth }, rules);
-    await ask(server, asClient((await testCertificates()).client));
+    await ask(server, asClient((await getTestCertificates()).client));
     expect(principals).toEqual([principal]);
   });
 
   it("keeps the certificate's principal when a session is resumed", async () => {
-    const { client } = await testCertificates();
+    const { client } = await getTestCertificates();
     const { server, principals } = await start({ clientAuth: 'required' });
     const first = await open(server, asClient(client));
     const session = await new Promise<Buffer>((resolve) => {
@@ -159,7 +159,7 @@ describe('TLS listener', () => {
     'rejects a certificate from an untrusted authority when client auth is %s',
     async (clientAuth) => {
       const { server, principals, problem } = await start({ clientAuth });
-      await expect(ask(server, asClient((await testCertificates()).stranger))).rejects.toThrow();
+      await expect(ask(server, asClient((await getTestCertificates()).stranger))).rejects.toThrow();
       expect(await problem()).toMatch(/the client's certificate is not trusted: /);
       expect(principals).toEqual([]);
       expect(server.counters.authenticationsFailed).toBe(1);
@@ -168,14 +168,14 @@ describe('TLS listener', () => {
 
   it('closes the connection when no mapping rule matches the certificate', async () => {
     const { server, principals, problem } = await start({ clientAuth: 'required' }, 'RULE:^CN=bob$/bob/');
-    await expect(ask(server, asClient((await testCertificates()).client))).rejects.toThrow();
+    await expect(ask(server, asClient((await getTestCertificates()).client))).rejects.toThrow();
     expect(await problem()).toBe('No rules apply to CN=alice,OU=Ops,O=Acme, rules RULE:^CN=bob$/bob/');
     expect(principals).toEqual([]);
   });
 
   it('fails verification in a client that trusts a different authority', async () => {
     const { server } = await start();
-    const { stranger } = await testCertificates();
+    const { stranger } = await getTestCertificates();
     await expect(ask(server, { ca: stranger.certificate })).rejects.toThrow(/unable to verify the first certificate/);
   });
 
@@ -197,7 +197,7 @@ describe('TLS listener', () => {
 describe('incomplete TLS handshakes', () => {
   it('closes a plaintext connection and keeps serving other clients', async () => {
     const { server, problem } = await start();
-    const plain = await byteClient(server.port);
+    const plain = await connectRawTcpClient(server.port);
     plain.send(heartbeat());
     await plain.untilClosed();
     expect(await problem()).toMatch(/^TLS handshake failed: (wrong version number|http request)$/);
@@ -215,7 +215,7 @@ describe('incomplete TLS handshakes', () => {
 
   it('closes a pending handshake when too many are in progress', async () => {
     const { server, problem } = await start();
-    const silent = await Promise.all(Array.from({ length: 256 }, () => byteClient(server.port)));
+    const silent = await Promise.all(Array.from({ length: 256 }, () => connectRawTcpClient(server.port)));
     sockets.push(...silent.map(({ socket }) => socket));
     await ask(server);
     expect(await problem()).toMatch(/too many concurrent handshakes/);
@@ -224,7 +224,7 @@ describe('incomplete TLS handshakes', () => {
 
   it('counts a connection against the limits before its handshake completes', async () => {
     const { server } = await start({}, 'DEFAULT', { connectionsPerAddressMax: 1 });
-    const silent = await byteClient(server.port);
+    const silent = await connectRawTcpClient(server.port);
     sockets.push(silent.socket);
     await expect(ask(server)).rejects.toThrow();
     expect(server.counters.connectionsRefused).toBe(1);

@@ -1,8 +1,8 @@
 // Generates requests from the protocol schemas and a seed, in any version. Both clusters receive the same requests in
 // the same order.
 
-import { oneOf } from '../../../fuzz/fuzz-target.ts';
-import { randomStruct, type KnownFieldValues } from '../../../fuzz/schema-values.ts';
+import { pickRandom } from '../../../fuzz/fuzz-target.ts';
+import { generateRandomStruct, type KnownFieldValues } from '../../../fuzz/schema-values.ts';
 import { advertisedByKafka, ApiKey } from '../../../../main/wire/protocol/api-keys.ts';
 import { ErrorCode } from '../../../../main/wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../../../main/wire/protocol/messages/init-producer-id.ts';
@@ -11,7 +11,7 @@ import type { Random } from '../../../../main/runtime/runtime.ts';
 import { seededRandom } from '../../../../main/runtime/simulated/seeded-random.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
-import { batch } from './records.ts';
+import { buildSmallBatch } from './records.ts';
 
 /**
  * APIs that are not generated, because they would change the cluster for later requests, have time-dependent responses,
@@ -40,7 +40,7 @@ const left: ReadonlySet<number> = new Set([
 const asked = advertisedByKafka('broker').filter(({ api }) => !left.has(api.key));
 
 /** Builds a scenario of `count` requests generated from the seed. */
-export function generatedScenario(seed: number, count: number): Scenario {
+export function generateRandomRequestScenario(seed: number, count: number): Scenario {
   return {
     name: `Seed ${seed}`,
     async run(side) {
@@ -50,7 +50,7 @@ export function generatedScenario(seed: number, count: number): Scenario {
       await createStableGroup(side, `group-${seed}`);
       await initializeCoordinators(side, topicId);
       for (let index = 0; index < count; index++) {
-        const { api, versions } = oneOf(random, asked);
+        const { api, versions } = pickRandom(random, asked);
         // Metadata before version 4 always auto-creates topics, and the clusters would finish creating them at
         // different times.
         const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
@@ -59,9 +59,9 @@ export function generatedScenario(seed: number, count: number): Scenario {
         const words: KnownFieldValues = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
           uuids: [topicId],
-          blobs: [batch()],
+          blobs: [buildSmallBatch()],
         };
-        const body = timed(makePlausible(randomStruct(api.request.fields, version, random, words)), random);
+        const body = timed(makePlausible(generateRandomStruct(api.request.fields, version, random, words)), random);
         await side.ask(`${index}. ${JSON.stringify(body, stepNameReplacer(topicId))}`, api, version, body as never, {
           timeoutMs: 6000,
         });

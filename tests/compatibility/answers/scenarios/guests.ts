@@ -48,12 +48,12 @@ import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
-import { guest } from '../settings.ts';
-import { batch } from './records.ts';
+import { guestCredentials } from '../settings.ts';
+import { buildSmallBatch } from './records.ts';
 
 const resource = { topic: 2, group: 3, transactionalId: 5 } as const;
 const operation = { read: 3, write: 4, describe: 8 } as const;
-const principal = `User:${guest.name}`;
+const principal = `User:${guestCredentials.name}`;
 
 type Entry = readonly [resourceType: number, resourceName: string, operation: number];
 
@@ -121,7 +121,7 @@ const outside: Scenario = {
 async function ofRecords(side: ScenarioClient, topics: readonly Topic[]): Promise<void> {
   const named = (version: number, key: 'name' | 'topic', { name, topicId }: Topic) =>
     version >= 13 ? { topicId } : { [key]: name };
-  const partitionData = [{ index: 0, records: batch() }];
+  const partitionData = [{ index: 0, records: buildSmallBatch() }];
   await side.askEach('records written', produceApi, (version) => ({
     acks: -1,
     timeoutMs: 3000,
@@ -309,7 +309,7 @@ async function ofTransactions(side: ScenarioClient, topics: readonly Topic[]): P
   await commit('offsets of others’ topics committed within', open);
   await side.ask('described', describeTransactionsApi, 0, { transactionalIds: ['others-id'] });
   await side.ask('listed', listTransactionsApi, 2, {});
-  const records = batch({ producerId: 5, producerEpoch: 0, baseSequence: 0, isTransactional: true });
+  const records = buildSmallBatch({ producerId: 5, producerEpoch: 0, baseSequence: 0, isTransactional: true });
   await side.ask('written within', produceApi, 9, {
     transactionalId: 'others-id',
     acks: -1,

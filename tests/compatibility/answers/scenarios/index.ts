@@ -12,7 +12,7 @@ import { resourceAuthorizationScenarios } from './guests.ts';
 import { heartbeatProtocolGroupScenarios } from './newer-groups.ts';
 import { offsetScenarios } from './offsets.ts';
 import { produceScenarios } from './produce.ts';
-import { readingScenarios } from './reading.ts';
+import { partitionReadScenarios } from './reading.ts';
 import { reconciliationScenarios } from './reconciliation.ts';
 import { shareFetchScenarios } from './sharing.ts';
 import { threeNodeScenarios } from './three-nodes.ts';
@@ -25,7 +25,7 @@ export const scenarios: readonly Scenario[] = [
   noGroupsScenario,
   ...wireScenarios,
   ...produceScenarios,
-  ...readingScenarios,
+  ...partitionReadScenarios,
   ...topicScenarios,
   ...classicGroupScenarios,
   ...offsetScenarios,

@@ -7,7 +7,14 @@ import { produceApi, type ProduceRequest } from '../../../../main/wire/protocol/
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
-import { batch, modifiedBatch, corruptBatch, keylessBatch, pastTimestampMs, legacyMessage } from './records.ts';
+import {
+  buildSmallBatch,
+  buildModifiedBatch,
+  buildCorruptBatch,
+  buildKeylessBatch,
+  pastTimestampMs,
+  buildLegacyMessage,
+} from './records.ts';
 
 type Target = { readonly name: string; readonly topicId?: string };
 
@@ -31,36 +38,41 @@ const refusals: Scenario = {
   name: 'Produce: what is refused',
   async run(side) {
     const topic = { name: 'refusals', topicId: await side.createTopic('refusals', 2) };
-    await side.askEach('a record', produceApi, to(topic, batch()));
-    await side.askEach('no such topic', produceApi, to({ name: 'nowhere' }, batch()));
-    await side.askEach('no such partition', produceApi, to(topic, batch(), {}, 7));
-    await side.askEach('a negative partition', produceApi, to(topic, batch(), {}, -1), { from: 12 });
+    await side.askEach('a record', produceApi, to(topic, buildSmallBatch()));
+    await side.askEach('no such topic', produceApi, to({ name: 'nowhere' }, buildSmallBatch()));
+    await side.askEach('no such partition', produceApi, to(topic, buildSmallBatch(), {}, 7));
+    await side.askEach('a negative partition', produceApi, to(topic, buildSmallBatch(), {}, -1), { from: 12 });
     for (const acks of [2, -2, 32_767]) {
-      await side.askEach(`acks ${acks}`, produceApi, to(topic, batch(), { acks }), { from: 7 });
-      await side.ask(`acks ${acks}, no such topic`, produceApi, 9, to({ name: 'nowhere' }, batch(), { acks })(9));
+      await side.askEach(`acks ${acks}`, produceApi, to(topic, buildSmallBatch(), { acks }), { from: 7 });
+      await side.ask(
+        `acks ${acks}, no such topic`,
+        produceApi,
+        9,
+        to({ name: 'nowhere' }, buildSmallBatch(), { acks })(9),
+      );
     }
-    await side.askEach('a broken checksum', produceApi, to(topic, corruptBatch()));
+    await side.askEach('a broken checksum', produceApi, to(topic, buildCorruptBatch()));
     await side.ask('null for records', produceApi, 9, to(topic, null)(9), { timeoutMs: 2000 });
     await side.askEach('no bytes', produceApi, to(topic, Buffer.alloc(0)));
-    await side.askEach('format 0', produceApi, to(topic, legacyMessage(0)));
-    await side.askEach('format 1', produceApi, to(topic, legacyMessage(1)));
-    await side.askEach('two batches', produceApi, to(topic, Buffer.concat([batch(), batch()])));
-    await side.askEach('a cut batch', produceApi, to(topic, batch().subarray(0, 50)), { from: 8 });
+    await side.askEach('format 0', produceApi, to(topic, buildLegacyMessage(0)));
+    await side.askEach('format 1', produceApi, to(topic, buildLegacyMessage(1)));
+    await side.askEach('two batches', produceApi, to(topic, Buffer.concat([buildSmallBatch(), buildSmallBatch()])));
+    await side.askEach('a cut batch', produceApi, to(topic, buildSmallBatch().subarray(0, 50)), { from: 8 });
     await side.askEach(
       'a cut tail behind it',
       produceApi,
-      to(topic, Buffer.concat([batch(), batch().subarray(0, 30)])),
+      to(topic, Buffer.concat([buildSmallBatch(), buildSmallBatch().subarray(0, 30)])),
       { from: 8 },
     );
-    await side.ask('a base offset', produceApi, 9, to(topic, batch({ baseOffset: 5 }))(9));
-    await side.ask('a leader epoch', produceApi, 9, to(topic, batch({ partitionLeaderEpoch: 9 }))(9));
-    await side.ask('a control batch', produceApi, 9, to(topic, batch({ isControl: true }))(9));
-    await side.ask('an empty topic name', produceApi, 9, to({ name: '' }, batch())(9));
-    await side.ask('a topic id of zeros', produceApi, 13, to({ name: '', topicId: zeroUuid }, batch())(13));
-    await side.ask('a time-out below zero', produceApi, 9, to(topic, batch(), { timeoutMs: -1 })(9));
+    await side.ask('a base offset', produceApi, 9, to(topic, buildSmallBatch({ baseOffset: 5 }))(9));
+    await side.ask('a leader epoch', produceApi, 9, to(topic, buildSmallBatch({ partitionLeaderEpoch: 9 }))(9));
+    await side.ask('a control batch', produceApi, 9, to(topic, buildSmallBatch({ isControl: true }))(9));
+    await side.ask('an empty topic name', produceApi, 9, to({ name: '' }, buildSmallBatch())(9));
+    await side.ask('a topic id of zeros', produceApi, 13, to({ name: '', topicId: zeroUuid }, buildSmallBatch())(13));
+    await side.ask('a time-out below zero', produceApi, 9, to(topic, buildSmallBatch(), { timeoutMs: -1 })(9));
     await side.ask('no topics', produceApi, 9, { acks: -1, timeoutMs: 1000, topicData: [] });
     await side.ask('no partitions', produceApi, 9, { acks: -1, timeoutMs: 1000, topicData: [{ name: 'refusals' }] });
-    const twice = [0, 0].map((index) => ({ index, records: batch() }));
+    const twice = [0, 0].map((index) => ({ index, records: buildSmallBatch() }));
     await side.ask('a partition twice', produceApi, 9, {
       acks: -1,
       timeoutMs: 1000,
@@ -69,15 +81,20 @@ const refusals: Scenario = {
     await side.ask('some are there, some not', produceApi, 9, {
       acks: 1,
       timeoutMs: 1000,
-      topicData: ['refusals', 'nowhere'].map((name) => ({ name, partitionData: [{ index: 1, records: batch() }] })),
+      topicData: ['refusals', 'nowhere'].map((name) => ({
+        name,
+        partitionData: [{ index: 1, records: buildSmallBatch() }],
+      })),
     });
-    const spoilt = modifiedBatch((bytes) => bytes.writeInt8(3, 16));
+    const spoilt = buildModifiedBatch((bytes) => bytes.writeInt8(3, 16));
     await side.ask('one is no batch, one is fine', produceApi, 9, {
       acks: 1,
       timeoutMs: 1000,
-      topicData: [{ name: 'refusals', partitionData: [spoilt, batch()].map((records, index) => ({ index, records })) }],
+      topicData: [
+        { name: 'refusals', partitionData: [spoilt, buildSmallBatch()].map((records, index) => ({ index, records })) },
+      ],
     });
-    await side.ask('an internal topic', produceApi, 9, to({ name: '__consumer_offsets' }, batch())(9));
+    await side.ask('an internal topic', produceApi, 9, to({ name: '__consumer_offsets' }, buildSmallBatch())(9));
     await withoutAcks(side, topic);
   },
 };
@@ -85,9 +102,9 @@ const refusals: Scenario = {
 /** A Produce with acks=0 gets no response. A follow-up request shows whether the broker closed the connection. */
 async function withoutAcks(side: ScenarioClient, topic: Target): Promise<void> {
   const cases: [string, (version: number) => Writable<ProduceRequest>][] = [
-    ['a record', to(topic, batch(), { acks: 0 })],
-    ['no such topic', to({ name: 'nowhere' }, batch(), { acks: 0 })],
-    ['a broken checksum', to(topic, corruptBatch(), { acks: 0 })],
+    ['a record', to(topic, buildSmallBatch(), { acks: 0 })],
+    ['no such topic', to({ name: 'nowhere' }, buildSmallBatch(), { acks: 0 })],
+    ['a broken checksum', to(topic, buildCorruptBatch(), { acks: 0 })],
   ];
   for (const [what, body] of cases) {
     await side.sendOneWay(produceApi, 9, body(9));
@@ -103,31 +120,36 @@ const settings: Scenario = {
       topicId: await side.createTopic(name, 1, configs),
     });
     const small = await make('small', { 'max.message.bytes': '200' });
-    await side.askEach('too large', produceApi, to(small, batch({}, 1, 500)));
-    const squeezed = batch({ compression: 'gzip' }, 1, 5000);
+    await side.askEach('too large', produceApi, to(small, buildSmallBatch({}, 1, 500)));
+    const squeezed = buildSmallBatch({ compression: 'gzip' }, 1, 5000);
     await side.ask('small when compressed', produceApi, 9, to(small, squeezed)(9));
     const recompressing = await make('recompressing', { 'compression.type': 'lz4', 'max.message.bytes': '300' });
-    await side.ask('compressed anew', produceApi, 9, to(recompressing, batch({ compression: 'gzip' }, 3))(9));
+    await side.ask('compressed anew', produceApi, 9, to(recompressing, buildSmallBatch({ compression: 'gzip' }, 3))(9));
     await side.ask('larger when unpacked', produceApi, 9, to(recompressing, squeezed)(9));
     const compacted = await make('compacted', { 'cleanup.policy': 'compact' });
-    await side.askEach('no key on a compacted topic', produceApi, to(compacted, keylessBatch()));
+    await side.askEach('no key on a compacted topic', produceApi, to(compacted, buildKeylessBatch()));
     const past = await make('past', { 'message.timestamp.before.max.ms': '1000' });
-    await side.askEach('too old', produceApi, to(past, batch({}, 2)));
+    await side.askEach('too old', produceApi, to(past, buildSmallBatch({}, 2)));
     const stamped = await make('stamped', { 'message.timestamp.type': 'LogAppendTime' });
-    await side.askEach('the time of the log', produceApi, to(stamped, batch()));
+    await side.askEach('the time of the log', produceApi, to(stamped, buildSmallBatch()));
     const future = await make('future', { 'message.timestamp.after.max.ms': '1000' });
-    const later = modifiedBatch((bytes) => {
+    const later = buildModifiedBatch((bytes) => {
       bytes.writeBigInt64BE(4_000_000_000_000n, 27);
       bytes.writeBigInt64BE(4_000_000_000_000n, 35);
     });
     await side.askEach('too new', produceApi, to(future, later));
     const careful = await make('careful', { 'min.insync.replicas': '2' });
-    await side.askEach('fewer in sync than wanted', produceApi, to(careful, batch()));
-    await side.ask('fewer in sync than wanted, acks 1', produceApi, 9, to(careful, batch(), { acks: 1 })(9));
+    await side.askEach('fewer in sync than wanted', produceApi, to(careful, buildSmallBatch()));
+    await side.ask('fewer in sync than wanted, acks 1', produceApi, 9, to(careful, buildSmallBatch(), { acks: 1 })(9));
     for (const compression of ['gzip', 'snappy', 'lz4'] as const) {
-      await side.ask(`compressed with ${compression}`, produceApi, 3, to(stamped, batch({ compression }, 3))(3));
+      await side.ask(
+        `compressed with ${compression}`,
+        produceApi,
+        3,
+        to(stamped, buildSmallBatch({ compression }, 3))(3),
+      );
     }
-    const zstdBits = modifiedBatch((bytes) => bytes.writeInt16BE(4, 21));
+    const zstdBits = buildModifiedBatch((bytes) => bytes.writeInt16BE(4, 21));
     await side.askEach('zstd before version 7', produceApi, to(stamped, zstdBits), { to: 6 });
     await side.ask(
       'a compression nobody knows',
@@ -135,7 +157,7 @@ const settings: Scenario = {
       9,
       to(
         stamped,
-        modifiedBatch((bytes) => bytes.writeInt16BE(5, 21)),
+        buildModifiedBatch((bytes) => bytes.writeInt16BE(5, 21)),
       )(9),
     );
   },
@@ -157,7 +179,7 @@ const sequences: Scenario = {
     const producerId = await newProducerId(side);
     await side.coordinator('nobody', 1);
     const send = async (what: string, epoch: number, sequence: number, count = 1, version = 9): Promise<void> => {
-      const records = batch({ producerId, producerEpoch: epoch, baseSequence: sequence }, count);
+      const records = buildSmallBatch({ producerId, producerEpoch: epoch, baseSequence: sequence }, count);
       await side.ask(what, produceApi, version, to(topic, records)(version));
     };
     await send('the first', 0, 0, 2);
@@ -174,9 +196,9 @@ const sequences: Scenario = {
     await send('the epoch after the next', 5, 0);
     await send('the greatest sequence behind a gap', 5, 2_147_483_647);
     const nobody = { producerId: 77_777, producerEpoch: 0, baseSequence: 5 };
-    await side.ask('nobody knows this producer', produceApi, 9, to(topic, batch(nobody), {}, 1)(9));
+    await side.ask('nobody knows this producer', produceApi, 9, to(topic, buildSmallBatch(nobody), {}, 1)(9));
     const first = { producerId: 77_778, producerEpoch: 0, baseSequence: 0 };
-    await side.ask('nobody knows it, and it begins', produceApi, 9, to(topic, batch(first), {}, 1)(9));
+    await side.ask('nobody knows it, and it begins', produceApi, 9, to(topic, buildSmallBatch(first), {}, 1)(9));
     const odd = [
       ['an id without an epoch', { producerId: 5, producerEpoch: -1, baseSequence: 0 }],
       ['an id without a sequence', { producerId: 5, producerEpoch: 0, baseSequence: -1 }],
@@ -184,9 +206,9 @@ const sequences: Scenario = {
       ['a sequence below −1', { producerId: 5, producerEpoch: 0, baseSequence: -5 }],
     ] as const;
     for (const [what, options] of odd) {
-      await side.ask(what, produceApi, 9, to(topic, batch(options), {}, 2)(9));
+      await side.ask(what, produceApi, 9, to(topic, buildSmallBatch(options), {}, 2)(9));
     }
-    const transactional = batch({ producerId, producerEpoch: 5, baseSequence: 1, isTransactional: true });
+    const transactional = buildSmallBatch({ producerId, producerEpoch: 5, baseSequence: 1, isTransactional: true });
     await side.askEach('transactional without an id', produceApi, to(topic, transactional));
     await side.askEach(
       'transactional with an id nobody knows',
@@ -197,7 +219,7 @@ const sequences: Scenario = {
       'an id, and nothing transactional',
       produceApi,
       9,
-      to(topic, batch(), { transactionalId: 'nobody' })(9),
+      to(topic, buildSmallBatch(), { transactionalId: 'nobody' })(9),
     );
   },
 };
@@ -208,26 +230,26 @@ const contents: Scenario = {
   async run(side) {
     const topic = { name: 'odd', topicId: await side.createTopic('odd') };
     const odd: [string, Buffer][] = [
-      ['more records than it says', modifiedBatch((bytes) => bytes.writeInt32BE(1, 57), {}, 2)],
-      ['fewer records than it says', modifiedBatch((bytes) => bytes.writeInt32BE(3, 57), {}, 2)],
-      ['no records', modifiedBatch((bytes) => bytes.writeInt32BE(0, 57))],
-      ['a negative count', modifiedBatch((bytes) => bytes.writeInt32BE(-1, 57))],
-      ['a last offset delta too large', modifiedBatch((bytes) => bytes.writeInt32BE(5, 23))],
-      ['a negative last offset delta', modifiedBatch((bytes) => bytes.writeInt32BE(-1, 23))],
+      ['more records than it says', buildModifiedBatch((bytes) => bytes.writeInt32BE(1, 57), {}, 2)],
+      ['fewer records than it says', buildModifiedBatch((bytes) => bytes.writeInt32BE(3, 57), {}, 2)],
+      ['no records', buildModifiedBatch((bytes) => bytes.writeInt32BE(0, 57))],
+      ['a negative count', buildModifiedBatch((bytes) => bytes.writeInt32BE(-1, 57))],
+      ['a last offset delta too large', buildModifiedBatch((bytes) => bytes.writeInt32BE(5, 23))],
+      ['a negative last offset delta', buildModifiedBatch((bytes) => bytes.writeInt32BE(-1, 23))],
       [
         'a maximum timestamp that is wrong',
-        modifiedBatch((bytes) => bytes.writeBigInt64BE(BigInt(pastTimestampMs + 99), 35)),
+        buildModifiedBatch((bytes) => bytes.writeBigInt64BE(BigInt(pastTimestampMs + 99), 35)),
       ],
-      ['a maximum timestamp of −1', modifiedBatch((bytes) => bytes.writeBigInt64BE(-1n, 35))],
-      ['attribute bits nobody knows', modifiedBatch((bytes) => bytes.writeInt16BE(0x100, 21))],
-      ['the bit of log append time', modifiedBatch((bytes) => bytes.writeInt16BE(8, 21))],
-      ['format 3', modifiedBatch((bytes) => bytes.writeInt8(3, 16))],
-      ['a negative format', modifiedBatch((bytes) => bytes.writeInt8(-1, 16))],
-      ['gzip bits on plain records', modifiedBatch((bytes) => bytes.writeInt16BE(1, 21))],
+      ['a maximum timestamp of −1', buildModifiedBatch((bytes) => bytes.writeBigInt64BE(-1n, 35))],
+      ['attribute bits nobody knows', buildModifiedBatch((bytes) => bytes.writeInt16BE(0x100, 21))],
+      ['the bit of log append time', buildModifiedBatch((bytes) => bytes.writeInt16BE(8, 21))],
+      ['format 3', buildModifiedBatch((bytes) => bytes.writeInt8(3, 16))],
+      ['a negative format', buildModifiedBatch((bytes) => bytes.writeInt8(-1, 16))],
+      ['gzip bits on plain records', buildModifiedBatch((bytes) => bytes.writeInt16BE(1, 21))],
     ];
     for (const [what, records] of odd) await side.ask(what, produceApi, 9, to(topic, records)(9));
     const sized = (length: number): Buffer => {
-      const bytes = batch();
+      const bytes = buildSmallBatch();
       bytes.writeInt32BE(length, 8);
       return bytes;
     };

@@ -13,7 +13,7 @@ import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import { zeroUuid } from '../../../../main/wire/protocol/uuid.ts';
 import type { BatchOptions } from '../../../../main/wire/records/batch-builder.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
-import { batch, pastTimestampMs } from './records.ts';
+import { buildSmallBatch, pastTimestampMs } from './records.ts';
 
 type Topic = { readonly name: string; readonly topicId: string };
 type Position = Writable<FetchRequest['topics'][number]['partitions'][number]>;
@@ -22,7 +22,7 @@ type Position = Writable<FetchRequest['topics'][number]['partitions'][number]>;
 async function filledTopic(side: ScenarioClient, name: string, options: BatchOptions = {}): Promise<Topic> {
   const topicId = await side.createTopic(name, 2);
   for (let index = 0; index < 3; index++) {
-    const partitionData = [{ index: 0, records: batch(options, 2) }];
+    const partitionData = [{ index: 0, records: buildSmallBatch(options, 2) }];
     await side.unrecorded(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData: [{ name, partitionData }] });
   }
   return { name, topicId };
@@ -267,4 +267,4 @@ const deletions: Scenario = {
   },
 };
 
-export const readingScenarios: readonly Scenario[] = [fetches, sessions, offsets, deletions];
+export const partitionReadScenarios: readonly Scenario[] = [fetches, sessions, offsets, deletions];

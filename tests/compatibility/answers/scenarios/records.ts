@@ -7,7 +7,7 @@ import { RecordBatch } from '../../../../main/wire/records/record-batch.ts';
 
 export const pastTimestampMs = Date.UTC(2023, 10, 14);
 
-export function batch(options: BatchOptions = {}, count = 1, valueBytes = 1): Buffer {
+export function buildSmallBatch(options: BatchOptions = {}, count = 1, valueBytes = 1): Buffer {
   const value = Buffer.alloc(valueBytes, 'v');
   const records = Array.from({ length: count }, (_, index) => ({
     key: Buffer.from(`k${index}`),
@@ -17,28 +17,28 @@ export function batch(options: BatchOptions = {}, count = 1, valueBytes = 1): Bu
   return buildBatch(options, records);
 }
 
-export function keylessBatch(): Buffer {
+export function buildKeylessBatch(): Buffer {
   return buildBatch({}, [{ key: null, value: Buffer.from('v'), timestamp: pastTimestampMs }]);
 }
 
 /** Returns a batch with its last byte inverted, so that its checksum no longer matches. */
-export function corruptBatch(): Buffer {
-  const bytes = batch();
+export function buildCorruptBatch(): Buffer {
+  const bytes = buildSmallBatch();
   const last = bytes.length - 1;
   bytes.writeUInt8(bytes.readUInt8(last) ^ 0xff, last);
   return bytes;
 }
 
 /** Returns a batch modified by `change`, with its checksum recomputed. */
-export function modifiedBatch(change: (bytes: Buffer) => void, options: BatchOptions = {}, count = 1): Buffer {
-  const bytes = batch(options, count);
+export function buildModifiedBatch(change: (bytes: Buffer) => void, options: BatchOptions = {}, count = 1): Buffer {
+  const bytes = buildSmallBatch(options, count);
   change(bytes);
   new RecordBatch(bytes).updateChecksum();
   return bytes;
 }
 
 /** Returns one message in the legacy format 0 or 1. */
-export function legacyMessage(magic: 0 | 1): Buffer {
+export function buildLegacyMessage(magic: 0 | 1): Buffer {
   const body = Buffer.alloc(magic === 0 ? 11 : 19);
   body.writeInt8(magic, 0);
   if (magic === 1) body.writeBigInt64BE(BigInt(pastTimestampMs), 2);

@@ -12,7 +12,7 @@ import { shareFetchApi, type ShareFetchRequest } from '../../../../main/wire/pro
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import type { Writable } from '../../../../main/wire/protocol/schema.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
-import { batch } from './records.ts';
+import { buildSmallBatch } from './records.ts';
 
 const groupId = 'takers';
 const memberId = 'bWVtYmVyLW9uZS1mb3ItYQ';
@@ -41,7 +41,7 @@ const taking: Scenario = {
   name: 'Share groups: records',
   async run(side) {
     const topicId = await side.createTopic('taken');
-    const partitionData = [{ index: 0, records: batch({}, 2) }];
+    const partitionData = [{ index: 0, records: buildSmallBatch({}, 2) }];
     const topicData = [{ name: 'taken', partitionData }];
     for (let index = 0; index < 4; index++)
       await side.unrecorded(produceApi, 9, { acks: -1, timeoutMs: 5000, topicData });

@@ -31,7 +31,7 @@ import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/
 import { syncGroupApi } from '../../../../main/wire/protocol/messages/sync-group.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
-import { batch } from './records.ts';
+import { buildSmallBatch } from './records.ts';
 
 /** Creates a topic with one partition per entry of `rows`, assigned to the listed brokers. Returns the topic id. */
 async function placed(side: ScenarioClient, name: string, rows: readonly (readonly number[])[]): Promise<string> {
@@ -70,7 +70,9 @@ const strangers: Scenario = {
         (version) => ({
           acks: -1,
           timeoutMs: 3000,
-          topicData: [{ ...(version >= 13 ? { topicId } : { name }), partitionData: [{ index, records: batch() }] }],
+          topicData: [
+            { ...(version >= 13 ? { topicId } : { name }), partitionData: [{ index, records: buildSmallBatch() }] },
+          ],
         }),
         { node },
       );

@@ -16,20 +16,29 @@ import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
-import { batch } from './records.ts';
-import { addPartitionsRequest, initProducer, untilMarkersWritten, type Producer } from './transactions.ts';
+import { buildSmallBatch } from './records.ts';
+import {
+  buildAddPartitionsRequest,
+  initProducer,
+  untilMarkersWritten,
+  type TransactionalProducerIdentity,
+} from './transactions.ts';
 
 const name = 'seen';
 
-async function write(side: ScenarioClient, producer: Producer, baseSequence: number): Promise<void> {
+async function write(
+  side: ScenarioClient,
+  producer: TransactionalProducerIdentity,
+  baseSequence: number,
+): Promise<void> {
   const { transactionalId, producerId, producerEpoch } = producer;
-  await side.unrecorded(addPartitionsToTxnApi, 3, addPartitionsRequest(producer, name, [0]));
-  const records = batch({ producerId, producerEpoch, baseSequence, isTransactional: true }, 2);
+  await side.unrecorded(addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, name, [0]));
+  const records = buildSmallBatch({ producerId, producerEpoch, baseSequence, isTransactional: true }, 2);
   const topicData = [{ name, partitionData: [{ index: 0, records }] }];
   await side.unrecorded(produceApi, 9, { transactionalId, acks: -1, timeoutMs: 3000, topicData });
 }
 
-async function end(side: ScenarioClient, producer: Producer, committed: boolean): Promise<void> {
+async function end(side: ScenarioClient, producer: TransactionalProducerIdentity, committed: boolean): Promise<void> {
   await side.unrecorded(endTxnApi, 3, { ...producer, committed });
   await untilMarkersWritten(side, producer);
 }

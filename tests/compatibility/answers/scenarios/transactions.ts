@@ -10,15 +10,19 @@ import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
 import { createStableGroup } from './classic-groups.ts';
-import { batch } from './records.ts';
+import { buildSmallBatch } from './records.ts';
 
-export type Producer = {
+export type TransactionalProducerIdentity = {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
 };
 
-export async function initProducer(side: ScenarioClient, transactionalId: string, version = 4): Promise<Producer> {
+export async function initProducer(
+  side: ScenarioClient,
+  transactionalId: string,
+  version = 4,
+): Promise<TransactionalProducerIdentity> {
   await side.coordinator(transactionalId, 1);
   return side.until(`a producer ${transactionalId}`, async () => {
     const body = { transactionalId, transactionTimeoutMs: 60_000 };
@@ -71,7 +75,7 @@ const states: Scenario = {
       for (const [name, request] of Object.entries(requests)) {
         const producer = await initProducer(side, `${state}-${name}`);
         if (state !== 'empty')
-          await side.unrecorded(addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'transacted', [0]));
+          await side.unrecorded(addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0]));
         if (state === 'committed' || state === 'aborted') {
           await side.unrecorded(endTxnApi, 3, { ...producer, committed: state === 'committed' });
           await untilMarkersWritten(side, producer);
@@ -87,15 +91,18 @@ const states: Scenario = {
   },
 };
 
-export async function untilMarkersWritten(side: ScenarioClient, { transactionalId }: Producer): Promise<void> {
+export async function untilMarkersWritten(
+  side: ScenarioClient,
+  { transactionalId }: TransactionalProducerIdentity,
+): Promise<void> {
   await side.until(`${transactionalId} to be settled`, async () => {
     const found = await side.unrecorded(describeTransactionsApi, 0, { transactionalIds: [transactionalId] });
     return found.transactionStates[0]?.transactionState.startsWith('Prepare') === true ? null : true;
   });
 }
 
-export function addPartitionsRequest(
-  { transactionalId, producerId, producerEpoch }: Producer,
+export function buildAddPartitionsRequest(
+  { transactionalId, producerId, producerEpoch }: TransactionalProducerIdentity,
   name: string,
   partitions: readonly number[],
 ) {
@@ -107,44 +114,44 @@ export function addPartitionsRequest(
   };
 }
 
-type Request = (side: ScenarioClient, what: string, producer: Producer) => Promise<unknown>;
+type Request = (side: ScenarioClient, what: string, producer: TransactionalProducerIdentity) => Promise<unknown>;
 
 const offsets = [{ name: 'transacted', partitions: [{ partitionIndex: 0, committedOffset: 1 }] }];
 
 const requests: Readonly<Record<string, Request>> = {
   add: (side, what, producer) =>
-    side.ask(what, addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'transacted', [0, 1])),
+    side.ask(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 1])),
   'add-nowhere': (side, what, producer) =>
-    side.ask(what, addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'nowhere', [0])),
+    side.ask(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'nowhere', [0])),
   'add-wrong-partition': (side, what, producer) =>
-    side.ask(what, addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'transacted', [0, 9])),
+    side.ask(what, addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'transacted', [0, 9])),
   'add-old-epoch': (side, what, producer) =>
     side.ask(
       what,
       addPartitionsToTxnApi,
       3,
-      addPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
+      buildAddPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
     ),
   'add-next-epoch': (side, what, producer) =>
     side.ask(
       what,
       addPartitionsToTxnApi,
       3,
-      addPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch + 1 }, 'transacted', [0]),
+      buildAddPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch + 1 }, 'transacted', [0]),
     ),
   'add-other-id': (side, what, producer) =>
     side.ask(
       what,
       addPartitionsToTxnApi,
       3,
-      addPartitionsRequest({ ...producer, producerId: 99_999 }, 'transacted', [0]),
+      buildAddPartitionsRequest({ ...producer, producerId: 99_999 }, 'transacted', [0]),
     ),
   'add-old-version': (side, what, producer) =>
     side.ask(
       what,
       addPartitionsToTxnApi,
       1,
-      addPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
+      buildAddPartitionsRequest({ ...producer, producerEpoch: producer.producerEpoch - 1 }, 'transacted', [0]),
     ),
   verify: (side, what, producer) =>
     side.askEach(
@@ -183,8 +190,8 @@ const requests: Readonly<Record<string, Request>> = {
   'produce-version-12': (side, what, producer) => side.ask(what, produceApi, 12, written(producer)),
 };
 
-function written({ transactionalId, producerId, producerEpoch }: Producer) {
-  const records = batch({ producerId, producerEpoch, baseSequence: 0, isTransactional: true });
+function written({ transactionalId, producerId, producerEpoch }: TransactionalProducerIdentity) {
+  const records = buildSmallBatch({ producerId, producerEpoch, baseSequence: 0, isTransactional: true });
   return {
     transactionalId,
     acks: -1,
@@ -198,14 +205,14 @@ const unknown: Scenario = {
   async run(side) {
     const producer = await initProducer(side, 'listed-transaction');
     await side.createTopic('listed-in-transaction');
-    await side.unrecorded(addPartitionsToTxnApi, 3, addPartitionsRequest(producer, 'listed-in-transaction', [0]));
+    await side.unrecorded(addPartitionsToTxnApi, 3, buildAddPartitionsRequest(producer, 'listed-in-transaction', [0]));
     for (const transactionalId of ['nobody', '']) {
       const nobody = { transactionalId, producerId: 5, producerEpoch: 0 };
       const name = transactionalId === '' ? 'an empty id' : transactionalId;
       await side.askEach(
         `${name} adds`,
         addPartitionsToTxnApi,
-        () => addPartitionsRequest(nobody, 'listed-in-transaction', [0]),
+        () => buildAddPartitionsRequest(nobody, 'listed-in-transaction', [0]),
         {
           to: 3,
         },

@@ -9,9 +9,9 @@ import { shareGroupSequence } from './share-groups.ts';
 import { streamsGroupSequence } from './streams-groups.ts';
 import { delegationTokenSequence } from './tokens.ts';
 import { transactionSequence } from './transactions.ts';
-import type { Sequence } from './walk.ts';
+import type { SeededScenarioFactory } from './walk.ts';
 
-export const sequences: readonly Sequence[] = [
+export const randomSequences: readonly SeededScenarioFactory[] = [
   transactionSequence,
   logSequence,
   shareGroupSequence,

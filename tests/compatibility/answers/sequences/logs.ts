@@ -17,9 +17,15 @@ import { batchesIn } from '../../../../main/wire/records/record-batch.ts';
 import { prepareCompression } from '../../../../main/wire/records/compression/compression.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
 import { pastTimestampMs } from '../scenarios/records.ts';
-import { initProducer, untilMarkersWritten, type Producer } from '../scenarios/transactions.ts';
+import { initProducer, untilMarkersWritten, type TransactionalProducerIdentity } from '../scenarios/transactions.ts';
 import type { ScenarioClient } from '../side.ts';
-import { readLogAsLines, describeBatch, recordLogContents, recordProducers, type PartitionRef } from './reading.ts';
+import {
+  readLogAsLines,
+  describeBatch,
+  recordLogContents,
+  recordActiveProducers,
+  type PartitionRef,
+} from './reading.ts';
 import { defineSequence, type RandomWalk } from './walk.ts';
 
 const hourMs = 3_600_000;
@@ -42,7 +48,7 @@ const isStrict = (name: string): boolean => /^(max|min|message\.timestamp\.befor
 class Log {
   readonly #walk: RandomWalk;
   readonly #place: PartitionRef;
-  readonly #transactional: Producer;
+  readonly #transactional: TransactionalProducerIdentity;
   #sequence = 0;
   readonly #idempotent: { readonly producerId: number; readonly producerEpoch: number };
   #idempotentSequence = 0;
@@ -53,7 +59,7 @@ class Log {
   constructor(
     walk: RandomWalk,
     place: PartitionRef,
-    transactional: Producer,
+    transactional: TransactionalProducerIdentity,
     idempotent: { producerId: number; producerEpoch: number },
   ) {
     this.#walk = walk;
@@ -198,7 +204,7 @@ class Log {
   async recordState(): Promise<void> {
     await recordLogContents(this.#walk.side, this.#walk.stepName('what it holds'), this.#place);
     const asked = { topics: [{ name: this.#place.name, partitionIndexes: [0] }] };
-    await recordProducers(this.#walk.side, this.#walk.stepName('who writes'), asked);
+    await recordActiveProducers(this.#walk.side, this.#walk.stepName('who writes'), asked);
   }
 
   /** Compacts every segment except the active one, which holds only the last record. */

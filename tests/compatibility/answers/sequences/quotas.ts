@@ -6,7 +6,7 @@ import { describeClientQuotasApi } from '../../../../main/wire/protocol/messages
 import { fetchApi } from '../../../../main/wire/protocol/messages/fetch.ts';
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
-import { batch } from '../scenarios/records.ts';
+import { buildSmallBatch } from '../scenarios/records.ts';
 import { defineSequence } from './walk.ts';
 
 type Entity = readonly (readonly [entityType: string, entityName: string | null])[];
@@ -58,7 +58,7 @@ export const quotaSequence = defineSequence('Quotas', async (walk) => {
   };
   /** Each request uses a new connection, because the broker mutes a throttled one for a while. */
   const write = async (): Promise<void> => {
-    const topicData = [{ name: mark, partitionData: [{ index: 0, records: batch({}, 1, valueBytes) }] }];
+    const topicData = [{ name: mark, partitionData: [{ index: 0, records: buildSmallBatch({}, 1, valueBytes) }] }];
     const step = walk.stepName('written');
     const answer = await side.unrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData }, { on: step });
     side.note(step, answer.throttleTimeMs > 0);

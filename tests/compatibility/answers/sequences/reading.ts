@@ -22,7 +22,7 @@ export async function recordLogContents(side: ScenarioClient, step: string, plac
 }
 
 /** Records the active producers without their ids and timestamps, which differ between clusters. */
-export async function recordProducers(
+export async function recordActiveProducers(
   side: ScenarioClient,
   step: string,
   asked: { readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[] },

@@ -10,7 +10,7 @@ import { shareAcknowledgeApi } from '../../../../main/wire/protocol/messages/sha
 import { shareFetchApi } from '../../../../main/wire/protocol/messages/share-fetch.ts';
 import { shareGroupHeartbeatApi } from '../../../../main/wire/protocol/messages/share-group-heartbeat.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
-import { batch } from '../scenarios/records.ts';
+import { buildSmallBatch } from '../scenarios/records.ts';
 import { defineSequence, type RandomWalk } from './walk.ts';
 
 const accept = 1;
@@ -61,7 +61,7 @@ class Group {
 
   async write(): Promise<void> {
     const count = 1 + this.#walk.random.below(6);
-    const topicData = [{ name: this.#walk.mark, partitionData: [{ index: 0, records: batch({}, count) }] }];
+    const topicData = [{ name: this.#walk.mark, partitionData: [{ index: 0, records: buildSmallBatch({}, count) }] }];
     await this.#walk.side.ask(this.#walk.stepName(`${count} written`), produceApi, 11, {
       acks: -1,
       timeoutMs: 5000,

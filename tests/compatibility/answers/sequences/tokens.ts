@@ -7,7 +7,7 @@ import { describeDelegationTokenApi } from '../../../../main/wire/protocol/messa
 import { expireDelegationTokenApi } from '../../../../main/wire/protocol/messages/expire-delegation-token.ts';
 import { renewDelegationTokenApi } from '../../../../main/wire/protocol/messages/renew-delegation-token.ts';
 import { pause } from '../../../benchmarks/clusters/cluster.ts';
-import { guest } from '../settings.ts';
+import { guestCredentials } from '../settings.ts';
 import { defineSequence } from './walk.ts';
 
 type Token = { readonly name: string; readonly tokenId: string; readonly hmac: Buffer };
@@ -29,7 +29,7 @@ export const delegationTokenSequence = defineSequence(
     const any = (): Token | undefined => known[walk.random.below(Math.max(1, known.length))];
 
     const look = async (): Promise<void> => {
-      const owners = walk.pick([null, [{ principalType: 'User', principalName: guest.name }]]);
+      const owners = walk.pick([null, [{ principalType: 'User', principalName: guestCredentials.name }]]);
       const { errorCode, tokens: found } = await side.unrecorded(describeDelegationTokenApi, 3, { owners }, as);
       const own = found.filter((token) => known.some(({ tokenId }) => tokenId === token.tokenId));
       const rows = own.map((token) => ({

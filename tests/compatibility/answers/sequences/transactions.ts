@@ -13,9 +13,9 @@ import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import { txnOffsetCommitApi } from '../../../../main/wire/protocol/messages/txn-offset-commit.ts';
 import { writeTxnMarkersApi } from '../../../../main/wire/protocol/messages/write-txn-markers.ts';
 import { createStableGroup } from '../scenarios/classic-groups.ts';
-import { batch } from '../scenarios/records.ts';
+import { buildSmallBatch } from '../scenarios/records.ts';
 import { untilMarkersWritten } from '../scenarios/transactions.ts';
-import { recordLogContents, recordProducers } from './reading.ts';
+import { recordLogContents, recordActiveProducers } from './reading.ts';
 import { defineSequence, type RandomWalk } from './walk.ts';
 
 type Producer = {
@@ -107,7 +107,7 @@ class Producers {
     }
     const baseSequence = Math.max(0, (producer.sequences.get(partition) ?? 0) + skipped);
     const count = 1 + random.below(3);
-    const records = batch({ producerId, producerEpoch, baseSequence, isTransactional: true }, count);
+    const records = buildSmallBatch({ producerId, producerEpoch, baseSequence, isTransactional: true }, count);
     const answer = await side.ask(
       this.#walk.stepName(`${name} writes ${count} to ${partition}${skipped === 0 ? '' : `, ${skipped} on`}`),
       produceApi,
@@ -198,7 +198,7 @@ class Producers {
       await recordLogContents(side, this.#walk.stepName(`what ${partition} holds`), place);
     }
     const asked = { topics: [{ name: this.#topic, partitionIndexes: partitions }] };
-    await recordProducers(side, this.#walk.stepName('who writes'), asked);
+    await recordActiveProducers(side, this.#walk.stepName('who writes'), asked);
     await side.ask(this.#walk.stepName('transactions'), describeTransactionsApi, 0, { transactionalIds: this.#ids });
     for (const requireStable of [false, true]) {
       const groups = [{ groupId: this.#group, topics: null }];

@@ -1,7 +1,7 @@
 // Support for random sequences of client actions. Every choice depends only on the seed and on earlier responses, so
 // two clusters that behave alike receive the same requests.
 
-import { oneOf } from '../../../fuzz/fuzz-target.ts';
+import { pickRandom } from '../../../fuzz/fuzz-target.ts';
 import type { Random } from '../../../../main/runtime/runtime.ts';
 import { seededRandom } from '../../../../main/runtime/simulated/seeded-random.ts';
 import type { ClusterSetup } from '../settings.ts';
@@ -30,7 +30,7 @@ export class RandomWalk {
   }
 
   pick<T>(values: readonly T[]): T {
-    return oneOf(this.random, values);
+    return pickRandom(this.random, values);
   }
 
   /** Returns true with probability `times / of`. */
@@ -45,14 +45,14 @@ export class RandomWalk {
   }
 }
 
-export type Sequence = (seed: number) => Scenario;
+export type SeededScenarioFactory = (seed: number) => Scenario;
 
 /** Defines a sequence. By default it runs on a cluster with short timeouts (see settings.ts). */
 export function defineSequence(
   name: string,
   run: (walk: RandomWalk) => Promise<void>,
   place: ClusterSetup = 'one node in a hurry',
-): Sequence {
+): SeededScenarioFactory {
   return (seed) => ({
     name: `${name}, seed ${seed}`,
     place,

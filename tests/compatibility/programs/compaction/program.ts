@@ -6,9 +6,16 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';
-import { compile, kafkaJars, requireJava, runJava } from '../jvm.ts';
-import { matchingLines } from '../normal.ts';
-import { expectEqual, expectMatch, expectThat, type CaseContext, type Case, type Program } from '../program.ts';
+import { compileJavaClients, ensureKafkaJars, requireJava, runJava } from '../jvm.ts';
+import { keepMatchingLines } from '../normal.ts';
+import {
+  expectEqual,
+  expectMatch,
+  expectThat,
+  type CaseContext,
+  type ProgramTestCase,
+  type ThirdPartyProgram,
+} from '../program.ts';
 import { KafkaCliTools } from '../tools/kafka-tools.ts';
 
 const topic = 'updates';
@@ -17,12 +24,12 @@ const updateCount = 1_000_000;
 const patienceMs = 180_000;
 const broker = 1;
 
-export const compactionProgram: Program = {
+export const compactionProgram: ThirdPartyProgram = {
   name: 'compaction',
   prepare: async (setting: InstallOptions) => {
     await requireJava();
-    const jars = await kafkaJars(setting);
-    const classPath = await compile(['Updates'], jars, setting);
+    const jars = await ensureKafkaJars(setting);
+    const classPath = await compileJavaClients(['Updates'], jars, setting);
     return {
       version: pinnedVersions.java,
       cases: (around) => [crashOfTheCleaner(classPath, around, new KafkaCliTools(`${jars}/*`, around))],
@@ -30,7 +37,7 @@ export const compactionProgram: Program = {
   },
 };
 
-function crashOfTheCleaner(classPath: string, around: CaseContext, tools: KafkaCliTools): Case {
+function crashOfTheCleaner(classPath: string, around: CaseContext, tools: KafkaCliTools): ProgramTestCase {
   return {
     name: 'a million updates of 10,000 keys, the broker killed while its cleaner works',
     run: async () => {
@@ -96,7 +103,7 @@ type LogDirs = {
 async function logDirs(tools: KafkaCliTools): Promise<LogDirs> {
   const args = ['--bootstrap-server', tools.around.bootstrap, '--describe', '--topic-list', topic];
   const { out } = await tools.bare('log-dirs', args);
-  return JSON.parse(matchingLines(out, /^\{/)) as LogDirs;
+  return JSON.parse(keepMatchingLines(out, /^\{/)) as LogDirs;
 }
 
 async function directoryOf(tools: KafkaCliTools): Promise<string> {

@@ -3,40 +3,47 @@
 
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts, pollUntil } from '../../../benchmarks/clusters/cluster.ts';
+import { findFreePorts, pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';
-import { Jvm, kafkaJars, requireJava } from '../jvm.ts';
-import { expectEqual, expectThat, withClusterObserver, type CaseContext, type Case, type Program } from '../program.ts';
+import { JvmProcess, ensureKafkaJars, requireJava } from '../jvm.ts';
+import {
+  expectEqual,
+  expectThat,
+  withClusterObserver,
+  type CaseContext,
+  type ProgramTestCase,
+  type ThirdPartyProgram,
+} from '../program.ts';
 
 const linesEach = 500;
 const patienceMs = 120_000;
 
-export const connectProgram: Program = {
+export const connectProgram: ThirdPartyProgram = {
   name: 'connect',
   prepare: async (setting: InstallOptions) => {
     await requireJava();
-    const jars = await kafkaJars(setting);
+    const jars = await ensureKafkaJars(setting);
     return { version: pinnedVersions.java, cases: (around) => [fileToFile(`${jars}/*`, around)] };
   },
 };
 
-function fileToFile(classPath: string, around: CaseContext): Case {
+function fileToFile(classPath: string, around: CaseContext): ProgramTestCase {
   return {
     name: 'file source, file sink, stopped and started again',
     run: async () => {
       const directory = join(around.directory, 'connect');
       mkdirSync(directory);
       const [from, to] = [join(directory, 'from.txt'), join(directory, 'to.txt')];
-      const restPort = (await freePorts(1))[0] ?? 0;
+      const restPort = (await findFreePorts(1))[0] ?? 0;
       const files = propertyFiles(directory, { bootstrap: around.bootstrap, from, to, restPort });
       await withClusterObserver(around, (observer) => observer.createTopic('lines', 1));
 
       writeFileSync(from, lines(0));
-      const first = new Jvm(classPath, 'org.apache.kafka.connect.cli.ConnectStandalone', files);
+      const first = new JvmProcess(classPath, 'org.apache.kafka.connect.cli.ConnectStandalone', files);
       await untilFileHas(to, linesEach, first);
       await first.end('SIGTERM');
       appendFileSync(from, lines(linesEach));
-      const second = new Jvm(classPath, 'org.apache.kafka.connect.cli.ConnectStandalone', files);
+      const second = new JvmProcess(classPath, 'org.apache.kafka.connect.cli.ConnectStandalone', files);
       await untilFileHas(to, 2 * linesEach, second);
       await second.end('SIGTERM');
       expectEqual(readFileSync(to, 'utf8'), readFileSync(from, 'utf8'), 'the same lines in both files');
@@ -86,7 +93,7 @@ function propertyFiles(
 const lines = (first: number): string =>
   Array.from({ length: linesEach }, (_, index) => `line ${first + index}: what stands here goes through\n`).join('');
 
-async function untilFileHas(path: string, count: number, worker: Jvm): Promise<void> {
+async function untilFileHas(path: string, count: number, worker: JvmProcess): Promise<void> {
   await pollUntil(`${count} lines: ${worker.out}`, patienceMs, () => {
     if (worker.hasEnded) throw new Error(`Connect ended: ${worker.out.slice(-3000)}`);
     const found = existsSync(path) ? readFileSync(path, 'utf8').split('\n').length - 1 : 0;

@@ -3,14 +3,14 @@
 
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
 import type { ClusterObserver } from '../../../benchmarks/observer.ts';
-import { Jvm, runJava } from '../jvm.ts';
-import { expectThat, withClusterObserver, type CaseContext, type Case } from '../program.ts';
+import { JvmProcess, runJava } from '../jvm.ts';
+import { expectThat, withClusterObserver, type CaseContext, type ProgramTestCase } from '../program.ts';
 
 const recordsPerKill = 4000;
 const patienceMs = 180_000;
 const internalTopics = ['__consumer_offsets', '__transaction_state'];
 
-export function exactlyOnceCopyCases(classPath: string, around: CaseContext): readonly Case[] {
+export function createExactlyOnceCopyCases(classPath: string, around: CaseContext): readonly ProgramTestCase[] {
   return (['classic', 'consumer'] as const).map((protocol) => ({
     name: `read, write and commit exactly once while all brokers are killed, protocol ${protocol}`,
     run: () => withClusterObserver(around, (observer) => copyUnderKills(classPath, around, observer, protocol)),
@@ -25,8 +25,16 @@ async function copyUnderKills(
 ): Promise<string> {
   const [from, to] = [`originals-${protocol}`, `copies-${protocol}`];
   for (const topic of [from, to]) await observer.createTopic(topic, 4);
-  const copier = (name: string): Jvm =>
-    new Jvm(classPath, 'Copier', ['copy', bootstrap, from, to, `copiers-${protocol}`, `${name}-${protocol}`, protocol]);
+  const copier = (name: string): JvmProcess =>
+    new JvmProcess(classPath, 'Copier', [
+      'copy',
+      bootstrap,
+      from,
+      to,
+      `copiers-${protocol}`,
+      `${name}-${protocol}`,
+      protocol,
+    ]);
   const copiers = [copier('first'), copier('second')];
   let fed = 0;
   for (const { id } of cluster.nodes) {

@@ -1,29 +1,33 @@
 // Java client tests beyond the matrix: the Admin API, share consumers, a killed Streams application, group protocol
 // migration, and exactly-once copying while brokers are killed.
 
-import { compile, kafkaJars, requireJava } from '../jvm.ts';
+import { compileJavaClients, ensureKafkaJars, requireJava } from '../jvm.ts';
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';
-import type { Program } from '../program.ts';
-import { adminCase } from './admin.ts';
-import { exactlyOnceCopyCases } from './copying.ts';
-import { migrationCase } from './migration.ts';
-import { shareCase } from './share.ts';
-import { streamsCases } from './streams.ts';
+import type { ThirdPartyProgram } from '../program.ts';
+import { createAdminClientCase } from './admin.ts';
+import { createExactlyOnceCopyCases } from './copying.ts';
+import { createGroupProtocolMigrationCase } from './migration.ts';
+import { createShareConsumerCase } from './share.ts';
+import { createKafkaStreamsCases } from './streams.ts';
 
-export const javaPrograms: Program = {
+export const javaPrograms: ThirdPartyProgram = {
   name: 'java-programs',
   prepare: async (setting: InstallOptions) => {
     await requireJava();
-    const jars = await kafkaJars(setting);
-    const classPath = await compile(['AdminWalk', 'Client', 'Copier', 'ShareWalk', 'WordCount'], jars, setting);
+    const jars = await ensureKafkaJars(setting);
+    const classPath = await compileJavaClients(
+      ['AdminWalk', 'Client', 'Copier', 'ShareWalk', 'WordCount'],
+      jars,
+      setting,
+    );
     return {
       version: pinnedVersions.java,
       cases: (around) => [
-        adminCase(classPath, around),
-        shareCase(classPath, around),
-        ...streamsCases(classPath, around),
-        migrationCase(classPath, around),
-        ...exactlyOnceCopyCases(classPath, around),
+        createAdminClientCase(classPath, around),
+        createShareConsumerCase(classPath, around),
+        ...createKafkaStreamsCases(classPath, around),
+        createGroupProtocolMigrationCase(classPath, around),
+        ...createExactlyOnceCopyCases(classPath, around),
       ],
     };
   },

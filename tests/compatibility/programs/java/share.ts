@@ -2,9 +2,9 @@
 // records, and then two members that share a partition.
 
 import { runJava } from '../jvm.ts';
-import { expectEqual, expectThat, withClusterObserver, type CaseContext, type Case } from '../program.ts';
+import { expectEqual, expectThat, withClusterObserver, type CaseContext, type ProgramTestCase } from '../program.ts';
 
-export function shareCase(classPath: string, around: CaseContext): Case {
+export function createShareConsumerCase(classPath: string, around: CaseContext): ProgramTestCase {
   return {
     name: 'ShareConsumer: accept, release, reject; two members',
     run: async () => {

@@ -3,15 +3,15 @@
 
 import { join } from 'node:path';
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
-import { Jvm, runJava } from '../jvm.ts';
-import { expectEqual, expectThat, withClusterObserver, type CaseContext, type Case } from '../program.ts';
+import { JvmProcess, runJava } from '../jvm.ts';
+import { expectEqual, expectThat, withClusterObserver, type CaseContext, type ProgramTestCase } from '../program.ts';
 
 const linesBefore = 4000;
 const linesAfter = 2000;
 const wordCount = (linesBefore + linesAfter) * 5;
 const patienceMs = 180_000;
 
-export function streamsCases(classPath: string, around: CaseContext): readonly Case[] {
+export function createKafkaStreamsCases(classPath: string, around: CaseContext): readonly ProgramTestCase[] {
   return (['classic', 'streams'] as const).map((protocol) => ({
     name: `Streams: exactly_once_v2, killed half-way, protocol ${protocol}`,
     run: () => countKilled(classPath, around, protocol),
@@ -34,7 +34,7 @@ async function countKilled(classPath: string, around: CaseContext, protocol: 'cl
       return [...ends.values()].reduce((sum, end) => sum + end, 0);
     });
   await feed(0, linesBefore);
-  const killed = new Jvm(classPath, 'WordCount', args);
+  const killed = new JvmProcess(classPath, 'WordCount', args);
   await pollUntil('a tenth of the words to be counted', patienceMs, async () => {
     if (killed.hasEnded) throw new Error(`ended by itself: ${killed.out}`);
     return (await written()) > wordCount / 10 ? true : null;
@@ -42,7 +42,7 @@ async function countKilled(classPath: string, around: CaseContext, protocol: 'cl
   await killed.end('SIGKILL');
   const before = await counts(classPath, around, output);
   expectThat(before.length < linesBefore * 5, 'to be killed half-way', `${before.length} words were counted already`);
-  const again = new Jvm(classPath, 'WordCount', args);
+  const again = new JvmProcess(classPath, 'WordCount', args);
   await feed(linesBefore, linesAfter);
   await pollUntil('all words to be counted', patienceMs, async () => {
     if (again.hasEnded) throw new Error(`ended by itself: ${again.out}`);

@@ -6,10 +6,10 @@
 
 import { copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot } from '../../../benchmarks/clusters/cluster.ts';
+import { findProjectRoot } from '../../../benchmarks/clusters/cluster.ts';
 import { TestCluster } from '../../../support/cluster.ts';
-import { requireCommand, run, type ClientCommand as Command, type InstallOptions } from '../../clients.ts';
-import { expectEqual, type Case, type Program } from '../program.ts';
+import { requireCommand, runCommand, type ClientCommand as Command, type InstallOptions } from '../../clients.ts';
+import { expectEqual, type ProgramTestCase, type ThirdPartyProgram } from '../program.ts';
 
 const formats = ['avro', 'json', 'protobuf'] as const;
 const value = '{"amount":12.5,"email":"ada@example.com","id":42,"tags":["new","grün"]}';
@@ -26,7 +26,7 @@ const versions = {
  */
 type Serializer = { readonly name: string; readonly formats: readonly string[] } & Command;
 
-export const serializersProgram: Program = {
+export const serializersProgram: ThirdPartyProgram = {
   name: 'serializers',
   prepare: async (setting) => {
     const all = [await preparePython(setting), await prepareNode(setting, 'confluent')];
@@ -40,7 +40,7 @@ export const serializersProgram: Program = {
  * Builds one case per schema format. `given` is the registry's URL. If it is null, the cases start their own cluster,
  * because the cluster shared by the other programs has no registry.
  */
-function casesOf(all: readonly Serializer[], given: string | null): readonly Case[] {
+function casesOf(all: readonly Serializer[], given: string | null): readonly ProgramTestCase[] {
   let registry: Promise<TestCluster> | null = null;
   const last = formats.at(-1);
   return formats.map((format) => ({
@@ -67,11 +67,12 @@ function casesOf(all: readonly Serializer[], given: string | null): readonly Cas
 }
 
 async function ask({ command, args }: Serializer, url: string, ...request: string[]): Promise<string> {
-  const answer = await run(command, [...args, url, ...request]);
+  const answer = await runCommand(command, [...args, url, ...request]);
   return answer.trim();
 }
 
-const source = (file: string): string => join(projectRoot(), 'tests/compatibility/programs/serializers/clients', file);
+const source = (file: string): string =>
+  join(findProjectRoot(), 'tests/compatibility/programs/serializers/clients', file);
 
 function place({ cache }: InstallOptions, name: string, files: readonly string[]): string {
   const directory = join(cache, `serializers-${name}`);
@@ -85,8 +86,8 @@ async function preparePython(setting: InstallOptions): Promise<Serializer> {
   const python = join(directory, 'bin/python');
   if (!existsSync(join(directory, 'installed'))) {
     await requireCommand('python3', ['-m', 'venv', '--help'], 'apt-get install python3-venv');
-    await run('python3', ['-m', 'venv', directory]);
-    await run(python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', versions.python]);
+    await runCommand('python3', ['-m', 'venv', directory]);
+    await runCommand(python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', versions.python]);
     writeFileSync(join(directory, 'installed'), '');
   }
   return { name: 'confluent-kafka', formats, command: python, args: [join(directory, 'python.py')] };
@@ -96,7 +97,7 @@ async function prepareNode(setting: InstallOptions, name: 'confluent' | 'kafkajs
   const directory = place(setting, name, [`${name}.mjs`]);
   if (!existsSync(join(directory, 'installed'))) {
     writeFileSync(join(directory, 'package.json'), '{"private":true,"type":"module"}\n');
-    await run('npm', ['install', '--silent', '--no-audit', '--no-fund', ...versions[name]], directory);
+    await runCommand('npm', ['install', '--silent', '--no-audit', '--no-fund', ...versions[name]], directory);
     writeFileSync(join(directory, 'installed'), '');
   }
   const known = name === 'kafkajs' ? ['avro', 'json'] : formats;
@@ -107,6 +108,6 @@ async function prepareNode(setting: InstallOptions, name: 'confluent' | 'kafkajs
 async function prepareGo(setting: InstallOptions): Promise<Serializer> {
   await requireCommand('go', ['version'], 'install Go (go.dev)');
   const directory = place(setting, 'go', ['main.go', 'go.mod', 'go.sum']);
-  await run('go', ['build', '-o', 'serializers', '.'], directory);
+  await runCommand('go', ['build', '-o', 'serializers', '.'], directory);
   return { name: 'franz-go', formats, command: join(directory, 'serializers'), args: [] };
 }

@@ -1,10 +1,10 @@
 // kafka-acls against a cluster with the StandardAuthorizer.
 
 import { sortLines } from '../normal.ts';
-import { expectMatch, expectThat, type Case } from '../program.ts';
+import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
-export function aclCases(tools: KafkaCliTools): readonly Case[] {
+export function createAclToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const ok = tools.ok.bind(tools);
   return [
     {

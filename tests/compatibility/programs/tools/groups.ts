@@ -4,14 +4,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
-import { matchingLines, sortLines } from '../normal.ts';
-import { expectMatch, expectThat, type Case } from '../program.ts';
+import { keepMatchingLines, sortLines } from '../normal.ts';
+import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
 /** Timestamp of the first record in topic `timed`. Later records follow at one per millisecond. */
 const firstMs = Date.UTC(2026, 0, 1);
 
-export function groupCases(tools: KafkaCliTools): readonly Case[] {
+export function createGroupToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [
@@ -25,7 +25,7 @@ export function groupCases(tools: KafkaCliTools): readonly Case[] {
         );
         expectMatch(out, /"name":"tool_data","sent":100,"acked":100/);
         const ends = await ok('get-offsets', '--topic timed');
-        return `${ends}\n${matchingLines(out, /tool_data/).replaceAll(/"avg_throughput":[\d.]+/g, '"avg_throughput":N')}`;
+        return `${ends}\n${keepMatchingLines(out, /tool_data/).replaceAll(/"avg_throughput":[\d.]+/g, '"avg_throughput":N')}`;
       },
     },
     {
@@ -42,8 +42,8 @@ export function groupCases(tools: KafkaCliTools): readonly Case[] {
         );
         const state = await ok('consumer-groups', '--describe --group readers --state --verbose');
         const members = await ok('consumer-groups', '--describe --group readers --members --verbose');
-        const list = matchingLines(await ok('consumer-groups', '--list --state --type'), /^(?:GROUP|readers )/);
-        const all = matchingLines(await ok('groups', '--list'), /^(?:GROUP|readers )/);
+        const list = keepMatchingLines(await ok('consumer-groups', '--list --state --type'), /^(?:GROUP|readers )/);
+        const all = keepMatchingLines(await ok('groups', '--list'), /^(?:GROUP|readers )/);
         return [sortedRows(described), maskCoordinator(state), members, list, all].join('\n');
       },
     },
@@ -110,7 +110,7 @@ async function resets(tools: KafkaCliTools): Promise<string> {
     );
     expectThat(dry === done, `${how} to do what it said it would, ${dry}`, done);
     const now = sortedRows(
-      matchingLines(await tools.ok('consumer-groups', '--describe --group readers --offsets'), /^readers /),
+      keepMatchingLines(await tools.ok('consumer-groups', '--describe --group readers --offsets'), /^readers /),
     );
     const said = [...done.matchAll(/^readers timed (\d) (\d+)$/gm)].map(
       ([, partition, offset]) => `${partition}:${offset}`,
@@ -146,7 +146,7 @@ async function resetFromFile(tools: KafkaCliTools): Promise<string> {
     'consumer-groups',
     '--reset-offsets --group readers --topic timed --to-latest --dry-run --export',
   );
-  const lines = sortLines(matchingLines(exported, /^"?timed/));
+  const lines = sortLines(keepMatchingLines(exported, /^"?timed/));
   expectMatch(lines, /^"?timed"?,0,\d+$/m, /^"?timed"?,1,\d+$/m);
   writeFileSync(file, 'timed,0,1\ntimed,1,2\n');
   const done = sortedRows(
@@ -186,7 +186,10 @@ async function activeMembers(tools: KafkaCliTools, protocol: 'classic' | 'consum
     const deleteOffsets = await tools.any('consumer-groups', `--delete-offsets --group ${group} --topic timed`);
     expectMatch(deleteOffsets, /GroupSubscribedToTopicException|subscribed/i);
     const state = maskCoordinator(await describe('--state --verbose'));
-    const list = matchingLines(await tools.ok('consumer-groups', '--list --state stable'), new RegExp(`^${group} `));
+    const list = keepMatchingLines(
+      await tools.ok('consumer-groups', '--list --state stable'),
+      new RegExp(`^${group} `),
+    );
     return [members, withoutProgress(offsets), reset, remove, deleteOffsets, state, list].join('\n');
   } finally {
     await consumer.end('SIGTERM');
@@ -202,7 +205,7 @@ async function shareGroups(tools: KafkaCliTools): Promise<string> {
   );
   const values = new Set(read.split('\n').filter((line) => /^\d+$/.test(line)));
   expectThat(values.size === 100, '100 values', `${values.size}: ${read}`);
-  const list = matchingLines(await tools.ok('share-groups', '--list --state'), /^(?:GROUP|sharers)/);
+  const list = keepMatchingLines(await tools.ok('share-groups', '--list --state'), /^(?:GROUP|sharers)/);
   const offsets = await pollUntil('no lag', 30_000, async () => {
     const described = await tools.ok('share-groups', '--describe --group sharers --offsets');
     return [...described.matchAll(/^sharers timed \d \d+ 0$/gm)].length === 2 ? described : null;

@@ -1,6 +1,6 @@
 // Runs Kafka's command-line tools as the scripts in its bin/ folder do. The table maps each script to its main class.
 
-import { Jvm, runJava, type JvmExit, type JavaOptions } from '../jvm.ts';
+import { JvmProcess, runJava, type JvmExit, type JavaOptions } from '../jvm.ts';
 import { normalizeOutput } from '../normal.ts';
 import { expectThat, type CaseContext } from '../program.ts';
 
@@ -81,8 +81,8 @@ export class KafkaCliTools {
   }
 
   /** Starts a tool in the background. The caller must stop it. */
-  start(name: ToolName, args: Typed, options?: JavaOptions): Jvm {
+  start(name: ToolName, args: Typed, options?: JavaOptions): JvmProcess {
     const all = ['--bootstrap-server', this.around.bootstrap, ...listOf(args)];
-    return new Jvm(this.#classPath, classes[name], all, options);
+    return new JvmProcess(this.#classPath, classes[name], all, options);
   }
 }

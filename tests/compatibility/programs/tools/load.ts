@@ -1,12 +1,12 @@
 // Cases for kafka-transactions and the load tools: performance tests, end-to-end latency, and the verifiable producer
 // and consumer.
 
-import { matchingLines, sortLines } from '../normal.ts';
-import { expectMatch, expectThat, type Case } from '../program.ts';
+import { keepMatchingLines, sortLines } from '../normal.ts';
+import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import { maskCoordinator } from './groups.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
-export function loadToolCases(tools: KafkaCliTools): readonly Case[] {
+export function createPerformanceToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [
@@ -77,7 +77,7 @@ export function loadToolCases(tools: KafkaCliTools): readonly Case[] {
     {
       name: 'transactions: list, describe, producers, hanging',
       run: async () => {
-        const list = matchingLines(await ok('transactions', 'list'), /^(?:TransactionalId|perf )/);
+        const list = keepMatchingLines(await ok('transactions', 'list'), /^(?:TransactionalId|perf )/);
         expectMatch(list, /^perf \d \d+ CompleteCommit$/m);
         const described = await ok('transactions', 'describe --transactional-id perf');
         const missing = await any('transactions', 'describe --transactional-id missing');
@@ -85,7 +85,7 @@ export function loadToolCases(tools: KafkaCliTools): readonly Case[] {
         const hanging = await any('transactions', 'find-hanging --broker-id 1 --max-transaction-timeout 1');
         const forced = await any('transactions', 'forceTerminateTransaction --transactionalId perf');
         const anonymous = (text: string): string => text.replaceAll(/\b\d+\b/g, 'N');
-        const heads = (text: string): string => sortLines(matchingLines(text, /^[A-Z]/));
+        const heads = (text: string): string => sortLines(keepMatchingLines(text, /^[A-Z]/));
         return [
           anonymous(list),
           anonymous(maskCoordinator(described)),

@@ -4,11 +4,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pollUntil } from '../../../benchmarks/clusters/cluster.ts';
-import { matchingLines, sortLines } from '../normal.ts';
-import { expectMatch, expectThat, type Case } from '../program.ts';
+import { keepMatchingLines, sortLines } from '../normal.ts';
+import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
-export function partitionCases(tools: KafkaCliTools): readonly Case[] {
+export function createPartitionToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [
@@ -18,7 +18,7 @@ export function partitionCases(tools: KafkaCliTools): readonly Case[] {
       name: 'log-dirs',
       run: async () => {
         const out = await ok('log-dirs', '--describe --topic-list orders');
-        const json = JSON.parse(matchingLines(out, /^\{/)) as LogDirs;
+        const json = JSON.parse(keepMatchingLines(out, /^\{/)) as LogDirs;
         const replicas = json.brokers.flatMap(({ broker, logDirs }) =>
           logDirs.flatMap(({ error, partitions }) =>
             partitions.map((each) => `${broker} ${each.partition} ${each.offsetLag} ${each.isFuture} ${error}`),
@@ -38,7 +38,7 @@ export function partitionCases(tools: KafkaCliTools): readonly Case[] {
         const replication = await ok('metadata-quorum', 'describe --replication');
         expectThat([...replication.matchAll(/ (?:Leader|Follower)$/gm)].length === 3, 'three voters', replication);
         const figures = status.replaceAll(/(LeaderId|LeaderEpoch|HighWatermark|MaxFollowerLag\w*): -?\d+/g, '$1: N');
-        return `${figures}\n${sortLines(matchingLines(replication, /Node|Leader|Follower/).replaceAll(/^(\d) .*?(Leader|Follower)$/gm, 'REPLICA'))}`;
+        return `${figures}\n${sortLines(keepMatchingLines(replication, /Node|Leader|Follower/).replaceAll(/^(\d) .*?(Leader|Follower)$/gm, 'REPLICA'))}`;
       },
     },
     {
@@ -159,5 +159,5 @@ async function elect(tools: KafkaCliTools): Promise<string> {
   expectThat((await leaderOf(1)) === '2', 'broker 2 to lead again', done);
   const all = await tools.ok('leader-election', '--election-type preferred --all-topic-partitions');
   const missing = await tools.any('leader-election', '--election-type preferred --topic missing --partition 0');
-  return [notNeeded, without, gone, unclean, matchingLines(all, /rror/), missing].join('\n');
+  return [notNeeded, without, gone, unclean, keepMatchingLines(all, /rror/), missing].join('\n');
 }

@@ -1,28 +1,33 @@
 // Combines the cases for Kafka's command-line tools into one program.
 
 import { pinnedVersions, type InstallOptions } from '../../clients.ts';
-import { kafkaJars, requireJava } from '../jvm.ts';
-import type { Program } from '../program.ts';
-import { aclCases } from './acls.ts';
-import { groupCases } from './groups.ts';
+import { ensureKafkaJars, requireJava } from '../jvm.ts';
+import type { ThirdPartyProgram } from '../program.ts';
+import { createAclToolCases } from './acls.ts';
+import { createGroupToolCases } from './groups.ts';
 import { KafkaCliTools } from './kafka-tools.ts';
-import { loadToolCases } from './load.ts';
-import { partitionCases } from './partitions.ts';
-import { quorumCases } from './quorum.ts';
-import { topicCases } from './topics.ts';
+import { createPerformanceToolCases } from './load.ts';
+import { createPartitionToolCases } from './partitions.ts';
+import { createQuorumToolCases } from './quorum.ts';
+import { createTopicToolCases } from './topics.ts';
 
-export const kafkaTools: Program = {
+export const kafkaCliToolsProgram: ThirdPartyProgram = {
   name: 'kafka-tools',
   prepare: async (setting: InstallOptions) => {
     await requireJava();
-    const jars = await kafkaJars(setting);
+    const jars = await ensureKafkaJars(setting);
     return {
       version: pinnedVersions.java,
       cases: (around) => {
         const tools = new KafkaCliTools(`${jars}/*`, around);
-        return [topicCases, groupCases, partitionCases, loadToolCases, aclCases, quorumCases].flatMap((cases) =>
-          cases(tools),
-        );
+        return [
+          createTopicToolCases,
+          createGroupToolCases,
+          createPartitionToolCases,
+          createPerformanceToolCases,
+          createAclToolCases,
+          createQuorumToolCases,
+        ].flatMap((cases) => cases(tools));
       },
     };
   },

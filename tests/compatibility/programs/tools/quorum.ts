@@ -2,13 +2,13 @@
 // changes. They must run last, because kraft.version cannot be downgraded.
 
 import { retry } from '../../kafka-opens/wire.ts';
-import { matchingLines, sortLines } from '../normal.ts';
-import { expectMatch, expectThat, type Case } from '../program.ts';
+import { keepMatchingLines, sortLines } from '../normal.ts';
+import { expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
 const stranger = '--controller-id 9 --controller-directory-id mBqxs8cdQJCZ9Yk5Gq6f2w';
 
-export function quorumCases(tools: KafkaCliTools): readonly Case[] {
+export function createQuorumToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const any = tools.any.bind(tools);
   return [
     {
@@ -35,7 +35,7 @@ export function quorumCases(tools: KafkaCliTools): readonly Case[] {
         const raised = await any('features', 'upgrade --feature kraft.version=1');
         expectMatch(raised, /kraft\.version was upgraded to 1/);
         const again = await any('features', 'upgrade --feature kraft.version=1');
-        const described = matchingLines(await any('features', 'describe'), /kraft/).replaceAll(
+        const described = keepMatchingLines(await any('features', 'describe'), /kraft/).replaceAll(
           /Epoch: \d+/g,
           'Epoch: N',
         );

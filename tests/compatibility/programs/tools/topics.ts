@@ -3,14 +3,14 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { matchingLines, sortLines } from '../normal.ts';
-import { expectEqual, expectMatch, expectThat, type Case } from '../program.ts';
+import { keepMatchingLines, sortLines } from '../normal.ts';
+import { expectEqual, expectMatch, expectThat, type ProgramTestCase } from '../program.ts';
 import type { KafkaCliTools } from './kafka-tools.ts';
 
-export const words = ['alpha', 'beta', 'gamma', 'delta', 'epsilon', 'zeta', 'eta', 'theta', 'iota', 'kappa'];
-const keyed = words.map((word, n) => `${word}:${n}\n`).join('');
+export const sampleWords = ['alpha', 'beta', 'gamma', 'delta', 'epsilon', 'zeta', 'eta', 'theta', 'iota', 'kappa'];
+const keyed = sampleWords.map((word, n) => `${word}:${n}\n`).join('');
 
-export function topicCases(tools: KafkaCliTools): readonly Case[] {
+export function createTopicToolCases(tools: KafkaCliTools): readonly ProgramTestCase[] {
   const ok = tools.ok.bind(tools);
   const any = tools.any.bind(tools);
   return [
@@ -35,7 +35,7 @@ export function topicCases(tools: KafkaCliTools): readonly Case[] {
         const described = await ok('topics', '--describe --topic by.default');
         const out = sortLines(await ok('topics', '--list --exclude-internal'));
         expectMatch(out, /^by\.default$/m, /^one$/m, /^orders$/m);
-        return `${out}\n${matchingLines(described, /^Topic: .*PartitionCount/)}`;
+        return `${out}\n${keepMatchingLines(described, /^Topic: .*PartitionCount/)}`;
       },
     },
     { name: 'topics: what can’t be created', run: () => impossibleTopics(tools) },
@@ -74,7 +74,7 @@ export function topicCases(tools: KafkaCliTools): readonly Case[] {
           'console-consumer',
           `--topic orders --from-beginning --max-messages 10 ${print.join(' ')}`,
         );
-        for (const [n, word] of words.entries()) expectMatch(read, new RegExp(`NO_HEADERS ${word} ${n}$`, 'm'));
+        for (const [n, word] of sampleWords.entries()) expectMatch(read, new RegExp(`NO_HEADERS ${word} ${n}$`, 'm'));
         const withHeaders = await ok(
           'console-consumer',
           `--topic one --from-beginning --max-messages 1 ${print.join(' ')}`,
@@ -143,7 +143,7 @@ async function impossibleTopics(tools: KafkaCliTools): Promise<string> {
     '--topic nobody --replica-assignment 7',
   ])
     answers.push(
-      `${args}\n${matchingLines(await tools.any('topics', `--create ${args}`), /^(?:Error|org\.|\(|exit|WARN|Created)/)}`,
+      `${args}\n${keepMatchingLines(await tools.any('topics', `--create ${args}`), /^(?:Error|org\.|\(|exit|WARN|Created)/)}`,
     );
   return answers.join('\n');
 }
@@ -237,7 +237,7 @@ async function quotas(tools: KafkaCliTools): Promise<string> {
 
 async function deleteRecords(tools: KafkaCliTools): Promise<string> {
   await tools.ok('topics', '--create --topic trimmed --replica-assignment 1:2:3');
-  await tools.ok('console-producer', '--topic trimmed', { stdin: words.map((word) => `${word}\n`).join('') });
+  await tools.ok('console-producer', '--topic trimmed', { stdin: sampleWords.map((word) => `${word}\n`).join('') });
   const file = join(tools.around.directory, 'delete-records.json');
   const ask = (offset: number): Promise<string> => {
     const partitions = [{ topic: 'trimmed', partition: 0, offset }];
