@@ -9,7 +9,7 @@ import { root } from '../root.mjs';
 
 installDependenciesIfNeeded(root);
 const { createServer } = await import('vite');
-const { bundle } = await import('../building/bundle.mjs');
+const { bundleNodeEntryPoints } = await import('../building/bundle.mjs');
 
 const args = process.argv.slice(2);
 const fixtureAt = args.indexOf('--fixture');
@@ -24,7 +24,7 @@ let enginePort = 0;
 
 /** Starts the engine and resolves with its URL, which includes the access token. */
 async function start() {
-  if (scenario === null) await bundle();
+  if (scenario === null) await bundleNodeEntryPoints();
   const command =
     scenario === null
       ? [

@@ -69,7 +69,8 @@ test('a failed offline update keeps the installed packages and prints a message 
   write('node_modules/.package-lock.json', lockOf('1.2.2', {}));
   write('node_modules/a/package.json', JSON.stringify({ name: 'a', version: '1.2.2' }));
   const module = JSON.stringify(new URL('install.mjs', import.meta.url).href);
-  const script = `import(${module}).then(({ installIfNeeded }) => installIfNeeded(${JSON.stringify(root)}))`;
+  const call = `installDependenciesIfNeeded(${JSON.stringify(root)})`;
+  const script = `import(${module}).then(({ installDependenciesIfNeeded }) => ${call})`;
   const { status, stderr } = spawnSync(process.execPath, ['-e', script], {
     encoding: 'utf8',
     env: {
