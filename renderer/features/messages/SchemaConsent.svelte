@@ -7,7 +7,7 @@
   import { RequestState } from '../../state/loaded.svelte.ts';
   import FormConsent from '../../ui/FormConsent.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
-  import { subjectsFor } from './produce/subjects-for.ts';
+  import { candidateSubjects } from './produce/subjects-for.ts';
 
   type Props = {
     topic: string;
@@ -32,7 +32,8 @@
   $effect(() => {
     isChecking = list.loading && unframedParts.length > 0;
   });
-  const hasSubject = (part: RecordPart): boolean => subjectsFor(topic, part, list.value?.subjects ?? []).usual !== null;
+  const hasSubject = (part: RecordPart): boolean =>
+    candidateSubjects(topic, part, list.value?.subjects ?? []).usual !== null;
   const parts = $derived(list.refusal === null ? unframedParts.filter(hasSubject) : unframedParts);
   const warning = $derived.by(() => {
     const cause = list.refusal === null ? `${topic} has a schema` : `${topic} may have a schema`;
