@@ -19,7 +19,7 @@ if (!existsSync(cli)) {
   if (build.status !== 0) process.exit(build.status ?? 1);
 }
 
-// The cluster writes to files, because a pipe would close when this step ends.
+// Send the cluster's output to files, because a pipe would close when this workflow step ends.
 const folder = mkdtempSync(join(tmpdir(), 'highwater-action-'));
 const [output, errors] = ['ready.json', 'errors.log'].map((name) => join(folder, name));
 const files = [openSync(output, 'w'), openSync(errors, 'w')];

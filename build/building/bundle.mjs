@@ -26,9 +26,9 @@ const common = {
   platform: 'node',
   target: 'node20',
   minifySyntax: true,
-  // V8 keeps the source in memory. A non-ASCII character in a comment that esbuild retains makes V8 store two bytes per
-  // character: 3.3 MB per process instead of 1.3 MB. Identifiers are kept and lines are short, so stack traces stay
-  // useful.
+  // Minify whitespace to drop comments. V8 keeps the bundle's source in memory, and one non-ASCII character in a
+  // comment makes it store two bytes per character: 3.3 MB per process instead of 1.3 MB. Identifiers are kept and
+  // lines are short, so stack traces stay useful.
   minifyWhitespace: true,
   lineLimit: 160,
   // The full license texts are in dist/THIRD-PARTY-LICENSES.txt.
@@ -75,7 +75,8 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
     cpSync(join(root, 'build/resources/tray'), join(root, 'dist/electron/tray'), { recursive: true });
     jobs.push(
       build({ ...cjs, entryPoints: { 'electron/main': 'app/electron/main.ts' } }),
-      // A sandboxed preload script has no __filename and can require very few modules, so it gets no banner.
+      // Omit the banner that the other bundles get, because a sandboxed preload script has no __filename and can
+      // require very few modules.
       build({ ...cjs, entryPoints: { 'electron/preload': 'app/electron/preload.ts' }, banner: {} }),
     );
   }

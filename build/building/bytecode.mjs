@@ -1,6 +1,6 @@
-// Generates V8 bytecode for the broker, so that later starts skip compilation. It starts a cluster and stops it as soon
-// as it is ready, which captures exactly the functions that run at startup. Without the bytecode, starts are only
-// slower.
+// Generates V8 bytecode for the broker, so that later starts skip compilation. The script starts a cluster and stops it
+// as soon as it is ready, so the bytecode covers the functions that run at startup. The bytecode is optional: without
+// it, brokers just start more slowly.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 

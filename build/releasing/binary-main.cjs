@@ -12,7 +12,8 @@ const home = resolve(process.env.HIGHWATER_HOME || join(homedir(), '.highwater')
 const root = join(home, 'program', getAsset('id', 'utf8'));
 
 if (!existsSync(root)) {
-  // Unpack into a private directory and rename it when complete, because two processes may start at once.
+  // Unpack into a directory named after this process and rename it when complete, because two processes may unpack at
+  // the same time.
   const unfinished = `${root}.${process.pid}`;
   const files = v8.deserialize(gunzipSync(Buffer.from(getAsset('files'))));
   for (const [path, content] of files) {
@@ -31,7 +32,8 @@ const [executable, , ...args] = process.argv;
 const broker = join(root, 'dist/broker/process.js');
 const brokerIndex = args.indexOf(broker);
 if (brokerIndex >= 0) {
-  // A single executable does not parse Node's options, so pass them to V8 here.
+  // A single executable does not parse Node's command-line options, so pass the flags that precede the broker's script
+  // to V8 here.
   for (const flag of args.slice(0, brokerIndex)) v8.setFlagsFromString(flag);
   globalThis.gc ??= require('node:vm').runInNewContext('gc');
 }

@@ -82,7 +82,8 @@ try {
   rmSync(target, { force: true });
   copyFileSync(process.execPath, target);
   chmodSync(target, 0o755);
-  // Injection invalidates the signature. Sign again afterwards, because macOS runs only signed executables.
+  // Injecting the files invalidates the executable's code signature. Remove the signature now and sign again
+  // afterwards, because macOS runs only signed executables.
   if (isMac) execFileSync('codesign', ['--remove-signature', target]);
   const options = { sentinelFuse: fuse, ...(isMac ? { machoSegmentName: 'NODE_SEA' } : {}) };
   await inject(target, 'NODE_SEA_BLOB', readFileSync(config.output), options);

@@ -10,7 +10,11 @@ import { installDependenciesIfNeeded } from '../starting/install.mjs';
 
 const root = realpathSync(join(dirname(fileURLToPath(import.meta.url)), '../..'));
 
-/** npm also runs `prepare` after every install in the checkout, and again after `prepack`. Neither needs a build. */
+/**
+ * Whether dist/ must be built now. It must for `prepack`, and for an install from elsewhere when the package is not
+ * built yet. npm also runs this script as `prepare` after every install in the checkout and after `prepack`, and those
+ * runs need no build.
+ */
 function needsBuild() {
   if (process.env.npm_lifecycle_event === 'prepack') return true;
   const npmDirectory = process.env.INIT_CWD;

@@ -64,7 +64,7 @@ async function stop() {
 const first = await start();
 enginePort = Number(first.port);
 const target = `http://127.0.0.1:${enginePort}`;
-// The engine accepts requests only from its own origin.
+// Rewrite the Origin header when proxying, because the engine accepts requests only from its own origin.
 const toEngine = { target, changeOrigin: true, ws: true, rewriteWsOrigin: true, headers: { origin: target } };
 const vite = await createServer({
   configFile: join(root, 'renderer/vite.config.ts'),
@@ -87,7 +87,10 @@ await vite.listen();
 const page = vite.resolvedUrls?.local[0] ?? '';
 console.log(`\nThe page is at ${page}${first.search}`);
 
-/** Restarts never overlap. A change during a restart triggers one more. */
+/**
+ * True while the engine restarts. Restarts never overlap: a source change during a restart triggers one more restart
+ * afterwards.
+ */
 let restarting = false;
 let hasChanged = false;
 async function restart() {

@@ -11,7 +11,8 @@ const names = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron
 export function findElectronBinary() {
   const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH;
   const pathFile = join(modules, 'path.txt');
-  // The installer writes path.txt last. Without that file, the binary may exist while other files are still missing.
+  // Electron's installer writes path.txt last. If that file is missing, the installation is incomplete even if the
+  // binary exists.
   if (overrideFolder === undefined && !existsSync(pathFile)) return null;
   const folder = overrideFolder ?? join(modules, 'dist');
   const name = existsSync(pathFile) ? readFileSync(pathFile, 'utf8').trim() : (names[process.platform] ?? 'electron');

@@ -54,8 +54,8 @@ function cachedFailure(file, version) {
 }
 
 /**
- * Adds the proxy variables to the installer's environment. Electron's installer uses a proxy only if that is enabled
- * explicitly, and it does not read npm's proxy settings.
+ * Adds the proxy variables to the installer's environment. Electron's installer does not read npm's proxy settings, and
+ * uses a proxy only when proxy support is enabled explicitly.
  */
 function withProxy(env) {
   const npmProxies = {
@@ -68,7 +68,10 @@ function withProxy(env) {
   return hasProxy ? { ...all, ELECTRON_GET_USE_PROXY: 'true', NODE_USE_ENV_PROXY: '1' } : env;
 }
 
-/** Runs Electron's installer. An interrupted download is not a final failure: the next start retries it. */
+/**
+ * Runs Electron's installer. An interrupted download is not remembered as a failure, so the next `npm start` retries
+ * it.
+ */
 function install(script, onProgress) {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, ['--import', hooks, script], {

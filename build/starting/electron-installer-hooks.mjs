@@ -5,7 +5,7 @@ const reportEveryMs = 200;
 const send = (message) => process.connected && process.send(message, () => undefined);
 
 process.on('disconnect', () => process.exit(1));
-// The listener above would otherwise keep the installer's process alive.
+// Unreference the IPC channel. Otherwise the listener above would keep the installer's process alive.
 process.channel?.unref();
 
 const plainFetch = globalThis.fetch;

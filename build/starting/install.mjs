@@ -7,7 +7,8 @@ import { join } from 'node:path';
 const installedLockFile = 'node_modules/.package-lock.json';
 
 /**
- * Must match `engines` in package.json. Older versions fail in the middle of the build with an unhelpful stack trace.
+ * The oldest supported Node.js version, which must match `engines` in package.json. Older versions fail in the middle
+ * of the build with an unhelpful stack trace.
  */
 const oldestNode = [20, 19];
 
@@ -45,7 +46,8 @@ export function installDependenciesIfNeeded(root, { isQuiet = false } = {}) {
     process.exit(1);
   }
   if (areDependenciesInstalled(root)) return;
-  // `npm ci` deletes node_modules before it downloads anything. `npm install` restores it if a download fails.
+  // Update an existing installation with `npm install`, which restores node_modules if a download fails. `npm ci` would
+  // delete node_modules before it downloads anything.
   const isUpdate = existsSync(join(root, installedLockFile));
   const command = isUpdate ? ['install', '--no-save'] : ['ci'];
   console.error(`${isUpdate ? 'Updating' : 'Installing'} dependencies (npm ${command[0]})…`);

@@ -10,13 +10,13 @@ import { root } from '../root.mjs';
 
 /** Chromium exits within this time if its sandbox, its libraries or a display are unavailable. */
 const startupFailureWindowMs = 10_000;
-/** This switch belongs to Chromium, so it must not be passed to `highwater app`. */
+/** `--no-sandbox` is a Chromium switch, so it must not be passed to `highwater app`. */
 const noSandboxFlag = '--no-sandbox';
 
 const given = process.argv.slice(2);
 const args = given.filter((each) => each !== '--browser');
 const isBrowserWanted =
-  // In `npm start --browser`, without `--`, npm consumes the flag and sets this variable.
+  // When the user types `npm start --browser` without `--`, npm consumes the flag and sets npm_config_browser instead.
   given.includes('--browser') || process.env.npm_config_browser === 'true' || given.includes('--no-open');
 
 /** @type {Set<import('node:child_process').ChildProcess>} */
@@ -27,7 +27,7 @@ for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
   process.on(signal, () => {
     isEnding = true;
     for (const child of children) child.kill(signal);
-    // Once the app is running, wait for it to shut down its cluster. Before that, exit immediately.
+    // If the app has not been opened yet, exit immediately. Otherwise wait for the app to shut down its cluster.
     if (!isOpen) process.exit(130);
   });
 }
@@ -64,7 +64,8 @@ function openBrowser() {
 }
 
 /**
- * A terminal inside an Electron-based editor may set ELECTRON_RUN_AS_NODE, which would start Electron as plain Node.
+ * Starts the desktop app without ELECTRON_RUN_AS_NODE. A terminal inside an Electron-based editor may set that
+ * variable, which would make Electron run as plain Node.
  */
 async function openDesktop() {
   const { ELECTRON_RUN_AS_NODE: _, ...environment } = process.env;

@@ -31,9 +31,12 @@ export function listChangedFiles(root, since = branchPoint(root)) {
 }
 
 /**
- * Selects the tests of the changed files: changed tests, unit tests that import a changed file directly, and, for a
- * source file that no unit test imports, the unit tests in its folder. The tests under tests/ are slow, so they are
- * selected only when they have changed themselves.
+ * Selects the tests to run for the changed files:
+ * - test files that have changed themselves
+ * - unit tests that import a changed file directly
+ * - the unit tests in the folder of a changed source file that no unit test imports
+ *
+ * The tests under tests/ are slow, so they are selected only by the first rule.
  */
 export function selectTestsForChangedFiles(root, changed) {
   const unitTests = sourceFolders

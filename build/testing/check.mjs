@@ -7,7 +7,10 @@ import { listChangedFiles, selectTestsForChangedFiles } from './changed-files.mj
 import { sharedStages } from './shared-stages.mjs';
 import { runPlaywright, runStages, runVitest } from './stage-runner.mjs';
 
-/** Windows limits a command line to 8,191 characters. With a longer list, the tools check the whole tree. */
+/**
+ * The maximum length of the list of changed paths, because Windows limits a command line to 8,191 characters. If the
+ * list is longer, the tools check the whole tree instead.
+ */
 const pathListLengthMax = 7000;
 
 const { values } = parseArgs({ options: { since: { type: 'string' } } });

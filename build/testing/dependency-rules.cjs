@@ -4,7 +4,7 @@ const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', f
 const tests = '\\.test\\.ts$';
 const main = (...places) => `^main/(${places.join('|')})/`;
 
-/** This file defines the messages that a broker and its supervisor exchange. */
+/** Matches main/broker/contract.ts, which defines the messages that a broker and its supervisor exchange. */
 const brokerContract = '^main/broker/contract\\.ts$';
 
 /**
@@ -142,18 +142,17 @@ module.exports = {
         pathNot: [
           tests,
           '^main/runtime/node/',
-          // These build and read the files of the import tests.
+          // These test helpers are exempt because they build and read the files of the import tests.
           '^main/serde/import/.*\\.test-kit\\.ts$',
           '^main/broker/process\\.ts$',
           '^main/(cluster|registry|rehearsal/clients|rehearsal/presets)/',
           '^main/host/(engine|embed)\\.ts$',
           '^main/wire/records/compression/',
-          // This file may import Node modules, because it only uses `require` to lazily load pure functions (checksums,
-          // LZ4).
+          // native-library.ts is exempt because it only uses `require` to lazily load pure functions (checksums, LZ4).
           '^main/wire/records/native-library\\.ts$',
-          // This file is exempt because it only loads the regular expression engine lazily, on first use.
+          // topic-regex.ts is exempt because it only loads the regular expression engine lazily, on first use.
           '^main/wire/protocol/topic-regex\\.ts$',
-          // This file is exempt because it only uses node:zlib to compute a checksum.
+          // legacy.ts is exempt because it only uses node:zlib to compute a checksum.
           '^main/wire/records/legacy\\.ts$',
           // These files are exempt because their cryptography is deterministic: salts and nonces come from the Runtime.
           '^main/wire/net/sasl/(scram-keys|web-token)\\.ts$',

@@ -1,5 +1,5 @@
-// The stages that both `npm test` and `npm run check` run. A stage with a `paths` parameter checks everything by
-// default.
+// The stages that both `npm test` and `npm run check` run. A stage that has a `paths` parameter checks the whole tree
+// when no paths are given.
 import { resolveDependencyExecutable, runCheckCommand } from './stage-runner.mjs';
 
 export const sharedStages = {

@@ -8,8 +8,8 @@ import { root } from '../root.mjs';
 import { summarizePlaywrightReport, summarizeVitestReport } from './test-outcomes.mjs';
 
 /**
- * The maximum number of failures in the summary. CI keeps only the end of the output, and this many fit there with
- * their causes.
+ * The maximum number of failures listed in the summary. CI keeps only the end of the output, and twelve failures with
+ * their causes fit there.
  */
 const listedFailuresMax = 12;
 const results = join(root, 'test-results');
@@ -21,7 +21,10 @@ const temporary = mkdtempSync(join(canUseSharedMemory() ? '/dev/shm' : tmpdir(),
 process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130));
 
-/** Tests run faster in Linux's /dev/shm, because clusters sync often and create hundreds of directories. */
+/**
+ * Whether the tests can keep their temporary files in Linux's /dev/shm. They run faster there, because clusters sync
+ * often and create hundreds of directories.
+ */
 function canUseSharedMemory() {
   const requiredBytes = 8 * 2 ** 30;
   if (!existsSync('/dev/shm') || freemem() < requiredBytes) return false;
@@ -31,7 +34,7 @@ function canUseSharedMemory() {
   return bavail * bsize > requiredBytes && isExecutable;
 }
 
-/** The command for an executable that a dependency installs. */
+/** Returns the path of an executable that a dependency installs in node_modules/.bin. */
 export function resolveDependencyExecutable(name) {
   return join(root, 'node_modules/.bin', process.platform === 'win32' ? `${name}.cmd` : name);
 }
@@ -65,7 +68,7 @@ function fail(name) {
   failures.push({ name, cause: [] });
 }
 
-/** Runs a command in the background and counts it as one test. */
+/** Runs a command in the background. The summary counts it as one test, which passes if the exit code is 0. */
 export async function runCheckCommand(title, command, args) {
   if ((await run(title, command, args, { isBackground: true })) === 0) passed += 1;
   else fail(title);
@@ -97,8 +100,8 @@ export function runPlaywright(title, reportName, args) {
 }
 
 /**
- * Runs the stages, prints the summary and exits. `steps` run one after another. A step is a list of lanes that run in
- * parallel, and a lane is a list of stage names that run in order.
+ * Runs the stages, prints the summary and exits. The entries of `steps` run one after another. Each entry holds several
+ * lists of stage names: the lists run in parallel, and the stages within a list run in order.
  * @param {Record<string, () => Promise<unknown>>} stages
  * @param {string[][][]} steps
  */

@@ -14,7 +14,7 @@ const isRequested = (name) =>
   requested.length === 0 ||
   requested.includes(name) ||
   (name === 'pages' && requested.some((each) => each in pageProjects));
-/** By default Vitest leaves one core idle. */
+/** Use every core. By default Vitest leaves one core idle. */
 const allCores = '--maxWorkers=100%';
 
 const stages = {
@@ -38,7 +38,8 @@ const stages = {
     ]),
   renderer: () => runVitest('renderer tests', 'renderer', ['--project', 'renderer', allCores]),
   package: () => runVitest('the installed npm package', 'package', ['--project', 'package']),
-  // These tests mostly wait, so three clusters can run at once.
+  // The process tests spend most of their time waiting, so three test files, each with its own cluster, can run at
+  // once.
   processes: () =>
     runVitest('real processes', 'processes', ['--project', 'processes', '--fileParallelism', '--maxWorkers=3']),
   simulation: () =>

@@ -2,5 +2,6 @@
 import { register } from 'node:module';
 
 register('./hooks.mjs', import.meta.url);
-// Stack traces of a TypeScript program point at its source. Vitest maps the stack traces of tests itself.
+// Enable source maps when Node runs a TypeScript program directly, so that its stack traces point at the source. Tests
+// do not need this, because Vitest maps their stack traces itself.
 if (process.argv[1]?.endsWith('.ts')) process.setSourceMapsEnabled(true);

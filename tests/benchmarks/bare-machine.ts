@@ -14,8 +14,8 @@ const partitionCount = 10_000;
 const indexBytes = 10 * 1024 * 1024;
 const restSeconds = 20;
 /**
- * The poll interval and message sizes of an idle cluster with Kafka's defaults. Each broker polls both others, and two
- * of them poll the controller on two more connections.
+ * The poll interval and message sizes of an idle cluster with Kafka's defaults. Each of the three brokers polls the
+ * other two, and two brokers also poll the controller on two more connections.
  */
 const pollMs = 500;
 const pollBytes = 71;

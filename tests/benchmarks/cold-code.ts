@@ -9,7 +9,10 @@ import { median } from './parts/figures.ts';
 
 const version = 17;
 const sampleCount = 31;
-/** The number of warm-up calls. It is enough to reach V8's baseline compiler, as in a broker's first minute. */
+/**
+ * The number of warm-up calls. It is enough for V8 to compile the code with its baseline compiler, which is the state
+ * of a broker's code in its first minute.
+ */
 const warmUpCount = 200;
 
 /** Encodes and decodes an idle follower's Fetch request, and returns the time taken in microseconds. */

@@ -16,7 +16,7 @@ export type TopicView = {
 };
 
 const probeTimeoutMs = 1000;
-/** Creating a topic on a busy machine takes seconds. */
+/** The request timeout is long, because creating a topic on a busy machine takes seconds. */
 const requestTimeoutMs = 30_000;
 const latest = -1;
 
@@ -84,7 +84,8 @@ export class ClusterObserver {
   ): Promise<TopicView> {
     await this.requestTopic(name, partitions, configs);
     const view = await this.untilInSync(name);
-    // Kafka's metadata can name a leader shortly before that broker has taken over the partition.
+    // Wait until every leader answers an offset request. Kafka's metadata can name a leader shortly before that broker
+    // has taken over the partition.
     await pollUntil(`leaders of ${name} that serve`, 30_000, () => this.endOffsets(name).catch(() => null));
     return view;
   }

@@ -78,8 +78,8 @@ const optionTypes = {
 } as const;
 
 /**
- * The machine's background load, measured before each cluster starts. Load during only Highwater's or only Kafka's run
- * would invalidate the ratio.
+ * The machine's background CPU load, measured before each cluster starts. If the load differed between Highwater's run
+ * and Kafka's, the ratio of their results would be invalid.
  */
 const backgroundLoad: BenchmarkMetric = {
   key: 'others',
@@ -154,8 +154,8 @@ function partsNamed(only: string | undefined): readonly Benchmark[] {
 }
 
 /**
- * Starts a cluster, runs the benchmarks on it and stops it. Returns the number of failed benchmarks, and keeps the
- * samples of the others.
+ * Starts a cluster, runs the benchmarks on it and stops it. Returns the number of benchmarks that failed. The samples
+ * of the successful benchmarks are kept.
  */
 async function runOnce(
   start: () => Promise<BenchmarkCluster>,

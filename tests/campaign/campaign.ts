@@ -108,7 +108,10 @@ class Campaign {
     });
   }
 
-  /** Records unexpected process exits as they happen, because the view discards old events. */
+  /**
+   * Collects unexpected broker exits from the supervisor's recent events. Call it regularly, because the cluster view
+   * discards old events.
+   */
   watch(): void {
     const events = this.#supervisor.view.eventsSoFar;
     for (let index = events.length - 1; index >= 0; index--) {

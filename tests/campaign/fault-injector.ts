@@ -30,10 +30,13 @@ export type FaultInjectorOptions = {
   readonly note: (text: string) => void;
 };
 
-/** A broker whose disk has failed exits within this time. */
+/** The maximum time that a broker takes to exit after its disk has failed. */
 const exitMsMax = 1500;
 
-/** Faults are drawn uniformly from this list, so repeating a kind raises its weight. */
+/**
+ * The fault kinds to draw from. Each entry is equally likely, so a kind that is listed several times is drawn more
+ * often.
+ */
 const weightedKinds: readonly CampaignFaultKind[] = [
   'kill',
   'kill',
@@ -192,8 +195,8 @@ export class FaultInjector {
       );
       await sleep(durationMs);
       await control.clearFault(fault.id);
-      // As in Kafka, a failed log directory stays failed after the fault is cleared, so the broker may still be
-      // exiting.
+      // Wait before checking whether the broker must be restarted. As in Kafka, a failed log directory stays failed
+      // after the fault is cleared, so the broker may still be exiting.
       await sleep(exitMsMax);
       if (pidOf(brokerId) === null) await control.start(brokerId);
     } finally {

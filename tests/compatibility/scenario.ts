@@ -138,7 +138,10 @@ class Journey {
     this.#checkContents(member.records, 0);
   }
 
-  /** Adds a second member once all offsets are committed, so the rebalance must neither repeat nor skip a record. */
+  /**
+   * Waits until all offsets are committed and then adds a second group member. The rebalance must therefore neither
+   * repeat nor skip a record.
+   */
   async secondJoins(): Promise<void> {
     await this.untilCommitted();
     const second = this.#start();

@@ -11,7 +11,10 @@ import type { ClientMatrixContext } from './scenario.ts';
 const patienceMs = 60_000;
 const abortedTransactions = ['t1', 't4', 't7'];
 const committedCount = 71;
-/** Transaction t commits offset t + 1 for partition t % 3. Every transaction for partition 1 is aborted. */
+/**
+ * The expected committed offsets, as `partition:offset`. Transaction t commits offset t + 1 for partition t % 3, and
+ * every transaction for partition 1 is aborted.
+ */
 const committedOffsets = '0:10 1:-1 2:9';
 
 export async function checkTransactions(

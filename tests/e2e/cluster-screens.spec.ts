@@ -149,7 +149,7 @@ test('a rebalance shows the member that joined, the moved partitions and how lon
   await expect(newest).toContainText('+1');
   const lanes = app.getByRole('group', { name: 'Members over time' });
   await expect(lanes).toContainText('packer');
-  // The unassigned period is drawn even if it was very short.
+  // The chart shows the period in which the partitions had no owner, even if that period was very short.
   await expect(lanes.getByRole('img', { name: /^6 partitions for/ })).toBeVisible();
   // The partitions shown as moved are the ones that the new member was assigned.
   const moves = app.getByRole('grid', { name: 'Moved partitions' });

@@ -34,7 +34,7 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
   },
 });
 
-test('a connection to a production cluster can be tested and added, and guards against changes', async ({
+test('a production cluster can be tested and connected, and the connection guards it against accidental changes', async ({
   url,
   theirs,
   page,
@@ -175,7 +175,8 @@ test('fills in a connection, its CA certificate and its schema registry from a c
   await expect(page.getByText(registryUrl)).toBeVisible();
   await expect(page.getByRole('row', { name: /invoices-value.*BACKWARD \(default\)/ })).toBeVisible();
 
-  // A second connection uses the shared registry without entering its credentials again.
+  // A second connection can select the first connection's schema registry, without entering the registry's credentials
+  // again.
   await clusters.open(url);
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
   await form.getByLabel('Name', { exact: true }).fill('Second');

@@ -36,7 +36,7 @@ test('a click outside a dialog closes it unless it has user input', async ({ pag
   await expect(dialog).toHaveCount(0);
 });
 
-test('reports a request that is rejected after its dialog was closed', async ({ page, open, server }) => {
+test('shows the error of a request that is rejected after its dialog was closed', async ({ page, open, server }) => {
   const request = server.cluster.request.bind(server.cluster);
   let refuse = (): void => undefined;
   const isClosed = new Promise<void>((resolve) => (refuse = resolve));
@@ -97,7 +97,7 @@ test('the Delete records dialog requests offsets only once across cluster update
   expect(seen.sent).toBe(1);
 });
 
-test('a typed partition count survives updates of its topic', async ({ page, open, server }) => {
+test('the Add partitions dialog keeps the typed count when the topic is updated', async ({ page, open, server }) => {
   const orders = { topic: 'orders', topicId: 'orders', internal: false, partitionCount: 6, replicationFactor: 3 };
   const tick = server.cluster.tick.bind(server.cluster);
   server.cluster.tick = (stepMs) => ({ ...tick(stepMs), topics: [orders] });
@@ -135,7 +135,7 @@ test('the offline filter includes internal topics', async ({ page, open, server 
   ).toBeVisible();
 });
 
-test('the palette finds any of hundreds of topics by its name', async ({ page }) => {
+test('the command palette finds any of hundreds of topics by name', async ({ page }) => {
   const server = await startFixtureServer('large', { staticDir: 'dist/renderer' });
   try {
     server.cluster.request('topic.create', { topic: 'zebra', partitions: 1, replicationFactor: 3 });
@@ -153,7 +153,7 @@ test('the palette finds any of hundreds of topics by its name', async ({ page })
   }
 });
 
-test('text typed in the palette that is not a command starts a message search and kills no broker', async ({
+test('command palette text that matches no command starts a message search and kills no broker', async ({
   page,
   open,
 }) => {
@@ -206,7 +206,10 @@ test('copying messages continues after the dialog is closed, and a notice report
   expect(from).toEqual(['orders']);
 });
 
-test('the palette opens the offset reset dialog for the group that is already shown', async ({ page, open }) => {
+test('the command palette opens the offset reset dialog for the group that is already shown', async ({
+  page,
+  open,
+}) => {
   await open('#/groups/demo-readers?reset=open');
   const dialog = page.getByRole('dialog', { name: 'Reset offsets of demo-readers' });
   await expect(dialog).toBeVisible();
@@ -244,7 +247,11 @@ test('ArrowDown moves from the search box to the first match', async ({ page, op
   await expect(page.getByRole('heading', { name: 'inventory.changes' })).toBeVisible();
 });
 
-test('reports a config change that is rejected after its editor was closed', async ({ page, open, server }) => {
+test('shows the error of a config change that is rejected after its editor was closed', async ({
+  page,
+  open,
+  server,
+}) => {
   const request = server.cluster.request.bind(server.cluster);
   let refuse = (): void => undefined;
   const isClosed = new Promise<void>((resolve) => (refuse = resolve));

@@ -38,7 +38,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await expect(page.getByRole('heading', { name: 'A leader dies' })).toBeVisible();
   await expectAccessible(page, 'library');
 
-  // First drill: the verdict shows the prediction next to the outcome.
+  // First drill: the result shows the user's prediction next to the actual outcome.
   await run(page, 'A leader dies', ['No']);
   const steps = page.getByRole('list', { name: 'Steps' });
   await expect(steps).toContainText('Kill the leader of payments-0');
@@ -50,7 +50,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   const evidence = page.getByRole('region', { name: 'Evidence' });
   await expectAccessible(page, 'run');
 
-  // Replay to before the fault, when the ISR was complete, and then to after the election.
+  // Move the replay to before the fault, when the ISR was complete, and then to after the election.
   await steps.getByRole('button', { name: 'Kill the leader of payments-0' }).click();
   await page.getByRole('button', { name: 'Previous event' }).click();
   const matrix = page.getByRole('table', { name: 'Partitions of the drill by broker' });
@@ -75,7 +75,8 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await page.keyboard.press('0');
   await expect(page).not.toHaveURL(/from=/);
 
-  // Jump from a client's error to the election that the client waited for, and check the phases in between.
+  // Jump to the election that a failing client waited for, and check the phases shown between the client's error and
+  // that election.
   await page
     .getByRole('row', { name: /drill-payments-0/ })
     .getByRole('button', { name: /^election of broker/ })
@@ -146,7 +147,8 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   const editor = page.getByRole('textbox', { name: 'Drill file' });
   await editor.click();
   await page.keyboard.press('ControlOrMeta+End');
-  // The text contains letters that are keyboard shortcuts outside the editor.
+  // The typed text contains letters that are keyboard shortcuts elsewhere in the app. They must not trigger inside the
+  // editor.
   await page.keyboard.type('  losst: 0 # tick it');
   await expect(editor).toContainText('losst: 0 # tick it');
   await expect(page.getByRole('alert')).toContainText('did you mean "lost"?');
@@ -171,7 +173,10 @@ test('the drill editor reports mistakes, keeps edits across screens, and opens a
   await expect(page.getByRole('alert')).toContainText('steps is missing');
 });
 
-test('the timeline has a transaction lane that shows a zombie producer being fenced', async ({ app, page }) => {
+test('the drill timeline has a row for transactions that shows a zombie producer being fenced', async ({
+  app,
+  page,
+}) => {
   await page.goto(app.url);
   await page.getByRole('link', { name: 'Drills' }).click();
   await run(page, 'A zombie is fenced');

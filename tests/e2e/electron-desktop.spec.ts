@@ -90,7 +90,7 @@ test('the menu navigates, copies the bootstrap address and opens the data and lo
   expect(opened).toEqual([[data, join(data, 'highwater/logs')], []]);
 });
 
-test('a second instance passes its link or drill file to the first one and exits', async () => {
+test('a second app instance passes its deep link or drill file to the first instance and exits', async () => {
   const start = async (...args: string[]) => {
     const second = await launchOnElectronDouble({ args: [`--user-data-dir=${userData}`, ...args] });
     expect(await second.exited).toBe(0);
@@ -108,7 +108,7 @@ test('a second instance passes its link or drill file to the first one and exits
   expect(hash()).toContain('#/drills');
 });
 
-test('a file dropped on the window opens as a drill, never as a page', async () => {
+test('a file dropped on the window opens as a drill, and the window does not navigate to it', async () => {
   const drop = (url: string) =>
     app.evaluate(({ BrowserWindow }, address) => {
       const event = { url: address, isMainFrame: true, refused: false, preventDefault: () => (event.refused = true) };

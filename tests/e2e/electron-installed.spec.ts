@@ -50,7 +50,7 @@ test('the packaged app shows its cluster, kills and restarts a broker, and shuts
       brokers: { pid: number }[];
     };
     child.kill('SIGTERM');
-    // Windows terminates the process at once, so it has no exit code there. The brokers must exit in either case.
+    // On Windows the app is terminated at once and has no exit code. On every platform, the brokers must exit too.
     expect(await exited).toBe(process.platform === 'win32' ? null : 0);
     await expect.poll(() => brokers.filter(({ pid }) => isAlive(pid))).toEqual([]);
   } finally {

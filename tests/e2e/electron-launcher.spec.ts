@@ -45,7 +45,7 @@ function request(page: Page, endpoint: string, input: object): Promise<unknown> 
   );
 }
 
-test('the window does not wait for the login shell, and a probed program gets its PATH and variables', async () => {
+test('the window opens without waiting for the login shell, and a probed program gets the shell’s PATH and variables', async () => {
   const { page, home } = await startFromLauncher(
     'launcher',
     'until [ -e "$HOME/proceed" ]; do sleep 0.1; done; export PATH="$HOME/bin:$PATH" SERVICE_TOKEN=secret',
@@ -70,7 +70,7 @@ test('the window does not wait for the login shell, and a probed program gets it
   await expect.poll(() => existsSync(token) && readFileSync(token, 'utf8')).toBe('secret\n');
 });
 
-test('a login shell that fails is reported once, and requests continue without its variables', async () => {
+test('a failing login shell is reported once, and requests continue without the shell’s variables', async () => {
   const { app: shell, page } = await startFromLauncher('broken-shell', 'exit 3');
   await expect(new ClusterPage(page).header()).toContainText('Ready');
   const settings = { kind: 'local', brokers: 1, racks: [], profile: 'laptop', port: null, configs: {} };

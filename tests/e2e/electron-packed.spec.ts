@@ -67,7 +67,8 @@ test('the package contains only the required files, and starts', async () => {
         return (globalThis as unknown as Scope).highwater.request('drill.list', {});
       });
       expect(drills.length).toBeGreaterThan(0);
-      // Only the packaged app registers the URL scheme, so that a checkout does not take it from an installed app.
+      // The packaged app must register the highwater:// URL scheme. An app run from a checkout does not, so that it
+      // cannot take the scheme from an installed app.
       const clients = await app.evaluate(
         ({ app: electronApp }) => (electronApp as unknown as { protocolClients: string[] }).protocolClients,
       );

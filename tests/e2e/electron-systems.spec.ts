@@ -126,7 +126,7 @@ test('an installed app downloads a new version, notifies the user, and installs 
   const file = { url: 'Highwater-9.0.0.AppImage', sha512, size: newer.length };
   const release = { version: '9.0.0', files: [file], path: file.url, sha512, releaseDate: '2030-01-01T00:00:00.000Z' };
   const server = createServer((request, response) => {
-    // JSON is valid YAML.
+    // Serve the update manifest as JSON, which is valid YAML.
     response.end(request.url?.startsWith('/latest-linux.yml') === true ? JSON.stringify(release) : newer);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -144,7 +144,7 @@ test('an installed app downloads a new version, notifies the user, and installs 
   }
 });
 
-test('a manual update check during an automatic one reports the outcome', async () => {
+test('a manual update check that starts during an automatic check still reports the outcome', async () => {
   const waiting: ServerResponse[] = [];
   const server = createServer((_request, response) => void waiting.push(response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

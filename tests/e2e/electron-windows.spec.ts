@@ -36,7 +36,7 @@ const menuClick = (id: string) =>
   app.evaluate(({ Menu }, name) => Menu.getApplicationMenu()?.getMenuItemById(name)?.click() ?? null, id);
 
 test('deep links and the menu focus the window that currently shows the workspace', async () => {
-  // Electron lists windows in no defined order. Older windows have lower IDs.
+  // Sort the windows by ID, which is their order of creation. Electron lists them in no defined order.
   const windows = () =>
     app.evaluate(({ BrowserWindow }) =>
       BrowserWindow.getAllWindows()
@@ -85,7 +85,7 @@ test('deep links and the menu focus the window that currently shows the workspac
   // The Go menu navigates in the focused window.
   await menuClick('go-events');
   await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/events']);
-  // Closing a window does not affect the app or the other window, and it reopens with the same bounds.
+  // Closing a window affects neither the app nor the other window. The closed window reopens with the same bounds.
   const bounds = { x: 90, y: 95, width: 1100, height: 760 };
   await app.evaluate(({ BrowserWindow }, [id, to]) => BrowserWindow.fromId(id)?.setBounds(to) ?? null, [
     await newest(),

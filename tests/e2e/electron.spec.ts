@@ -137,8 +137,9 @@ test('the page cannot navigate to another origin or open windows', async () => {
   await expect.poll(() => record('asked')).toEqual([`${otherOriginUrl()} refused`]);
   const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
   expect(await place()).toMatch(/^app:\/\/highwater\//);
-  // On real Electron, Playwright keeps waiting for the blocked navigation until another one starts. On the double, the
-  // abort of the blocked navigation may still be in flight and would cancel the reload.
+  // Reload the page, retrying on failure. On real Electron, Playwright keeps waiting for the blocked navigation until
+  // another one starts. On the double, the abort of the blocked navigation may still be in flight and can cancel the
+  // reload.
   await expect(async () => void (await page.reload())).toPass();
   await expect(new ClusterPage(page).grid()).toBeVisible();
 

@@ -54,7 +54,7 @@ test('shows a frozen broker as unreachable within 5 s, and keeps the last known 
   await expect(clusters.dialog().getByRole('button', { name: 'Create topic' })).toBeDisabled();
   await page.keyboard.press('Escape');
 
-  // An external cluster may keep most of a topic in tiered storage.
+  // The size column is labeled "Local size", because an external cluster may keep most of a topic in tiered storage.
   await page.getByRole('link', { name: 'Topics' }).click();
   await expect(page.getByRole('columnheader', { name: 'Local size' })).toBeVisible();
   await page.goBack();

@@ -38,7 +38,7 @@ test('an incident is noticed from another screen, diagnosed, fixed and explained
   await bar.getByRole('button', { name: 'Something is wrong' }).click();
   await expect(page.getByRole('row', { name: /max\.message\.bytes/ }).first()).toBeVisible();
   await expect(page.getByRole('row', { name: /Drill/ })).toHaveCount(0);
-  // The navigation entry leads to the same screen as the bar's button.
+  // The "On call" navigation entry leads to the same screen as the button in the on-call bar.
   const entry = page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'On call' });
   await entry.click();
   await expect(entry).toHaveAttribute('aria-current', 'page');

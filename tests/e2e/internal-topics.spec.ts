@@ -1,4 +1,5 @@
-// The registry's topic `_schemas` counts as internal on the page, while clients see it as Kafka reports it.
+// Tests that the page treats the registry's topic `_schemas` as internal, although Kafka's metadata does not mark it
+// so.
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -8,7 +9,7 @@ import { navigateToHash } from '../support/go-in-page.ts';
 import { createTopic, createKafkaJsClient } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
-test('_schemas is never the default topic, and writing to it requires confirmation', async ({ page }) => {
+test('the _schemas topic is never selected by default, and writing to it requires confirmation', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'other-value', { schema: '"string"' });

@@ -38,7 +38,7 @@ test('the key skew lab predicts a skew, reproduces it on the cluster and fixes i
   expect(sent[0]?.partition).toBe(partition);
   await producer.disconnect();
 
-  // Unless the fix splits hot keys, each stays on one partition regardless of the partition count.
+  // With plain keys, each hot key stays on one partition, however many partitions the topic has.
   await cured.getByLabel('Key of a record').selectOption('plain key');
   await cured.getByRole('spinbutton', { name: 'Partitions' }).fill('24');
   await expect(cured).toContainText('keys move');

@@ -51,7 +51,7 @@ test('the topic picker searches by keyboard, renders only visible topics and lis
   await expect(page).toHaveURL(/messages\/orders\?from=oldest$/);
 });
 
-test('the last visit is resumed, an address wins over it, and a linked expression is never resumed', async ({
+test('the Messages screen restores the last visit unless the URL has a query, and never restores a filter from a link', async ({
   page,
   server,
 }) => {

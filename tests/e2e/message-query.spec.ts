@@ -1,11 +1,12 @@
-// A query of the Messages screen restarts only when the query changes, also on a cluster with a schema registry.
+// Tests that the Messages screen restarts its query only when the user changes the query, even on a cluster with a
+// schema registry.
 
 import { expect, test } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
 import { countFrames } from '../support/count-frames.ts';
 import { createTopic, connectDurableProducer, createKafkaJsClient } from '../support/kafkajs.ts';
 
-test('a live query keeps its rows and stays paused across cluster updates and a selection', async ({ page }) => {
+test('a live query keeps its rows and stays paused when the cluster updates or a row is selected', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   const kafka = createKafkaJsClient(cluster.ready.bootstrap);
   try {

@@ -112,7 +112,7 @@ test('the list and an export continue past deleted records and report them', asy
   const [admin, producer] = [kafka.admin(), kafka.producer()];
   await Promise.all([admin.connect(), producer.connect()]);
   await admin.createTopics({ waitForLeaders: true, topics: [{ topic: 'trimmed', numPartitions: 1 }] });
-  // One batch per page, so that the first page leaves nothing over.
+  // Write one batch for each page of 200 messages, so that no fetched records remain buffered after the first page.
   const messages = Array.from({ length: 200 }, () => ({ value: 'x'.repeat(2000) }));
   for (let batch = 0; batch < 8; batch++) await producer.send({ topic: 'trimmed', messages });
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/trimmed?from=oldest`);

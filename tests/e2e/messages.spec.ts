@@ -20,7 +20,7 @@ const test = base.extend<{ server: FixtureServer }>({
 
 const messages = (page: Page) => page.getByRole('grid', { name: /Messages of/ });
 
-test('imports lines as previewed and shows the result of each', async ({ page, server }) => {
+test('an import writes the lines as previewed and shows the result of each line', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/payments`);
   await page.getByRole('button', { name: 'Import' }).click();
   const dialog = page.getByRole('dialog', { name: 'Import into payments' });
@@ -40,7 +40,7 @@ test('imports lines as previewed and shows the result of each', async ({ page, s
   await expect(messages(page).getByRole('row', { name: /imported-1/ })).toBeVisible();
 });
 
-test('an import warns when timestamps are past the retention of its topic', async ({ page, server }) => {
+test('an import warns when record timestamps are older than the topic’s retention', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders`);
   await page.getByRole('button', { name: 'Import' }).click();
   const dialog = page.getByRole('dialog', { name: 'Import into orders' });
@@ -59,7 +59,10 @@ test('an import warns when timestamps are past the retention of its topic', asyn
 const importFile = (name: string): string =>
   fileURLToPath(new URL(`../../main/serde/import/fixtures/${name}`, import.meta.url));
 
-test('imports a file once the questions about its ambiguous format are answered', async ({ page, server }) => {
+test('an ambiguous file can be imported only after the user has answered the questions about its format', async ({
+  page,
+  server,
+}) => {
   await page.goto(`${server.url}#/messages/payments`);
   await page.getByRole('button', { name: 'Import' }).click();
   const dialog = page.getByRole('dialog', { name: 'Import into payments' });
@@ -167,7 +170,7 @@ test('validates a pasted schema and decodes values with it', async ({ page, serv
   await expect(page.locator('#message-filters option')).toHaveAttribute('value', 'value == null');
 });
 
-test('a filter expression from a link is applied only after a click', async ({ page, server }) => {
+test('a filter expression from a link is applied only after the user confirms it', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?where=${encodeURIComponent('partition == 0')}`);
   const notice = page.getByText('This link has a filter expression:');
   await expect(notice).toContainText('partition == 0');

@@ -1,5 +1,5 @@
-// Tests that opening the page is safe on a shared machine. `highwater app` passes the browser a file that only its
-// owner can read, so no secret appears on the command line, and no token stays in the address bar.
+// Tests that opening the page is safe on a shared machine. `highwater app` passes the browser a file that only the user
+// can read, so no secret appears on the command line. The access token must not stay in the address bar.
 
 import { spawn } from 'node:child_process';
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';

@@ -39,7 +39,7 @@ test('a probe finds the fault that breaks a program, and the finding can be repl
   await download.saveAs(drill);
   expect(readFileSync(drill, 'utf8')).toContain('commits-first');
 
-  // A finding links to a replay of the brokers' and the program's actions.
+  // A probe finding links to a replay of what the brokers and the probed program did.
   await page
     .getByRole('link', { name: /killed after/ })
     .first()

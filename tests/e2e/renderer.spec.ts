@@ -80,7 +80,7 @@ test('killing a leader from its menu shows the failure, the election and the rec
   await clusterPage.brokerAction(2, 'Kill');
 
   await expect(clusterPage.brokerHead(2)).toContainText('Killed');
-  // The cell shows "leader down" first and "offline" after the election. A slow browser may see only the latter.
+  // The cell shows "leader down" first and "offline" after the election. A slow browser may see only "offline".
   await expect(clusterPage.replica(row, 2)).toHaveAccessibleName(/leader down|offline/);
   await expect(clusterPage.leader(row)).toHaveAccessibleName(/Broker [13]: leader/);
   await expect.poll(() => clusterPage.leaderEpoch(row)).toBe(epoch + 1);
@@ -160,7 +160,7 @@ test('a broker can be killed and its menus opened by keyboard alone', async ({ s
   await expect(clusterPage.grid()).toBeFocused();
 });
 
-test('the palette offers the actions of a broker’s menu and of the current screen', async ({
+test('the command palette offers the actions of a broker’s menu and of the current screen', async ({
   start,
   clusterPage,
   page,
@@ -244,7 +244,7 @@ test('a paused view holds back updates and catches up when resumed', async ({ st
   await expect(cell).not.toHaveText(before ?? '');
 });
 
-test('reports a lost connection and reconnects', async ({ start, clusterPage }) => {
+test('the page reports a lost connection to the engine and reconnects', async ({ start, clusterPage }) => {
   const server = await start('healthy');
   await clusterPage.open(server.url);
   server.disconnect(true);
@@ -255,7 +255,7 @@ test('reports a lost connection and reconnects', async ({ start, clusterPage }) 
   await expect(clusterPage.page.getByRole('alert')).toBeHidden();
 });
 
-test('recovers from a missed delta by loading a new snapshot', async ({ start, clusterPage }) => {
+test('the page loads a new cluster snapshot after it misses an update', async ({ start, clusterPage }) => {
   const server = await start('empty');
   await clusterPage.open(server.url);
   await expect(clusterPage.matrix()).toContainText('No topics yet');
@@ -265,7 +265,7 @@ test('recovers from a missed delta by loading a new snapshot', async ({ start, c
   await expect(clusterPage.partition('missed', 0)).toBeVisible();
 });
 
-test('reports a wrong token instead of retrying forever', async ({ start, clusterPage }) => {
+test('the page reports a wrong access token instead of retrying forever', async ({ start, clusterPage }) => {
   const server = await start('healthy');
   await clusterPage.page.goto(server.url.replace('token=fixture', 'token=old'));
   await expect(clusterPage.page.getByRole('alert')).toContainText('The engine refused this page');

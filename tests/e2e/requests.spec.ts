@@ -66,7 +66,8 @@ test('the Requests screen shows a kafkajs producer’s requests, including its r
   sender,
 }) => {
   void sender;
-  // Hovering over the list holds back new rows, but must not hold back the initial ones.
+  // Start with the pointer over the list. Hovering pauses the arrival of new rows, but the initial rows must still
+  // appear.
   await page.mouse.move(640, 600);
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/requests`);
   const clients = page.getByRole('grid', { name: 'Clients' });
@@ -157,7 +158,7 @@ test('a held request shows its effect on the sender, and can be released or drop
   await expect(held.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
   await expectAccessible(page);
   await held.getByRole('button', { name: 'Release' }).click();
-  // The outcome stays on screen and takes the keyboard focus.
+  // The outcome of the released request stays on screen and takes the keyboard focus.
   await expect(held).toContainText(/was released after .*parcel-service asked broker \d for Produce/);
   await expect(held).toBeFocused();
   await held.getByRole('button', { name: 'Close the held message' }).click();
@@ -173,7 +174,7 @@ test('a held request shows its effect on the sender, and can be released or drop
   await expect(held).toContainText(/was dropped after .*parcel-service asked broker \d for Produce.*: ok/);
 });
 
-test('compares how two clients react to the same fault', async ({ cluster, page, sender }) => {
+test('the Requests screen compares how two clients react to the same fault', async ({ cluster, page, sender }) => {
   void sender;
   const other = await startSender(cluster.ready.bootstrap, 'invoice-service');
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/requests`);

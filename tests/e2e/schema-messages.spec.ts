@@ -80,7 +80,8 @@ test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messag
     await page.goto(`${ui}#/messages/orders`);
     const orders = await openProduce(page, 'orders');
     const value = orders.getByRole('textbox', { name: 'Value' });
-    // There is one button for the key and one for the value, whose schema may load later.
+    // Wait for both "Insert example" buttons, one for the key and one for the value, because the value's schema may
+    // load later.
     const examples = orders.getByRole('button', { name: 'Insert example' });
     await expect(examples).toHaveCount(2);
     await examples.last().click();

@@ -22,7 +22,10 @@ const test = base.extend<{ server: FixtureServer; open: (place: string) => Promi
   },
 });
 
-test('navigates by URL, keyboard shortcut, history, palette and navigation rail', async ({ page, open }) => {
+test('screens can be opened by URL, keyboard shortcut, browser history, command palette and navigation rail', async ({
+  page,
+  open,
+}) => {
   await open('#/topics?filter=pay');
   const topics = page.getByRole('grid', { name: 'Topics' });
   await expect(topics.getByRole('row', { name: /payments/ })).toBeVisible();
@@ -187,7 +190,7 @@ test('selected topics can be reassigned or deleted together', async ({ page, ope
   await expect(topics.getByRole('row', { name: /^orders/ })).toHaveCount(0);
 });
 
-test('the compaction forecast, which scans the log, is requested only once across cluster updates', async ({
+test('the compaction forecast, which scans the log, is not requested again when the cluster updates', async ({
   page,
   open,
 }) => {
@@ -209,7 +212,7 @@ test('the partition forecast shows the effects of retention and compaction', asy
   const segments = page.getByRole('grid', { name: 'Segments and retention' });
   await expect(segments.getByRole('row', { name: /in \d.*|at the next check/ }).first()).toBeVisible();
   await page.getByRole('button', { name: 'in 7 d' }).click();
-  // All three segments are within the topic's retention of two days now, and past it in seven days.
+  // All three segments are within the topic's two-day retention now, and all will have expired in seven days.
   await expect(page.getByText(/Gone in 7 d/)).toBeVisible();
   await expect(page.getByText('3 segments', { exact: false }).first()).toBeVisible();
   const records = page.getByRole('grid', { name: 'Records and compaction' });
@@ -239,7 +242,7 @@ test('opens a message’s details, filters messages by expression, and exports t
     if (texts.length === 0) return 0;
     return Math.min(...texts.map((text) => Number(/"amount":(\d+)/.exec(text)?.[1])));
   };
-  // The unfiltered rows remain until the first filtered response arrives.
+  // Poll, because the unfiltered rows stay on screen until the first filtered response arrives.
   await expect.poll(smallest).toBeGreaterThan(850);
 
   const download = page.waitForEvent('download');
@@ -271,7 +274,7 @@ test('a live view follows the log, can be paused, and shows a message produced o
   await expect(grid.getByRole('row', { name: /greeting/ })).toBeVisible();
 });
 
-test('a message produced on the page is listed immediately, and Refresh counts newer messages', async ({
+test('a message produced on the page is listed immediately, and the Refresh button shows the number of new messages', async ({
   page,
   open,
   server,
@@ -296,7 +299,10 @@ test('a message produced on the page is listed immediately, and Refresh counts n
   await expect(page.getByRole('button', { name: /^Refresh \([\d,]+ new\)$/ })).toBeVisible();
 });
 
-test('keyboard focus moves into the list from the search box, and when nothing has focus', async ({ page, open }) => {
+test('Enter in the search box focuses the list, and so does ArrowDown when nothing has focus', async ({
+  page,
+  open,
+}) => {
   await open('#/topics');
   await expect(page.getByRole('grid', { name: 'Topics' })).toBeVisible();
   await page.keyboard.press('/');
@@ -380,7 +386,7 @@ test('in the live view, a selected message stays visible until “Jump to newest
   await expect(grid.locator('[aria-rowindex="2"]')).toBeInViewport();
 });
 
-test('a search without matches reports the older records it skipped and can search further back', async ({
+test('a search without matches shows how many older records it skipped, and can be extended further back', async ({
   page,
   open,
 }) => {

@@ -176,7 +176,8 @@ class HostileSession {
   }
 
   /**
-   * Picks a connection that carries only well-formed requests. Long polls block some, so new ones are opened regularly.
+   * Picks a connection that carries only well-formed requests. Long polls block some of these connections, so new ones
+   * are opened regularly.
    */
   async #whole(): Promise<Connection> {
     const known = this.#open[this.#random.below(30)];

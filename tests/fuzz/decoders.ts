@@ -47,8 +47,8 @@ const families = [
 ];
 
 /**
- * Decoding is linear in the input size. This limit is far above that cost, and far below what a bogus length could
- * cause.
+ * The time limit for decoding one input. It is far above the normal cost, which is linear in the input size, and far
+ * below the cost of trusting a bogus length field.
  */
 const decodeMsMax = 500;
 const mutationsPerMessage = 12;

@@ -124,7 +124,7 @@ class LoneBroker {
   }
 }
 
-/** Throws Finding if the cost grows faster than the list. Returns the number of requests sent. */
+/** Throws a FuzzFinding if the CPU time grows faster than the list's length. Returns the number of requests sent. */
 async function judge(broker: LoneBroker, list: List): Promise<number> {
   let asked = 0;
   let before = Infinity;

@@ -1,5 +1,5 @@
-// A fuzz target checks one property on inputs generated from a seed. It fails by throwing a Finding, or by letting an
-// unexpected error from the code under test propagate.
+// A fuzz target checks one property on inputs generated from a seed. It fails by throwing a FuzzFinding, or by letting
+// an unexpected error from the code under test propagate.
 
 import type { Random } from '../../main/runtime/runtime.ts';
 

@@ -23,7 +23,8 @@ function corruptedAvro(random: Random): Buffer {
     { name: 'tags', type: { type: 'map', values: { type: 'array', items: 'string' } } },
   ];
   const record = Buffer.from(avroValues(1, 'k', 1_767_225_600_000, 1, 'colors', 2, 'red', 'blue', 0, 0));
-  // Corrupting a record before compression gets past the codec's own checks.
+  // In half of the cases, corrupt a record before it is compressed, so that the compression codec's own checks do not
+  // catch the corruption.
   const isInside = random.below(2) === 0;
   const blocks = [record, isInside ? mutateBytes(record, random) : record].map((bytes) => ({ count: 1, bytes }));
   const file = avroFile(

@@ -205,7 +205,8 @@ function examine(log: PartitionLog, written: Written, corruption: FileCorruption
       if (batch === undefined || !batch.isValid) return;
       const body = bodyOf(bytes);
       const at = known?.get(body);
-      // After two segment files were swapped, each log holds valid batches that belong to the other.
+      // Accept unknown batches after a swap of two segment files, because each log then holds valid batches of the
+      // other log.
       if (at === undefined && corruption.how.startsWith('swapped')) return;
       if (at === undefined)
         throw new FuzzFinding(`${log.name}: serves a batch at ${baseOffset} that was never written`);
@@ -335,8 +336,8 @@ function openAndExamine(
   const again = open(runtime, segmentBytes);
   for (const log of again.logs.values()) {
     const end = ends.get(log.name);
-    // The end offset may change on reopening only if a log segment was corrupted. Corruption in the middle of a segment
-    // can go undetected until the index entry after it is gone.
+    // Reopening may change the log end offset only if a log segment was corrupted. Corruption in the middle of a
+    // segment can go undetected until the index entry that follows it is removed.
     if (end !== log.logEndOffset && !isLogDamage(corruption))
       throw new FuzzFinding(`${log.name}: closed at ${end}, opened at ${log.logEndOffset}`);
   }

@@ -111,7 +111,8 @@ async function startAndExamine(group: RaftGroup, committed: Committed, errors: r
     if (committed.get(offset) === record) continue;
     throw new FuzzFinding(`offset ${offset} is served as ${record}, was ${committed.get(offset) ?? 'nothing'}`);
   }
-  // Exclude the last offset, which holds the leader-change record written by this start.
+  // Do not expect a data record at the last offset, which holds the leader-change record that the node wrote when it
+  // restarted.
   for (const [offset, record] of committed) {
     if (offset < end - 1 && !listener.records.has(offset)) {
       throw new FuzzFinding(`${record} at offset ${offset} is missing below ${end}`);

@@ -165,7 +165,8 @@ const filters: FuzzTarget = {
       const isRefusal = (error: unknown): boolean => error instanceof FilterError;
       checkParser('filter', text, isRefusal, () => {
         const filter = compileFilter(text);
-        // Evaluation may throw anything, because callers count such a record as one that could not be evaluated.
+        // Ignore errors from evaluating the filter. Its callers catch them and count the record as one that could not
+        // be evaluated.
         try {
           filter(filterScope);
         } catch {
@@ -346,7 +347,7 @@ const smallFiles: readonly SmallFile[] = [
     }),
     read: (disk) => {
       const topology = new ClusterDirectory('/d', disk).readTopology();
-      // Use the result as `highwater up` does.
+      // Read the parsed topology's brokers and ports, as `highwater up` does.
       return topology?.brokers.map(({ id, port }) => ({ id, port: port + 1 })).length;
     },
     isRefusal: (error) => error instanceof ClusterError && namesFile('cluster.json')(error),

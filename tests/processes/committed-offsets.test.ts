@@ -122,12 +122,12 @@ function pause(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, pauseMs));
 }
 
-/** Resolves with null after a timeout, since a frozen broker never responds. */
+/** Resolves with the response, or with null after 1.5 seconds, since a frozen broker never responds. */
 function withTimeout<T>(answer: Promise<T>): Promise<T | null> {
   return Promise.race([answer, new Promise<null>((resolve) => setTimeout(() => resolve(null), 1500))]);
 }
 
-/** Commits and fetches offsets in all groups until stopped. */
+/** Starts clients that keep committing and fetching offsets in all groups until `stop` is called. */
 function traffic(): { groups: GroupClient[]; progress(count: number): Promise<void>; stop(): Promise<void> } {
   const groups = groupIds.map((groupId) => new GroupClient(groupId));
   let isStopped = false;

@@ -114,7 +114,7 @@ test('an external group is shown with its lag, and its offsets can be reset afte
   await eventually('it is empty', async () => (await handlers['groups.previewReset'](reset)).blocked === null);
   expect(await handlers['groups.previewReset'](reset)).toMatchObject({ readAgain: 5, skipped: 0 });
   await handlers['groups.reset'](reset);
-  // The view must reflect the reset immediately, not only after the next poll.
+  // The cluster view must reflect the offset reset immediately, without waiting for its next poll of the cluster.
   const lag = async () => (await view()).groups.find(({ groupId }) => groupId === 'billing')?.totalLag;
   expect(await lag()).toBe(5);
   const change = await handlers['groups.lastOffsetChange']({ groupId: 'billing' });

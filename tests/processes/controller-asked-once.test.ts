@@ -24,8 +24,8 @@ afterEach(async () => {
 });
 
 /**
- * Holds one controller response after another until `isDone` returns true. Resolves with the numbers of delayed and
- * dropped responses.
+ * Holds back one controller response after another until `isDone` returns true. Resolves with the numbers of delayed
+ * and dropped responses.
  */
 async function holdAnswers(dataDir: string, controller: number, isDone: () => boolean) {
   const counts = { late: 0, lost: 0 };
@@ -61,7 +61,7 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
   return counts;
 }
 
-test('a forwarded admin request returns its true outcome or an unknown-outcome error, never a retry’s result', async () => {
+test('a forwarded admin request returns the outcome of its first attempt or an unknown-outcome error, never the result of a retry', async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '3');
   const { brokerAddresses, ready } = cluster;
   const controller = (await cluster.status()).quorum.leader ?? 1;

@@ -78,7 +78,8 @@ let doing = 'connecting';
 const patience = setTimeout(() => giveUp(new Error(`nothing for ${patienceMs} ms, while ${doing}`)), patienceMs);
 
 /**
- * Checks whether the previous process copied the last number before it died. In that case no more batches would arrive.
+ * Checks whether the previous process had already copied the last number before it died. If so, this process would wait
+ * forever for another batch.
  */
 async function isAllCopied() {
   const admin = kafka.admin();

@@ -35,7 +35,7 @@ test('the demo does not write to a user’s topic named orders', async () => {
   expect(endOf(engine, 'orders')).toBe(0);
 });
 
-test('the demo workload reuses its own orders topic, unless a user’s group has the demo’s group id', async () => {
+test('the demo workload reuses its own orders topic, unless a user’s consumer group has the same id as the demo’s group', async () => {
   const engine = await start();
   await engine.startWorkload(100);
   await eventually('orders are written', () => endOf(engine, 'orders') > 0);
@@ -62,7 +62,7 @@ test('a workload that is stopped while starting joins no group', async () => {
   expect((await admin.listGroups()).groups).toEqual([]);
 });
 
-test('the demo workload resumes writing although its only leader stays cut off from the controller', async () => {
+test('the demo workload resumes writing when the broker that led all its partitions stays cut off from the controller', async () => {
   const engine = await start({ brokers: 3 });
   const { handlers } = engine.api();
   const workload = () => engine.view().workload;
@@ -95,7 +95,8 @@ test('every record that the demo counts as acknowledged is in the log after a le
   const workload = () => engine.view().workload;
   await engine.startWorkload(1000);
   await eventually('orders are written', () => workload().acknowledged > 0);
-  // A paused leader fails its part of a batch only after the other leaders have acknowledged theirs.
+  // Pause one leader, so that its partitions of a batch fail only after the other leaders have acknowledged their
+  // partitions.
   const brokerId = engine.view().quorum.leaderId === 1 ? 2 : 1;
   await handlers['broker.pause']({ brokerId });
   await eventually('writes stall', () => (workload().unavailableForMs ?? 0) > 2000);
@@ -107,7 +108,7 @@ test('every record that the demo counts as acknowledged is in the log after a le
   await eventually('the log has every acknowledged record', () => endOf(engine, 'orders') >= acknowledged);
 }, 120_000);
 
-test('the demo shows the error that it is retrying, and clears it when writes resume', async () => {
+test('the demo workload shows the write error while it retries, and clears the error when writes resume', async () => {
   const engine = await start();
   const { handlers } = engine.api();
   const workload = () => engine.view().workload;

@@ -50,10 +50,10 @@ test('acks=1 loses records and acks=all does not, as an independent count confir
   }
   expect(run.verdict?.measures['lost.quick']).toBeGreaterThan(0);
   expect(run.verdict?.measures['lost.safe']).toBe(0);
-  // The run holds the view deltas and the election that the replay screen needs.
+  // The saved drill run must hold the cluster view updates and the election, which the replay screen needs.
   expect(run.deltas.length).toBeGreaterThan(10);
   expect(run.verdict?.elections.some((each) => each.of === 'drill-payments-0' && each.totalMs !== null)).toBe(true);
-  // The next drill replaces this one's topics.
+  // Running another drill replaces the topics of the first drill.
   expect((await engine.runDrill('offset-reset', 3)).state).toBe('passed');
   const topics = engine.view().topics.map(({ topic }) => topic);
   expect(topics.filter((topic) => topic.startsWith('drill-'))).toEqual(['drill-orders']);
@@ -85,7 +85,7 @@ test('the verdict’s counts for copying programs match what a read_committed co
   }
 });
 
-test('the rebalance lab and the drill verdict report similar unassigned times after a member crashes', async () => {
+test('the rebalance lab and the drill verdict agree on how long partitions were unassigned after a member crashed', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -132,7 +132,7 @@ expect:
   expect(JSON.parse(stdout)).toMatchObject({ state: 'passed' });
 });
 
-test('the verdict does not blame clients for time in which brokers lack in-sync replicas', async () => {
+test('the drill verdict does not count time without enough in-sync replicas as a client’s recovery delay', async () => {
   const file = join(directory(), 'refused.yaml');
   writeFileSync(
     file,
@@ -226,8 +226,8 @@ ${extra}expect: { lost: { atLeast: 1 } }
 test('a drill that fails after its last step leaves no process of the user’s program running', async () => {
   const folder = directory();
   const [pidFile, overFile] = [join(folder, 'pid'), join(folder, 'over')];
-  // The program only sleeps. Its check command reports every record as handled until the drill's final settling phase
-  // begins, and fails from then on.
+  // The user's program only sleeps. Its check command reports every record as handled until the drill's final settling
+  // phase begins, and fails from then on.
   const file = {
     name: 'found',
     title: 'A check that fails',
@@ -251,7 +251,8 @@ test('a drill that fails after its last step leaves no process of the user’s p
     onProgress: ({ state }) => void (state === 'settling' && writeFileSync(overFile, '')),
   });
   expect(verdict?.failure).toContain('the check ended with exit code 1');
-  // The verdict still counts the program's records, although the check reported them from the start.
+  // The drill verdict must still count the handled records, although the check command reported all of them from the
+  // start.
   expect(verdict?.measures['handled']).toBeGreaterThan(0);
   expect(isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
 });
@@ -312,7 +313,8 @@ test('on a user’s cluster, a drill replaces only topics that drills created', 
 
 test.each([
   ['', []],
-  // Version 0.1.0 did not record which topics it created, so an empty topic may be the user's and must stay.
+  // Highwater 0.1.0 did not record which topics its drills created, so an empty topic may be the user's and must be
+  // kept.
   [', which was Highwater 0.1.0', ['drill-unused']],
 ])('the next drill removes only the topics and groups left by drills of an earlier app run%s', async (_, left) => {
   const dataDir = join(directory(), 'data');

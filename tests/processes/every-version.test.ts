@@ -124,7 +124,8 @@ test('every advertised API responds in every advertised version', async () => {
   for (const { apiKey, minVersion, maxVersion } of apiKeys) {
     const api = apis.find((each) => each.key === apiKey) as Api | undefined;
     if (api === undefined || left.has(apiKey)) continue;
-    // Produce versions 0 to 2 are advertised for librdkafka's sake, but are rejected.
+    // Start at the oldest version that the codec supports. Produce versions 0 to 2 are advertised only for librdkafka's
+    // sake, and the broker rejects them.
     for (let version = Math.max(minVersion, api.versions.min); version <= maxVersion; version++) {
       // Skip the empty Produce request: it has acks=0 and gets no response.
       const bodies: unknown[] = apiKey === produceApi.key ? [] : [{ timeoutMs: 1000 }];

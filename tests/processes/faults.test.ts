@@ -132,7 +132,8 @@ test('delay and clock faults survive a broker restart, and the delay ends when c
   expect(await timed()).toBeGreaterThan(300);
   expect(await fault(cluster, 'list')).toMatch(/fault-1 .*delayed by 150 ms[^]*fault-2 .*3600 s ahead/);
   await fault(cluster, 'clear', 'fault-1');
-  // No request is this fast while the delay applies, but a busy machine may slow any single one.
+  // While the delay applies, no request finishes within 300 ms. Retry until one does, because a busy machine may slow
+  // any single request.
   await eventually('a request is not delayed', async () => (await timed()) < 300);
 });
 

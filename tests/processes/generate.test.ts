@@ -87,7 +87,7 @@ test.each([
   expect(await generate(...args)).toMatchObject({ code, stderr: expect.stringContaining(why) });
 });
 
-test.each(['--schema', '--template'])('%s refuses a file beyond the size limit', async (option) => {
+test.each(['--schema', '--template'])('generate refuses a %s file that is larger than 8 MB', async (option) => {
   const file = join(directory.path, 'large.json');
   writeFileSync(file, `{"description":"${'x'.repeat(8 * 1024 * 1024)}"}`);
   expect(await generate('plain', option, file, '--count', '1')).toMatchObject({

@@ -64,7 +64,7 @@ test('the default MCP tools explain lag, read records and run a drill, but canno
   });
 });
 
-test('reports the current state, even after the cluster in the data directory was replaced', async () => {
+test('the MCP tools report the current topics, even after the cluster in the data directory was replaced', async () => {
   const directory = createTemporaryDirectory();
   const start = () => TestCluster.up('--ephemeral', '--brokers', '1', '--data', directory.path, '--topic', 'orders');
   const topics = async () => {

@@ -143,7 +143,8 @@ test('accepts records up to the topic’s size limit, and rejects larger ones in
     records: timed,
   });
   expect(answer.results).toMatchObject([{ offset: 0 }, { code: 'INVALID_TIMESTAMP' }, { offset: 1 }]);
-  // The same holds for a bulk import, which must not fall back to one request per record.
+  // A bulk import must also write the valid records around rejected ones, without falling back to one request per
+  // record.
   const packer = new RecordPacker();
   const sizes = Array.from({ length: 3000 }, (_, index) => (index === 1701 ? 1_500_000 : 10));
   for (const [index, size] of sizes.entries()) {

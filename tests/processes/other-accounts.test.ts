@@ -120,8 +120,8 @@ if (process.getuid?.() === 0) {
     const pids = [supervisorPid, ...brokers.map(({ pid }) => pid)].join();
     const address = new URL(uiUrl ?? '');
     const nobody = 65_534;
-    // The script receives the secrets as arguments so that it can search the cluster's processes for them. It does not
-    // inspect its own command line.
+    // Pass the secrets to the script as arguments, so that it can search the cluster's processes for them. The script
+    // skips its own command line in that search.
     const token = address.searchParams.get('token') ?? '';
     const found = await new Promise<string>((resolve, reject) => {
       const args = ['-e', strangerScript, dataDir, address.origin, pids, token, password];

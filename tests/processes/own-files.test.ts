@@ -94,7 +94,7 @@ test('an existing cluster is kept when an ephemeral run in its directory is refu
   await resumed.down();
 });
 
-test('the text output states whether the directory will be deleted', async () => {
+test('the text output of up states whether the data directory will be deleted', async () => {
   const start = async (): Promise<string> => {
     const child = spawn(process.execPath, [
       cliPath,

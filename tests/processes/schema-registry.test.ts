@@ -101,7 +101,7 @@ test('on a secured cluster, the registry requires the same credentials and certi
   }
 });
 
-test('a cluster without the option has no registry', async () => {
+test('a cluster started without --schema-registry has no registry', async () => {
   const plain = await TestCluster.up('--ephemeral', '--brokers', '1');
   expect(plain.ready.schemaRegistryUrl).toBeNull();
   await plain.down();

@@ -90,7 +90,7 @@ test('memory stays bounded with 100 consumers that never read and one that pipel
   await expectSmallAndServing();
 });
 
-// The responses add up to twice the memory limit. More clients would only make the test slower.
+// The responses to 30 clients add up to twice the test's memory limit. More clients would only make the test slower.
 test('memory stays bounded with 30 clients that never read large DescribeConfigs responses', async () => {
   for (let count = 0; count < 30; count++) await askAndNeverRead(describeConfigsApi, 4, settings);
   await expectSmallAndServing();

@@ -14,7 +14,10 @@ import { createTopic, connectDurableProducer, createKafkaJsClient } from '../sup
 import { RawClient } from '../support/raw-client.ts';
 
 const dayMs = 86_400_000;
-/** The generated certificate also lists this machine's host name, which the renewed one lacks. */
+/**
+ * Allow the certificate's subject alternative names to change. The generated certificate lists this machine's host
+ * name, and the renewed one does not.
+ */
 const mayChange = ['--config', 'ssl.allow.san.changes=true'];
 const setting = 'listener.name.ssl.ssl.keystore.location';
 

@@ -29,7 +29,7 @@ const hourMs = 3_600_000;
 const timeOf = (rank: number, offsetHours = 0): string =>
   new Date(Date.UTC(2024, 7, 13, 22) + (rank + offsetHours) * hourMs).toISOString();
 const letters = ['', 'a', 'ab', 'b', 'ü'];
-/** These sort differently as text than as numbers. */
+/** Decimal amounts whose order as text differs from their numeric order. */
 const amounts = ['-20.00', '-3.00', '9.50', '10.00', '100.25'];
 
 const fieldTypes: readonly FieldType[] = [

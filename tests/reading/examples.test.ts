@@ -23,7 +23,7 @@ async function expectOffsets(topic: string, expression: string, offsets: readonl
 
 beforeAll(async () => {
   readers = await startMessageSearchHarness();
-  // Schema 1 of the default context.
+  // Register an unrelated schema first, so that it gets id 1 in the registry's default context.
   await readers.register(
     'refunds-value',
     'AVRO',
@@ -76,7 +76,7 @@ test('an export decodes records of every schema version', async () => {
   await expectOffsets('evolved', 'value.city == "Oslo"', [7, 107, 207, 307, 407, 507]);
 });
 
-test('proto3 fields with their default value are present', async () => {
+test('a filter sees proto3 fields that have their default value', async () => {
   const proto = `syntax = "proto3"; package shop;
     message Seat { enum State { FREE = 0; BOOKED = 1; } string id = 1; bool occupied = 2; int32 stock = 3; State state = 4; }`;
   const write = await readers.register('seats-value', 'PROTOBUF', proto);
@@ -90,7 +90,7 @@ test('proto3 fields with their default value are present', async () => {
   }
 });
 
-test('decimals are compared as numbers, and timestamps as instants', async () => {
+test('a filter compares decimals as numbers and timestamps as instants', async () => {
   const decimal = { type: 'bytes', logicalType: 'decimal', precision: 9, scale: 2 };
   const fields = { at: { type: 'long', logicalType: 'timestamp-millis' }, amount: decimal, limit: decimal };
   const write = await readers.register('logical-value', 'AVRO', buildAvroRecordSchema('L', fields));

@@ -22,7 +22,8 @@ import { exportRange } from '../../renderer/features/messages/export-run.ts';
 import { type FeedQuery, MessageFeed } from '../../renderer/features/messages/message-feed.svelte.ts';
 import { ResponseCache } from '../../renderer/state/response-cache.ts';
 
-// Without Svelte's compiler, the feed's reactive fields are plain fields.
+// Stub `$state`, because this test runs without Svelte's compiler. The message feed's reactive fields then behave as
+// plain fields.
 const identity = <Value>(value: Value): Value => value;
 vi.stubGlobal('$state', Object.assign(identity, { raw: identity }));
 
@@ -43,7 +44,8 @@ const auto = { id: 'auto', schema: null };
 const base64 = (bytes?: Uint8Array | null): string | null => (bytes ? Buffer.from(bytes).toString('base64') : null);
 
 export async function startMessageSearchHarness() {
-  // Loading the codecs takes real time, during which the virtual clock would advance.
+  // Load the compression codecs first. Loading takes real time, during which the virtual clock would otherwise run
+  // ahead.
   await prepareCompression();
   const cluster = new SimulatedCluster(1, 1, { 'min.insync.replicas': '1', 'default.replication.factor': '1' });
   await cluster.startAll();
@@ -58,7 +60,7 @@ export async function startMessageSearchHarness() {
   const request: Bridge['request'] = (endpoint, input) => world.settle(client.request(endpoint, input), 60_000);
   const bridge: Bridge = { request, subscribe: client.subscribe };
 
-  /** Registers a schema, and returns a function that writes framed JSON values with it. */
+  /** Registers a schema, and returns a function that encodes a value with that schema in Confluent's framing. */
   async function register(subject: string, kind: 'AVRO' | 'PROTOBUF', text: string) {
     await request('schemas.setLevel', { subject, level: 'NONE' });
     const { id } = await request('schemas.register', { subject, kind, text, references: [] });

@@ -85,7 +85,7 @@ export async function fillCluster(bootstrap: string): Promise<() => Promise<void
   await admin.disconnect();
   return async () => {
     await openTransactions();
-    // The member's coordinator may have been killed for a screenshot.
+    // Ignore a failure to leave the group, because the member's coordinator may have been killed for a screenshot.
     await member.leave().catch(() => undefined);
     await Promise.all(readers.map((reader) => reader.disconnect()));
   };

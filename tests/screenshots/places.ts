@@ -109,8 +109,8 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     name: 'requests',
     show: async (page) => {
       await navigateToHash(page, '#/requests');
-      // The list stops scrolling only while the pointer is over it. Move the mouse directly, because Playwright's hover
-      // and click first wait for the row to be stable.
+      // Hover over the request list, which keeps scrolling unless the pointer is over it. Move the mouse directly,
+      // because Playwright's hover and click would first wait for the row to stop moving.
       const list = await page.getByRole('grid', { name: 'Requests, newest first' }).boundingBox();
       await page.mouse.move((list?.x ?? 0) + 200, (list?.y ?? 0) + 200);
       await page

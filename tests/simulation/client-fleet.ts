@@ -1,5 +1,6 @@
-// The clients of a simulated run, chosen by its seed: idempotent and plain producers, tail readers at both isolation
-// levels, groups with changing members, admin clients, and a watcher that checks whether the cluster has recovered.
+// The clients of a simulated run, chosen by its seed: idempotent and plain producers, tailing consumers at both
+// isolation levels, groups with changing members, admin clients, and a client that checks whether the cluster has
+// recovered.
 
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { describeLogDirsApi } from '../../main/wire/protocol/messages/describe-log-dirs.ts';
@@ -48,7 +49,10 @@ export type ClientFleetOptions = {
   readonly note: (actor: string, text: string) => void;
 };
 
-/** Workloads that must not be waited for, because their topics may have lost acknowledged records. */
+/**
+ * Marks the workloads whose topics may have lost acknowledged records. The run does not wait for those workloads to
+ * catch up.
+ */
 type LostWorkloads = {
   readonly isCopyingLost: boolean;
   readonly isReadingLost: boolean;
@@ -99,7 +103,10 @@ export class ClientFleet {
   readonly #copierClients: SimulatedClient[] = [];
   readonly #copiers: TransactionalCopier[] = [];
   #copierLoops: Promise<void>[] = [];
-  /** A separate random stream, so that choosing a compression type does not change the other draws of a seed. */
+  /**
+   * A separate random number generator, so that choosing a compression type does not change the seed's other random
+   * choices.
+   */
   readonly #compressionRandom: Random;
   #isEnding = false;
   #sideTopics: readonly OptionalTopic[] = [];
@@ -118,7 +125,7 @@ export class ClientFleet {
   #shareGroup: ShareGroup | null = null;
   #voterAdmin: VoterAdmin | null = null;
   #voterLoop: Promise<void> = Promise.resolve();
-  /** Describes the current wait, for the error message if it times out. */
+  /** A description of what the run is currently waiting for, used in the error message if the wait times out. */
   waitingFor = '';
 
   constructor(options: ClientFleetOptions) {
@@ -196,8 +203,8 @@ export class ClientFleet {
     const world = { epochNow: quorumEpoch, onLeaving: onVoterLeaving, isPatient };
     this.#voterAdmin = new VoterAdmin(client, world, (text) => note(client.name, text));
     this.waitingFor = 'kraft.version 1';
-    // Usually upgrade kraft.version before the faults start. Otherwise the upgrade happens during the faults, which can
-    // delay it for a long time.
+    // Usually upgrade kraft.version before the faults start. In the remaining runs the upgrade happens during the
+    // faults, which can delay it for a long time.
     const isFirst = voters === 'joining' || seededRandom(this.#options.world.seed, 'kraft').below(3) > 0;
     if (isFirst) await this.#voterAdmin.makeDynamic();
     if (voters === 'changing') this.#voterLoop = this.#voterAdmin.run(250);
@@ -337,7 +344,7 @@ export class ClientFleet {
       void reader.run();
     }
     if (random.below(2) === 0) return;
-    // Start a second instance with the same transactional id. From then on, one of the two is a zombie.
+    // Start a second copier with the same transactional id. From then on, one of the two copiers is a zombie.
     const afterMs = 500 + random.below(4000);
     void this.#watcher.sleep(afterMs).then(() => this.#isEnding || start('copier-1'));
   }
@@ -354,8 +361,8 @@ export class ClientFleet {
   }
 
   /**
-   * Pauses the replica mover while the cluster recovers. Passing false resumes both the replica mover and the voter
-   * admin.
+   * Passing true pauses the client that moves replicas between log directories, so that the cluster can recover.
+   * Passing false resumes that client and the client that changes quorum voters.
    */
   rest(isResting: boolean): void {
     if (this.#mover !== null) this.#mover.isResting = isResting;
@@ -375,8 +382,9 @@ export class ClientFleet {
   }
 
   /**
-   * Whether every workload has advanced since `before`. Each active producer must have a new acknowledgement, the group
-   * must have committed, and every earlier transaction must have ended through its markers or its timeout.
+   * Whether the workloads have advanced since `before`. Each active producer must have a new acknowledgement, and a
+   * group must have committed. If the run deletes records or changes voters, one more such request must have succeeded.
+   * Unless `isCopyingLost` is set, every earlier transaction must have ended.
    */
   hasProgressedSince(before: Progress, isCopyingLost: boolean): boolean {
     const since = this.#options.history.events.slice(before.eventCount);
@@ -428,9 +436,9 @@ export class ClientFleet {
   }
 
   /**
-   * Finds a partition that still depends on a replica in the failed directory of `broker`, either as its leader or as
-   * an ISR member other than the last one. `by` is the broker that was queried. `dependent` is the partition, null if
-   * there is none, or undefined if the request failed.
+   * Finds a partition that still depends on a replica in the failed log directory of `broker`: the replica is the
+   * leader, or it is in an ISR that has other members. In the result, `by` is the broker that was queried, and
+   * `dependent` is the partition, null if there is none, or undefined if the request failed.
    */
   async findDependentPartition(
     broker: number,
@@ -465,7 +473,7 @@ export class ClientFleet {
   async #isInSync(broker: number, topic: string): Promise<boolean> {
     const found = await this.#watcher.describe(broker, topic);
     if (found === null) return false;
-    // These topics are created on demand and may not exist.
+    // The copies topic and the internal topics are created on demand, so they may not exist.
     if (found.errorCode !== ErrorCode.NONE) return topic === copiesTopic || internalTopics.includes(topic);
     return found.partitions.every(
       (each) =>
@@ -484,7 +492,7 @@ export class ClientFleet {
     await this.until(() => [...this.#producers.values()].every((producer) => producer.isDone));
     await this.#endSharing(isSharingLost);
     this.waitingFor = 'all orders to be copied';
-    // Keep only one instance, or the copiers would keep fencing each other.
+    // Stop all copiers but one. They share a transactional id and would keep fencing each other.
     for (const client of this.#copierClients.slice(1)) client.stop();
     for (const client of this.#modernClients.slice(1)) client.stop();
     const [copier] = this.#copiers;
@@ -557,7 +565,8 @@ export class ClientFleet {
       logs.push(...found.map((log) => ({ ...log, isCompacted })));
     }
     if (this.#copiers.length === 0) return logs;
-    // A transaction whose state was lost may stay open forever, which would block a read_committed reader.
+    // Use read_uncommitted if the transaction state may have been lost. A transaction could then stay open forever and
+    // block a read_committed consumer.
     if (isCopyingLost) return [...logs, ...(await readAll(copiesTopic, 'read_uncommitted'))];
     const committed = await readAll(copiesTopic, 'read_committed');
     for (const log of await readAll(copiesTopic, 'read_uncommitted')) {
@@ -570,7 +579,7 @@ export class ClientFleet {
   }
 }
 
-/** The highest high watermark returned to any reader, by partition. */
+/** Returns the highest high watermark that any consumer received, by partition. */
 function endsRead(events: readonly HistoryEvent[], topic: string): Map<number, number> {
   const ends = new Map<number, number>();
   for (const event of events) {

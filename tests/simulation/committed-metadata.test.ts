@@ -58,7 +58,7 @@ describe('CommittedMetadata', () => {
   });
 });
 
-it('CommittedMetadata reports a change of more than one voter at a time', () => {
+it('CommittedMetadata reports consecutive voter sets that differ by more than one voter', () => {
   const disk = diskWith(voters(0, 1, 2, 3), voters(1, 1, 2), batch(2, 'a'), voters(3, 1, 2, 4));
   expect(breaches((committed) => committed.collect(1, disk, 4))).toEqual([]);
   const jumped = diskWith(voters(0, 1, 2, 3), voters(1, 1, 2, 4));

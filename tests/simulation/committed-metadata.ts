@@ -26,7 +26,7 @@ export class CommittedMetadata {
     for (const batch of batchesOn(disk)) {
       const { baseOffset, nextOffset, crc, partitionLeaderEpoch } = batch;
       if (nextOffset > highWatermark) return;
-      // Include the epoch, because the checksum does not cover it.
+      // Include the leader epoch in the batch's identity, because the batch checksum does not cover the epoch.
       const identity = `${crc} in epoch ${partitionLeaderEpoch}`;
       const known = this.#batches.get(baseOffset);
       if (known === undefined) this.#batches.set(baseOffset, { nextOffset, identity, voters: votersIn(batch) });
@@ -45,8 +45,8 @@ export class CommittedMetadata {
   }
 
   /**
-   * Checks for overlapping batches and voter jumps. Voters are not compared across a gap that was trimmed before
-   * collection.
+   * Checks that no two committed batches overlap, and that consecutive voter sets differ by at most one voter. Voter
+   * sets are not compared across offsets that were trimmed before they could be collected.
    */
   check(): void {
     let before: { readonly offset: number; readonly voters: Voters } | null = null;

@@ -11,13 +11,13 @@ export type FaultKind =
   | 'new-disk' // The node restarts with an empty disk, as a different voter (KIP-853).
   | 'blackout' // All nodes lose power at once.
   | 'quorum-loss' // Kills enough nodes that the rest have no majority.
-  | 'away' // Kills a node for long enough that the metadata log can be trimmed past its position.
+  | 'away' // Kills a node for so long that the metadata log may be trimmed past the node's log end offset.
   | 'freeze'
   | 'stop' // A controlled shutdown.
   | 'stop-all' // A controlled shutdown of all brokers at once.
   | 'isolate' // Cuts a broker off from all other brokers, in both directions.
   | 'lone-controller' // Isolates the active controller. Clients can still reach it.
-  | 'lone-leader' // Isolates the leader of the ledger topic.
+  | 'lone-leader' // Isolates the leader of the topic named `ledger`.
   | 'cut' // Cuts one direction of the link to one other broker.
   | 'cut-clients' // Cuts a broker off from all clients, in both directions.
   | 'lose-answers' // Client requests arrive but responses do not. Then the connections break.
@@ -29,7 +29,7 @@ export type FaultKind =
   | 'no-descriptors' // No more files can be opened.
   | 'directory-fails' // One of two log directories fails. The broker restarts after the repair.
   | 'skew-clock'
-  | 'split-decision'; // Kills a transaction coordinator just after it logs a decision that one cut-off follower lacks.
+  | 'split-decision'; // Kills a transaction coordinator after it logs a commit or abort that a cut-off follower lacks.
 
 /**
  * Events that can trigger a fault but appear in no broker's journal: a broker has started, a client sends EndTxn to a
@@ -55,7 +55,10 @@ export type PlannedFault = {
   readonly kind: FaultKind;
   readonly broker: number;
   readonly other: number;
-  /** If set, the fault waits for the first such event after `atMs` and hits the broker on which it occurs. */
+  /**
+   * If set, the fault waits for the first event of this kind after `atMs`, and hits the broker on which the event
+   * occurs.
+   */
   readonly on: JournalKind | TriggerEvent | null;
   /** The delay between the triggering event and the fault. */
   readonly delayMs?: number;
@@ -73,7 +76,10 @@ export type VoterChangeMode = 'fixed' | 'changing' | 'joining';
 
 export type FaultPlan = {
   readonly brokerCount: number;
-  /** The rate of each broker's clock. The worst drift here is a hundred times that of a real quartz clock. */
+  /**
+   * The speed of each broker's clock relative to the simulation's time. The worst drift is a hundred times that of a
+   * real quartz clock.
+   */
   readonly clockRates: readonly number[];
   /** After each episode, all faults are cleared and the cluster must recover fully. */
   readonly episodes: readonly FaultEpisode[];
@@ -83,8 +89,8 @@ export type FaultPlan = {
   readonly hasSlowMoves: boolean;
   readonly voters: VoterChangeMode;
   /**
-   * If true, the voter admin pauses after a slow change until the cluster has recovered. Otherwise its next change
-   * could overwrite a deposed leader's wrong voter set and hide the bug.
+   * If true, the client that changes voters pauses after a slow change until the cluster has recovered. Otherwise its
+   * next change could overwrite a deposed leader's wrong voter set and hide the bug.
    */
   readonly isVoterAdminPatient: boolean;
   /** Optional topics (see side-topics.ts) that this run needs in addition to the randomly drawn ones. */
@@ -225,7 +231,7 @@ function planExercises(
 }
 
 function planEpisode(random: Random, brokerCount: number): PlannedFault[] {
-  // An acknowledgement needs two copies, so only one broker per episode may lose its unsynced data.
+  // An acknowledged record is on at least two disks, so only one broker per episode may lose its unsynced data.
   const fragile = 1 + random.below(brokerCount);
   const faultCount = 1 + random.below(faultsMax);
   const faults = Array.from({ length: faultCount }, (): PlannedFault => {
@@ -248,8 +254,8 @@ function large(random: Random, kind: FaultKind, brokerCount: number, forMsMax: n
 }
 
 /**
- * A controlled shutdown and restart, followed soon by a power loss of the same node. The clean shutdown marker that the
- * restart removed must not reappear.
+ * Plans a controlled shutdown and restart, followed soon by a power loss of the same node. The clean shutdown marker
+ * that the restart removed must not reappear.
  */
 function stopAndLoss(random: Random, brokerCount: number, others: FaultEpisode): PlannedFault[] {
   const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
@@ -282,7 +288,7 @@ function atRequests(random: Random, brokerCount: number): PlannedFault[] {
   if (brokerCount < 3 || random.below(requestsOneIn) > 0) return [];
   const faults: PlannedFault[] = [];
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 100 + random.below(500)) {
-    // Half of the drops happen before the request can arrive.
+    // In half of the cases, drop the connection before the request can arrive.
     const delayMs = random.below(2) === 0 ? 0 : random.next();
     const on = requestTriggers[Math.max(0, random.below(5) - 1)] ?? 'WriteTxnMarkers.sent';
     faults.push({ atMs, forMs: 0, kind: 'drop-connections', broker: 1, other: 2, on, delayMs });
@@ -298,7 +304,8 @@ function atVoterChanges(
   others: FaultEpisode,
 ): PlannedFault[] {
   if (voters === 'joining') {
-    // Use the same broker as the power loss, because two copies only tolerate data loss on one disk.
+    // Replace the disk of the broker that also loses power, if there is one, because a record with two copies survives
+    // data loss on only one disk.
     const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
     return random.below(3) === 0 ? [] : [{ ...large(random, 'new-disk', brokerCount, 1500), broker }];
   }

@@ -39,7 +39,7 @@ export class FaultApplier {
   readonly #withoutDirectory = new Set<number>();
   /** The node that most recently became the active controller. */
   #controller: number | null = null;
-  /** The broker that most recently became the leader of the ledger topic. */
+  /** The broker that most recently became the leader of the topic named `ledger`. */
   #leader: number | null = null;
 
   constructor(options: FaultApplierOptions) {
@@ -83,7 +83,8 @@ export class FaultApplier {
   #trigger(broker: number, kind: PlannedFault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
-      // Only one disk may lose unsynced data, so a power loss waits for an event on its own broker.
+      // Only one broker's disk may lose unsynced data, so a power loss is triggered only by an event on the broker that
+      // it was planned for.
       if (fault.kind === 'power-loss' && fault.broker !== broker) continue;
       this.#armed = this.#armed.filter((each) => each !== fault);
       const { world } = this.#options;

@@ -10,7 +10,8 @@ const epochBytes = 4;
 export function isBitFlipDetectable(name: string, bytes: Buffer, at: number): boolean {
   if (/\.(index|timeindex|txnindex)$/.test(name)) return true;
   if (!name.endsWith('.log')) return false;
-  // An earlier flip may have corrupted a length, in which case nothing after it is read.
+  // Walk through the batches by their length fields. If an earlier flip corrupted a length, the broker reads nothing
+  // after that batch.
   for (let start = 0; start + logOverheadBytes + epochBytes <= bytes.length;) {
     const end = start + logOverheadBytes + bytes.readInt32BE(start + offsetBytes);
     if (end <= start + logOverheadBytes) return true;

@@ -1,4 +1,4 @@
-// Records the responses that clients receive, both as history events for the checker and as journal lines.
+// Keeps a history of the responses that clients receive, both as events for the history checker and as journal lines.
 
 import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../main/wire/records/record.ts';
@@ -47,11 +47,11 @@ export class HistoryRecorder {
    * producer snapshots keep only the last batch per producer, so a restarted leader may not recognize a retried batch.
    */
   readonly refusedSequences: string[] = [];
-  /** Readers whose position, once served as committed, is now out of range. */
+  /** The consumers whose position is now out of range, although the records before it were once served as committed. */
   readonly lostPositions: { topic: string; partition: number; offset: number; message: string }[] = [];
   readonly #highWatermarks = new Map<string, number>();
   readonly uncleanTopics: string[] = [];
-  /** Records of a deleted topic that were served under the id of the recreated topic. */
+  /** Descriptions of records from a deleted topic that a broker served under the id of the recreated topic. */
   readonly ghosts: string[] = [];
   /** Notifies the cluster-level checks of each acknowledgement as it happens. */
   onAcknowledged: (producer: ProducerDeliverySettings, leader: number, partition: string, startMs: number) => void =
@@ -136,14 +136,14 @@ export class HistoryRecorder {
     this.#note('trimmer', `${answer.topic}-${answer.partition} begins at ${answer.lowWatermark} now`);
   }
 
-  /** Records that a coordinator assigned a producer epoch to a transactional id. */
+  /** Adds a history event for a producer epoch that the coordinator assigned to a transactional id. */
   epochGiven(answer: EpochAnswer): void {
     this.events.push({ type: 'epochGiven', atMs: this.#nowMs(), ...answer });
     const { producer, producerId, producerEpoch } = answer;
     this.#note(producer, `is producer ${producerId} in epoch ${producerEpoch} from now on`);
   }
 
-  /** The high watermark most recently returned to any reader. */
+  /** Returns the high watermark most recently returned to any consumer. */
   highWatermarkOf(topic: string, partition: number): number {
     return this.#highWatermarks.get(`${topic}-${partition}`) ?? 0;
   }
@@ -199,7 +199,7 @@ export function extractDataRecords(batches: Iterable<RecordBatch>, fromOffset: n
     for (const record of recordsOf(batch)) {
       const { offset } = record;
       if (offset < fromOffset) continue;
-      // A tombstone has no value, so its identity is in a header.
+      // A tombstone has no value, so its producer name and record number are in its first header.
       const text = (record.value ?? record.headers[0]?.value)?.toString('latin1') ?? '';
       const name = parseRecordName(text) ?? { producer: `unreadable ${text.slice(0, 20)}`, number: 0 };
       const key = record.key === null ? {} : { key: record.key.toString('latin1') };

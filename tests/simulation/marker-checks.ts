@@ -1,5 +1,5 @@
-// Checks the transaction markers in the final logs on disk. Each marker must correspond to a decision in the
-// coordinator's log, and consecutive transactions of a producer must be separated by the marker of the first.
+// Checks the transaction markers in the final logs on disk. Each marker must correspond to a commit or abort decision
+// in the coordinator's log, and consecutive transactions of a producer must be separated by the marker of the first.
 
 import { transactionStates } from '../../main/broker/coordinators/transaction/transaction-metadata.ts';
 import { transactionCoordinatorRecords } from '../../main/wire/protocol/messages/transaction-coordinator-records.ts';
@@ -18,7 +18,8 @@ type Report = (rule: string, message: string) => void;
 
 const decisionTopic = '__transaction_state';
 /**
- * With transaction version 2, each transaction has its own epoch. With version 1, decisions in one epoch share a key.
+ * Identifies a coordinator's decision to commit or abort. With transaction version 2, each transaction has its own
+ * producer epoch and thus its own key. With version 1, equal decisions in one epoch share a key.
  */
 const decisionKey = (producerId: number, epoch: number, type: string): string => `${producerId} ${epoch} ${type}`;
 
@@ -37,7 +38,10 @@ export function checkTransactionMarkers(
   }
 }
 
-/** Records, for each decision, the earliest coordinator epoch in which it was made. */
+/**
+ * Adds each commit or abort decision in the batches to `decisions`, with the earliest coordinator epoch in which it was
+ * made.
+ */
 function addDecisions(batches: readonly RecordBatch[], decisions: Map<string, number>): void {
   for (const batch of batches) {
     if (batch.isControl) continue;
@@ -53,7 +57,10 @@ function addDecisions(batches: readonly RecordBatch[], decisions: Map<string, nu
   }
 }
 
-/** A coordinator may write the marker for a decision from an earlier coordinator epoch, but never from a later one. */
+/**
+ * Checks each marker against the coordinator's decisions. A coordinator may write the marker for a decision from an
+ * earlier coordinator epoch, but never from a later one.
+ */
 function checkDecisions(
   name: string,
   batches: readonly RecordBatch[],
@@ -83,8 +90,8 @@ function transactionsByRecord(events: readonly HistoryEvent[]): Map<string, Tran
 }
 
 /**
- * Checks that a producer's records between two markers belong to one transaction, and that the marker matches its
- * outcome.
+ * Checks that a producer's records between two markers belong to one transaction, and that the second marker matches
+ * that transaction's outcome.
  */
 function checkRuns(
   name: string,

@@ -1,5 +1,6 @@
-// Reconstructs the state of every partition over time from the metadata log on disk. Each record is dated by when the
-// high watermark passed it. This gives the checker the ISR at any moment without relying on the engine.
+// Reconstructs the state of every partition over time from the metadata log on disk. Each metadata record gets the time
+// at which the high watermark passed it. The history checker thus knows the ISR at any time without relying on the
+// engine.
 
 import { decodeMetadataRecord, type MetadataRecord } from '../../main/wire/protocol/metadata-record-frame.ts';
 import { batchesIn } from '../../main/wire/records/record-batch.ts';
@@ -16,7 +17,7 @@ type Known = {
   inSync: readonly number[];
   eligible: readonly number[];
   replicas: readonly number[];
-  /** The replicas as of the last time that no reassignment was in progress. */
+  /** The partition's replicas at the last time when no reassignment was in progress. */
   settled: readonly number[];
   isMoving: boolean;
 };
@@ -33,11 +34,14 @@ const leaderUnchanged = -2;
 const directory = `${mainDirectory}/__cluster_metadata-0`;
 
 export class PartitionStateHistory {
-  /** Records by batch base offset. They are collected during the run, before the log is trimmed. */
+  /**
+   * The metadata records, keyed by the base offset of their batch. They are collected during the run, before the log is
+   * trimmed.
+   */
   readonly #records = new Map<number, MetadataRecord[]>();
   readonly #passed: { readonly highWatermark: number; readonly atMs: number }[] = [];
 
-  /** Records a high watermark reported by a quorum node. */
+  /** Remembers when the metadata log's high watermark, as reported by a quorum node, reached a new maximum. */
   onHighWatermark(highWatermark: number, atMs: number): void {
     if (highWatermark > (this.#passed.at(-1)?.highWatermark ?? 0)) this.#passed.push({ highWatermark, atMs });
   }
@@ -70,7 +74,8 @@ export class PartitionStateHistory {
     const hasty: string[] = [];
     let atMs = 0;
     for (const [offset, records] of [...this.#records].sort(([a], [b]) => a - b)) {
-      // A batch is atomic, but a registration's partition changes precede it in the log. Apply the registration first.
+      // Apply broker registrations first. A batch is atomic, but the partition changes that a registration causes
+      // precede the registration within the batch.
       const isRegistration = (record: MetadataRecord): boolean => record.name === 'RegisterBrokerRecord';
       const inOrder = [...records.filter(isRegistration), ...records.filter((record) => !isRegistration(record))];
       for (const record of inOrder) {
@@ -131,7 +136,8 @@ function take({ names, partitions }: Partitions, record: MetadataRecord): Taken 
   known.inSync = isr ?? known.inSync;
   known.eligible = eligibleLeaderReplicas ?? known.eligible;
   known.replicas = replicas ?? known.replicas;
-  // Null means unchanged. A record that changes a reassignment sets both lists.
+  // A null list means unchanged. A PartitionChangeRecord that changes a reassignment sets both `addingReplicas` and
+  // `removingReplicas`.
   if (addingReplicas !== null || removingReplicas !== null) {
     known.isMoving = (addingReplicas ?? []).length + (removingReplicas ?? []).length > 0;
   }
@@ -141,8 +147,8 @@ function take({ names, partitions }: Partitions, record: MetadataRecord): Taken 
 }
 
 /**
- * Whether a reassignment may complete. New replicas must be in sync, and if the replica set shrinks, all remaining ones
- * must be.
+ * Whether a reassignment may complete. The added replicas must be in sync. If the replica set shrinks, all remaining
+ * replicas must be in sync too.
  */
 function hasArrived({ replicas, settled, inSync }: Known): boolean {
   const needed = replicas.length < settled.length ? replicas : replicas.filter((each) => !settled.includes(each));

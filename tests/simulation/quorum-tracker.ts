@@ -1,5 +1,5 @@
-// Tracks the latest report of each metadata quorum node: whether all of them have the leader's log, and which voter set
-// each uses.
+// Tracks the latest report of each metadata quorum node, to tell whether all nodes have the leader's log and which
+// voter set each node uses.
 
 import type { QuorumReport } from '../../main/broker/contract.ts';
 
@@ -7,14 +7,17 @@ export class QuorumTracker {
   readonly #last = new Map<number, QuorumReport>();
   /** The highest epoch that any node has reported. */
   epoch = 0;
-  /** Per leader, the last voter change in its epoch. The change's record is at `offset` or later. */
+  /**
+   * For each quorum leader, the last voter change that it made in its epoch. The change's voters record is at `offset`
+   * or later.
+   */
   readonly #changes = new Map<number, { readonly epoch: number; readonly offset: number }>();
   /** The voter set that each node last reported since it started. Nodes that have seen no change have no entry. */
   readonly #voters = new Map<number, readonly number[]>();
   readonly #onHighWatermark: (highWatermark: number) => void;
   readonly #onHaste: (message: string) => void;
 
-  /** `onHaste` is called if the voters change while the previous change is still uncommitted. */
+  /** `onHaste` is called if a leader changes the voters while its previous voter change is still uncommitted. */
   constructor(onHighWatermark: (highWatermark: number) => void, onHaste: (message: string) => void) {
     this.#onHighWatermark = onHighWatermark;
     this.#onHaste = onHaste;
@@ -52,7 +55,7 @@ export class QuorumTracker {
     this.#last.delete(node);
   }
 
-  /** Records a node's voter set. Pass null when the node restarts. */
+  /** Stores a node's voter set. Pass null when the node restarts. */
   onVoters(node: number, voters: readonly number[] | null): void {
     if (voters === null) this.#voters.delete(node);
     else this.#voters.set(node, voters);

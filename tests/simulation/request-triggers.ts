@@ -14,8 +14,8 @@ const momentsByKey: ReadonlyMap<number, RequestTrigger> = new Map([
 ]);
 
 /**
- * After the length prefix, a request has its API key. A response has the upper half of its correlation id, which is
- * always 0 here.
+ * The position of a request's API key, right after the length prefix. A response has the upper half of its correlation
+ * id at this position, which is always 0 in a simulation.
  */
 const keyPosition = 4;
 

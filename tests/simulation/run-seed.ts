@@ -61,19 +61,25 @@ const startMsMax = 30_000;
 /** The cluster must recover within this time after the faults are cleared. */
 const recoveryMsMax = 40_000;
 const episodeMs = 4000;
-/** The longest wait for the event that triggers a single post-episode fault. The event may never occur. */
+/**
+ * The longest wait for the trigger event of a fault that is applied alone after the episodes. The event may never
+ * occur.
+ */
 const momentMsMax = 3000;
-/** How long to keep checking that a failed directory stays unused. It is more than twice a follower's fetch wait. */
+/**
+ * How long to keep checking that no partition uses a failed log directory. This is more than twice a follower's maximum
+ * fetch wait.
+ */
 const failoverWatchMs = 800;
 /**
- * When the metadata log is being trimmed, its records are collected at this interval (in offsets), before they are
- * deleted.
+ * In runs that trim the metadata log, committed metadata records are collected whenever the high watermark has advanced
+ * by this many offsets, before trimming deletes them.
  */
 const collectEvery = 10;
 const oftenSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
 /**
- * As in Kafka, the interval between assignments is measured on the wall clock. After a clock skew of minutes a group
- * would get no assignment for that long, so disable the interval.
+ * Disables the minimum interval between a group's assignments. As in Kafka, that interval is measured on the wall
+ * clock, so a clock skew of minutes would leave a group without a new assignment for minutes.
  */
 const assignedAtOnce = { 'group.consumer.assignment.interval.ms': '0', 'group.share.assignment.interval.ms': '0' };
 /** Throttles moves between directories, so that the source log changes while it is being copied. */
@@ -298,8 +304,8 @@ class SeedRun {
   async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
-    // A lagging broker may still report the state before the failover. It is a violation only if a broker that has
-    // already reported the failover goes back to that state.
+    // Track which brokers have reported the failover. A lagging broker may still report the old leader and ISR, but a
+    // broker that has reported the failover must not return to them.
     const knowing = new Set<number>();
     for (let { dependent, by } = await reliedOn(); knowing.size === 0; { dependent, by } = await reliedOn()) {
       if (dependent === null) knowing.add(by);
@@ -335,7 +341,10 @@ class SeedRun {
     for (const each of voters === null ? [] : this.#quorum.differences(voters)) this.#violation('voters-differ', each);
   }
 
-  /** Collects what each running node considers committed. Every later leader must have those records. */
+  /**
+   * Collects the metadata records that each running node considers committed. Every later quorum leader must have those
+   * records.
+   */
   #collectCommitted(): void {
     for (const id of this.#brokers.ids) {
       if (!this.#brokers.isRunning(id)) continue;
@@ -347,8 +356,8 @@ class SeedRun {
   }
 
   /**
-   * A leader that has not restarted or truncated remembers a producer's last five batches. It must treat the retry of a
-   * batch that is in the log as a duplicate, not as out of order.
+   * Checks the batches that were rejected as out of order. A leader that has not restarted or truncated remembers a
+   * producer's last five batches, so it must treat the retry of a batch that is in the log as a duplicate.
    */
   #checkRefused(): void {
     for (const { producer, number, topic, partition, leader, firstSentMs } of this.#history.refusedBatches) {
@@ -361,8 +370,8 @@ class SeedRun {
   }
 
   /**
-   * Checks the readers whose position went out of range. The position was once served as committed, so this is a
-   * violation unless the injected faults permit losing the records before it.
+   * Checks the consumers whose position went out of range. The records before the position were once served as
+   * committed, so this is a violation unless the injected faults permit losing them.
    */
   #checkPositions(): void {
     for (const { topic, partition, offset, message } of this.#history.lostPositions) {
@@ -380,8 +389,8 @@ class SeedRun {
 
   async #finish(): Promise<void> {
     const world = this.#world;
-    // If lost disks may have destroyed transaction state, Kafka guarantees nothing for the transactions in progress, so
-    // neither do these checks.
+    // Find the workloads whose topics may have lost records with a disk. Kafka guarantees nothing for transactions
+    // whose state was lost, so the checks skip them.
     const facts = { ...this.#history.history, ...this.#readMetadata() };
     const mayHave = (topic: string): boolean => mayHaveLostRecords(topic, facts);
     const isCopyingLost = copierTopics.some(mayHave);
@@ -399,7 +408,8 @@ class SeedRun {
       ...(await this.#settle('reading back', () => this.#clients.readBack(isCopyingLost), recoveryMsMax)),
     );
     const disks = new Map(this.#brokers.ids.map((id) => [id, world.disk(id)]));
-    // Markers can outlive a decision that was lost with the disks, so skip the check in that case.
+    // Check the transaction markers only if __transaction_state is intact, because a marker can outlive a commit or
+    // abort decision that was lost with the disks.
     if (!mayHave('__transaction_state')) {
       checkTransactionMarkers(disks, this.#history.events, (rule, message) => this.#violation(rule, message));
     }

@@ -8,7 +8,7 @@ const led = (leader: number, atMs: number): IsrSnapshot => {
   return { topic, partition: 0, leader, atMs, inSyncReplicas: [1, 2, 3] };
 };
 
-describe('ShareLedger with a confirmed acknowledgement', () => {
+describe('ShareDeliveryTracker with a confirmed acknowledgement', () => {
   const ledger = new ShareDeliveryTracker();
   ledger.given(record, 10, 1);
   ledger.done(record, 100);
@@ -18,13 +18,13 @@ describe('ShareLedger with a confirmed acknowledgement', () => {
     expect(ledger.isHandled({ producer: 'p', number: 8 })).toBe(false);
   });
 
-  it('allows a redelivery to a fetch that started earlier, or by a stale leader', () => {
+  it('allows a redelivery if its fetch started before the acknowledgement, or if a stale leader served it', () => {
     ledger.given(record, 99, 1);
     ledger.given(record, 150, 1);
     expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([]);
   });
 
-  it('reports redelivery by the current leader', () => {
+  it('reports a redelivery by the current leader as a violation', () => {
     ledger.given(record, 200, 2);
     expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([
       'jobs-0 offset 12 (p#7): done with at 100 ms, given again by broker 2, asked at 200 ms',
@@ -32,7 +32,7 @@ describe('ShareLedger with a confirmed acknowledgement', () => {
   });
 });
 
-it('ShareLedger counts an unconfirmed acknowledgement as handled until the record is redelivered', () => {
+it('ShareDeliveryTracker counts an unconfirmed acknowledgement as handled until the record is redelivered', () => {
   const ledger = new ShareDeliveryTracker();
   ledger.unsure(record);
   expect(ledger.isHandled(record)).toBe(true);

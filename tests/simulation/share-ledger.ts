@@ -1,9 +1,12 @@
-// Records the deliveries and acknowledgements of a share group (KIP-932). A record whose acceptance was confirmed must
-// never be delivered again, whatever fails, and every record acknowledged to its producer must be delivered.
+// Tracks the deliveries and acknowledgements of a share group (KIP-932). A record whose acceptance was confirmed must
+// never be delivered again by a current leader, and every record acknowledged to its producer must be delivered.
 
 import type { IsrSnapshot, RecordName } from '../../main/rehearsal/delivery-checks/history.ts';
 
-/** A record's name together with its position, because a truncated offset can later hold a different record. */
+/**
+ * Identifies a record by its producer, number, partition and offset. The offset alone is not enough, because after a
+ * truncation it can hold a different record.
+ */
 export type ShareGroupRecord = RecordName & { readonly partition: number; readonly offset: number };
 
 type Delivery = { readonly record: ShareGroupRecord; readonly startMs: number; readonly leader: number };
@@ -11,7 +14,7 @@ type Delivery = { readonly record: ShareGroupRecord; readonly startMs: number; r
 export class ShareDeliveryTracker {
   /** The time at which each record's acceptance or rejection was confirmed. */
   readonly #doneMs = new Map<string, number>();
-  /** Records whose acknowledgement was not confirmed, and may or may not have taken effect. */
+  /** The records whose acknowledgement was not confirmed, so that it may or may not have taken effect. */
   readonly #unsure = new Set<string>();
   /** Deliveries whose request started after the record's acknowledgement had been confirmed. */
   readonly #again: Delivery[] = [];
@@ -37,8 +40,8 @@ export class ShareDeliveryTracker {
   }
 
   /**
-   * Describes the redeliveries by a current leader. A stale leader is excused: as with reads, Kafka lets a leader that
-   * is cut off keep serving until it learns of its successor.
+   * Describes the redeliveries by a current leader. Redeliveries by a stale leader are allowed: as with ordinary
+   * fetches, Kafka lets a leader that is cut off keep serving until it learns of its successor.
    */
   redeliveries(topic: string, inSync: readonly IsrSnapshot[]): string[] {
     const isLeading = ({ record, startMs, leader }: Delivery): boolean =>

@@ -44,7 +44,10 @@ const usual: readonly OptionalTopic[] = [
   },
 ];
 
-/** This topic soon has more segments than a directory move copies in one step. */
+/**
+ * The topic whose replicas keep moving between log directories. It soon has more segments than a move copies in one
+ * step.
+ */
 const ledger: OptionalTopic = {
   name: ledgerTopicName,
   configs: [smallSegments],
@@ -54,7 +57,7 @@ const ledger: OptionalTopic = {
 };
 
 /**
- * Picks the optional topics of a run. Each one except the ledger topic is drawn with probability 1/3, and those named
+ * Picks the optional topics of a run. Each one except the topic `ledger` is drawn with probability 1/3, and those named
  * in `wanted` are always included.
  */
 export function pickOptionalTopics(random: Random, wanted: readonly string[]): OptionalTopic[] {

@@ -1,5 +1,5 @@
-// Supervises the brokers of a simulated run, each running the engine's real `startBroker` on a node of the world. It
-// tracks which should be running, restarts those that exit, and forwards their reports.
+// Supervises the brokers of a simulated run, each running the engine's real `startBroker` on a simulated node. It
+// tracks which brokers should be running, restarts those that exit, and forwards their reports.
 
 import { startBroker, type RunningBroker } from '../../main/broker/broker.ts';
 import type { BrokerReport } from '../../main/broker/contract.ts';
@@ -22,7 +22,10 @@ export type SimulatedBrokersOptions = {
   /** Called when a broker exits or fails to start without a disk fault to explain it. */
   readonly onBrokenBroker: (broker: number, error: unknown) => void;
   readonly onNewDisk?: (broker: number) => void;
-  /** `isClean` is true for the first start, and if the disk has clean shutdown markers. */
+  /**
+   * Called when a broker starts. `isClean` is true for its first start, and whenever its disk has clean shutdown
+   * markers.
+   */
   readonly onStart: (broker: number, isClean: boolean) => void;
   readonly onRunning?: (broker: number) => void;
   /** Called if a running broker loses power and its disk then has a clean shutdown marker, which is a bug. */
@@ -33,7 +36,7 @@ const startRetryMs = 200;
 const stopPollMs = 10;
 export const offsetsPartitionCount = 2;
 
-/** The settings of the laptop profile, with small files. */
+/** The broker configs of the laptop profile, with smaller file sizes. */
 const properties = {
   'process.roles': 'broker,controller',
   'controller.listener.names': 'CONTROLLER',
@@ -63,7 +66,8 @@ const properties = {
   'share.coordinator.state.topic.replication.factor': '3',
   'share.coordinator.state.topic.min.isr': '2',
   'share.coordinator.state.topic.num.partitions': '2',
-  // Records held by a dead member are released quickly and may be redelivered many times.
+  // Use short locks and a high delivery limit, so that a dead share group member's records are released quickly and can
+  // be redelivered many times.
   'group.share.min.record.lock.duration.ms': '1000',
   'group.share.record.lock.duration.ms': '1000',
   'group.share.delivery.count.limit': '10',
@@ -114,7 +118,9 @@ export class SimulatedBrokers {
   readonly #stopping = new Set<number>();
   /** Brokers whose disk has failed since they started, and that are therefore allowed to exit. */
   readonly #excused = new Set<number>();
-  /** Incarnation numbers, so that the end of an old incarnation is not attributed to the current one. */
+  /**
+   * Each broker's incarnation number, so that the exit of an earlier incarnation is not attributed to the current one.
+   */
   readonly #lives = new Map<number, number>();
 
   constructor(options: SimulatedBrokersOptions) {
@@ -149,7 +155,8 @@ export class SimulatedBrokers {
     this.#wanted.add(id);
     if (world.isAlive(id) && (this.#running.has(id) || this.#starting.has(id))) return;
     this.#excused.delete(id);
-    // Only a fault of the whole disk excuses an exit. A broker must be able to start with one failed directory.
+    // Allow the broker to exit only if its whole disk has a fault. A broker must be able to start with one failed log
+    // directory.
     if (world.disk(id).fault !== null && world.disk(id).faultUnder === null) this.#excused.add(id);
     const life = (this.#lives.get(id) ?? 0) + 1;
     this.#lives.set(id, life);
@@ -157,7 +164,7 @@ export class SimulatedBrokers {
     this.#starting.add(id);
     this.#running.delete(id);
     this.#options.note('supervisor', `starts broker ${id}`);
-    // Start in one of the node's own events, so that an exception counts as that node's failure.
+    // Start the broker in one of the simulated node's own events, so that an exception counts as that node's failure.
     const { clock } = world.runtimeFor(id);
     clock.soon(() => void this.#start(id, life));
   }
@@ -214,7 +221,8 @@ export class SimulatedBrokers {
 
   losePower(id: number): void {
     const { world, onCleanMarkerReappeared: onNoteBack } = this.#options;
-    // A broker removes its clean shutdown marker at startup, before it serves anything. The marker must never reappear.
+    // A running broker has already removed its clean shutdown marker, so the marker must not reappear after this power
+    // loss.
     const hadTakenNote = this.isRunning(id) && !this.#stopping.has(id);
     this.#gone(id);
     world.crash(id, { torn: true });
@@ -251,8 +259,8 @@ export class SimulatedBrokers {
   }
 
   /**
-   * Stops all brokers at once. Like the real supervisor, it notifies the remaining ones when the quorum has lost its
-   * majority.
+   * Stops all brokers at once. Like the real supervisor, it notifies the brokers that are still stopping when the
+   * quorum has lost its majority.
    */
   stopAll(): void {
     const { world } = this.#options;

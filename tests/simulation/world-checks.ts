@@ -11,7 +11,10 @@ import { recreatedTopic } from './clients/recreator.ts';
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type IsrExpanded = Extract<JournalEvent['entry'], { kind: 'partition.isrShrunk' | 'partition.isrExpanded' }>;
 
-/** Events older than this (from a frozen node) are not compared with the current contents of the disks. */
+/**
+ * The maximum age of a broker event that is compared with the disks' current contents. Older events come from a node
+ * that was frozen.
+ */
 const lateMs = 100;
 const compactedTopic = 'table';
 type InSync = { readonly sinceMs: number; readonly size: number };
@@ -26,7 +29,7 @@ export class ClusterInvariantChecks {
   readonly #highWatermarks = new Map<string, number>();
   readonly #logEnds = new Map<string, number>();
   #quorumEpochs = new Map<number, number>();
-  /** The ISR size that each leader last reported, and since when. */
+  /** The ISR size that each leader last reported, and the time since which it has had that size. */
   readonly #inSync = new Map<string, InSync>();
   /**
    * Acknowledgements that seem to violate min.insync.replicas. Each is confirmed or dismissed by the leader's next
@@ -34,11 +37,15 @@ export class ClusterInvariantChecks {
    */
   #suspected: { readonly leader: number; readonly key: string; readonly known: InSync; readonly message: string }[] =
     [];
-  /** The time of each replica's last truncation, which resets its memory of producer batches. */
+  /**
+   * The time of each replica's last truncation, after which the replica may no longer remember a producer's last five
+   * batches.
+   */
   readonly #memories = new Map<string, number>();
   readonly #lives = new Map<number, number>();
   /**
-   * Brokers whose current incarnation has registered. Until then, any ISR change refers to the previous incarnation.
+   * The brokers whose current incarnation has registered. Before a broker registers, an ISR change that names it refers
+   * to its previous incarnation.
    */
   readonly #registered = new Set<number>();
   /**
@@ -57,8 +64,8 @@ export class ClusterInvariantChecks {
   }
 
   /**
-   * Checks that the ISR was not below `inSyncMin` for the whole duration of an acknowledged request. An ISR expansion
-   * only appears in the leader's next report, so the verdict waits until then.
+   * Checks that the ISR had at least `inSyncMin` members at some point during an acknowledged request. An ISR expansion
+   * appears only in the leader's next report, so a suspected violation is decided when that report arrives.
    */
   onAcknowledged(leader: number, partition: string, startMs: number, inSyncMin: number): void {
     const key = `${partition} on broker ${leader}`;
@@ -77,7 +84,10 @@ export class ClusterInvariantChecks {
     }
   }
 
-  /** The time since which the broker must remember each producer's last five batches: its last start or truncation. */
+  /**
+   * Returns the time of the broker's last start or last truncation of the partition. The broker must remember each
+   * producer's last five batches written since then.
+   */
   remembersSinceMs(broker: number, partition: string): number {
     return Math.max(this.#lives.get(broker) ?? 0, this.#memories.get(`${partition} on broker ${broker}`) ?? 0);
   }
@@ -100,7 +110,10 @@ export class ClusterInvariantChecks {
     this.#registered.add(broker);
   }
 
-  /** `life` identifies the broker's incarnation. State that exists only in memory resets with each one. */
+  /**
+   * Checks a broker's telemetry report. `life` identifies the broker's incarnation, and the broker's in-memory state
+   * resets with each incarnation.
+   */
   onTelemetry(broker: number, life: number, report: Telemetry, atMs: number): void {
     for (const event of report.events) this.#onEvent(broker, event, atMs, report.monotonicMs - event.monotonicMs);
     for (const name of report.removedReplicas) this.#logEnds.delete(`${name} on broker ${broker}`);
@@ -198,8 +211,8 @@ export class ClusterInvariantChecks {
   }
 
   /**
-   * The log end offset may only fall through truncation. An empty log is exempt, because the replica was removed and
-   * recreated.
+   * Checks that a log end offset decreases only through truncation. A decrease to 0 is allowed, because it means that
+   * the replica was removed and recreated.
    */
   #onLogEnd(name: string, logEndOffset: number): void {
     const before = this.#logEnds.get(name) ?? 0;
@@ -225,8 +238,9 @@ type Directory = SimulatedDisk['root'];
 
 /**
  * Checks that all replicas hold the same bytes at the same offsets, and returns the number of matching batches. Batches
- * below `logStarts` (keyed by `topic-partition`) are skipped. They are unreadable and may differ, since a follower can
- * keep what it wrote as leader when Kafka truncates it to the leader's log start.
+ * below the log start offsets in `logStarts` (keyed by `topic-partition`) are skipped, because clients cannot read them
+ * and they may differ: a former leader that is truncated to the new leader's log start offset can keep batches that it
+ * wrote below that offset.
  */
 export function compareReplicas(
   disks: ReadonlyMap<number, SimulatedDisk>,

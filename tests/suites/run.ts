@@ -29,15 +29,15 @@ type Suite = {
   prepare(): void;
   readonly test: readonly [string, ...string[]];
   /**
-   * True if the example starts the cluster as a child process through the command line. Only then is it tested that
-   * killing the runner stops the cluster.
+   * True if the example starts the cluster as a child process through the command line. For these examples, the script
+   * also checks that killing the test runner stops the cluster.
    */
   readonly isBound: boolean;
 };
 
 const checkout = process.cwd();
 const folder = mkdtempSync(join(tmpdir(), 'suites-'));
-/** The TMPDIR of the examples, so that it holds only this run's clusters. */
+/** The directory that the examples get as TMPDIR. It holds only the clusters of this run. */
 const clusters = join(folder, 'tmp');
 const bin = join(folder, 'bin');
 const environment = { ...process.env, PATH: `${bin}${delimiter}${process.env['PATH'] ?? ''}`, TMPDIR: clusters };

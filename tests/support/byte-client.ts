@@ -38,7 +38,7 @@ export function connectRawTcpClient(port: number): Promise<RawTcpClient> {
       splitter.push(chunk, (frame) => frames.push(frame));
       changed();
     });
-    // An error rejects only while connecting. A later reset is handled as a close.
+    // A socket error rejects the promise only while connecting. A connection reset after that is handled as a close.
     socket.on('error', (error) => reject(error));
     socket.on('close', () => {
       isClosed = true;

@@ -3,7 +3,8 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Live counts of the sent frames that contain `text`, and of the received cluster deltas. Call it before navigating.
+ * Returns live counts of the sent WebSocket frames that contain `text`, and of the received cluster updates. Call it
+ * before the page navigates.
  */
 export function countFrames(page: Page, text: string): { readonly sent: number; readonly deltas: number } {
   const seen = { sent: 0, deltas: 0 };

@@ -1,4 +1,5 @@
-// Accesses a test cluster's messages through the endpoints that the page uses, untruncated and with any codec.
+// Reads a test cluster's messages, without truncation and with any compression codec, through the endpoints that the
+// page uses.
 
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Messages } from '../../main/cluster/messages/messages.ts';

@@ -89,7 +89,8 @@ function writeStub(directory: string): string {
   mkdirSync(join(directory, 'resources'));
   for (const name of ['LICENSE', 'LICENSES.chromium.html', 'version', 'chrome_crashpad_handler', 'locales/en-US.pak'])
     writeFileSync(join(directory, name), 'stub');
-  // Each fuse starts at the opposite of its desired value, so that a fuse left unset is detected.
+  // Each Electron fuse starts at the opposite of its desired value, so that the test detects a fuse that packaging did
+  // not set.
   const fuses = Buffer.concat([Buffer.from([1, 9]), Buffer.from('011100110')]);
   writeFileSync(join(directory, 'electron'), Buffer.concat([Buffer.from(`stub ${fuseMark}`), fuses]));
   chmodSync(join(directory, 'electron'), 0o755);

@@ -8,7 +8,7 @@ export function readSchemaFixture(name: string): string {
 
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index);
 
-/** Each type has `width` optional fields of the next type. */
+/** Builds a schema of `length` types, each of which has `width` optional fields of the next type. */
 export function buildChainedTypesSchema(kind: 'AVRO' | 'PROTOBUF' | 'JSON', length: number, width = 1): string {
   const next = (index: number): string => `T${Math.min(index + 1, length - 1)}`;
   if (kind === 'PROTOBUF') {

@@ -2,7 +2,7 @@
 
 import type { Producer } from 'kafkajs';
 
-/** Writes numbered records to every partition until stopped, and records which ones were acknowledged. */
+/** Writes numbered records to every partition until stopped, and remembers which ones were acknowledged. */
 export class SteadyWriter {
   readonly acknowledged: readonly string[][];
   readonly #topic: string;

@@ -1,4 +1,5 @@
-// A cluster on the system under test, accessed by clients that run on the host.
+// A cluster that runs on the system under test (this machine or Wine), with clients that always run natively on this
+// machine.
 
 import { connect } from 'node:net';
 import { eventually, type ReadyLine, type ClusterStatusJson } from '../support/cluster.ts';

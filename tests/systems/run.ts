@@ -83,8 +83,8 @@ async function compact(cluster: SmokeTestCluster): Promise<string> {
 }
 
 /**
- * Deletes a topic right after writing to it. Windows cannot rename a directory that has an open file, and each segment
- * roll starts a sync of the previous segment.
+ * Repeatedly deletes a topic right after writing to it. This is risky on Windows, which cannot rename a directory that
+ * has an open file, because each segment roll keeps the previous segment open for a sync.
  */
 async function deleteAgainAndAgain(cluster: SmokeTestCluster): Promise<void> {
   const topic = 'short-lived';

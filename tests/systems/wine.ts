@@ -81,7 +81,8 @@ function fetchNode(target: string): void {
 }
 
 /**
- * Builds the missing library. Without the cross-compiler, native modules cannot load and Highwater uses its fallbacks.
+ * Builds a replacement for bcryptprimitives.dll, which Wine 8 lacks. If the cross-compiler is not installed, native
+ * modules cannot load and Highwater uses its fallbacks.
  */
 function addRandomLibrary(target: string): void {
   if (existsSync(target) || !isThere(compiler)) return;

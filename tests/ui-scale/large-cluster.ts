@@ -105,7 +105,8 @@ export async function addQuotasUsersAndTransactions(
     await client.request('access.setPassword', { user: `user-${index}`, password: `secret-${index}` });
   }
   const ends: (() => Promise<void>)[] = [];
-  // Open them sequentially, because the first one is slow: it triggers the creation of __transaction_state.
+  // Open the transactions one at a time, because the first one is slow: it triggers the creation of
+  // __transaction_state.
   for (let index = 0; index < openTransactions; index++) ends.push(await openTransaction(bootstrap, index));
   return async () => {
     await Promise.all(ends.map((end) => end()));

@@ -101,7 +101,7 @@ export async function startHighwater(
 
 function command(cli: string, args: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
-    // The status of 10,000 partitions exceeds the default buffer of 1 MB.
+    // Remove the output limit, because the status of 10,000 partitions exceeds execFile's default buffer of 1 MB.
     const options = { maxBuffer: Number.POSITIVE_INFINITY };
     execFile(process.execPath, [cli, ...args], options, (error, stdout, stderr) => {
       if (error === null) resolve(stdout);

@@ -8,7 +8,10 @@ import { pause, type NodeAddress } from '../clusters/cluster.ts';
 
 const everyMs = 5;
 
-/** Returns the longest wait at any node while `work` runs. If a broker dies, its waits up to that point count. */
+/**
+ * Returns the longest time that any node took to answer a Metadata request while `work` ran. If a broker dies, the
+ * waits measured before its death still count.
+ */
 export async function measureLongestResponseWaitMs(
   nodes: readonly NodeAddress[],
   work: () => Promise<void>,

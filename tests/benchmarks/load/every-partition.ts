@@ -1,5 +1,5 @@
-// Writes one record with acks=all to each of thousands of partitions. Only that proves that all replicas exist, because
-// the metadata lists them as in sync from the start.
+// Writes one record with acks=all to each of thousands of partitions. An acknowledged write proves that a partition's
+// replicas exist. The metadata does not, because it lists them as in sync from the moment of creation.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';

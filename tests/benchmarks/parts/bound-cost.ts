@@ -22,7 +22,7 @@ class Uncounted extends ResponseMemory {
   override hold(): void {}
 }
 
-/** Returns the median CPU seconds per GB with and without the limit. */
+/** Returns the median CPU seconds per GB sent, with and without the limit on response memory. */
 export async function measureResponseLimitCost(): Promise<{ readonly bounded: number; readonly unbounded: number }> {
   const bounded: number[] = [];
   const unbounded: number[] = [];

@@ -18,7 +18,10 @@ const shrunk: BenchmarkMetric = {
 const cpu: BenchmarkMetric = { key: 'compaction-cpu', title: 'broker CPU for that', unit: 'CPU s', better: 'less' };
 
 const pauseMs = 1000;
-/** The default cleaner backoff. Waiting this long lets a backoff that began under the old setting expire. */
+/**
+ * The log cleaner's default backoff. After shortening the backoff, the benchmark waits this long so that a pause which
+ * began under the default has ended.
+ */
 const formerPauseMs = 15_000;
 
 export const compactionBenchmark: Benchmark = {

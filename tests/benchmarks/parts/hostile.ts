@@ -25,7 +25,10 @@ const records = 120;
 const recordBytes = 500_000;
 const damagedRequests = 2000;
 const atOnce = 50;
-/** Time for a broker to build all the responses that it is going to buffer. */
+/**
+ * The time to wait before measuring memory, so that the broker has built every response that it will buffer for the
+ * non-reading clients.
+ */
 const settleMs = 5000;
 /** The last Fetch version that identifies topics by name. */
 const fetchVersion = 12;
@@ -59,7 +62,10 @@ async function fill(node: NodeAddress, name: string, topicId: string): Promise<v
   client.close();
 }
 
-/** Opens connections that each send the request once and never read. Returns the memory of the largest broker in MB. */
+/**
+ * Opens connections that each send the request once and never read the response. Returns the memory, in MB, of the
+ * broker that then uses the most.
+ */
 async function measureNonReadingClients(
   { cluster }: BenchmarkContext,
   node: NodeAddress,

@@ -30,7 +30,10 @@ const deleteWait = figure('many-delete-wait', 'longest wait while all are delete
 
 const patienceMs = 300_000;
 const pollMs = 100;
-/** Time for work deferred from topic creation, such as lazily created files and garbage collection. */
+/**
+ * The time to wait after creating the topics, so that deferred work such as lazy file creation and garbage collection
+ * can finish.
+ */
 const afterCreateMs = 30_000;
 const afterDeleteMs = 5000;
 
@@ -52,7 +55,7 @@ export const manyPartitionsBenchmark: Benchmark = {
   ],
   run: async ({ cluster, observer, options, note, say }) => {
     const names = Array.from({ length: options.topics }, (_, index) => `many-${index}`);
-    /** Waits until `from` reports that every partition satisfies the condition. */
+    /** Waits until the cluster observer `from` reports that every partition satisfies `isRight`. */
     const all = async (
       what: string,
       from: ClusterObserver,

@@ -138,7 +138,8 @@ async function searchWithKcat(bootstrap: string, { options, note, say }: Benchma
     () => false,
   );
   if (!isInstalled) return say('kcat or jq is not installed, so the comparison is skipped');
-  // With its defaults, kcat pauses for a second whenever its queue is full, and waits half a second at the end.
+  // Raise kcat's queue limits and shorten its fetch wait. With the defaults, kcat pauses for a second whenever its
+  // queue is full, and waits half a second at the end of the topic.
   const kcat =
     'kcat -C -b "$0" -t json -e -q -X fetch.wait.max.ms=10 -X queued.min.messages=10000000 -X queued.max.messages.kbytes=2000000';
   const pipeline = `${kcat} | jq -c 'select(.country == "NO" and .amount > 100)'`;

@@ -1,5 +1,5 @@
-// Measures broker CPU under a moderate, steady load: one record per request, and a consumer that tails the log.
-// Machines are rarely saturated, so this determines how much CPU is left for other work.
+// Measures broker CPU under a moderate, steady load: one record per request, and a consumer that tails the log. A
+// development cluster is rarely saturated, so this CPU cost determines how much is left for the machine's other work.
 
 import type { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { buildBatch } from '../../../main/wire/records/batch-builder.ts';

@@ -24,7 +24,7 @@ export function compareResponses(
     const at = `${scenario} / ${step}`;
     if (!known.has(step)) return [{ at, ours: JSON.stringify(answer), kafkas: 'was not asked' }];
     const theirs = known.get(step);
-    // Only one of the clusters sent a response.
+    // The types differ when only one of the two clusters sent a response.
     if (typeof answer !== typeof theirs) return [{ at, ours: JSON.stringify(answer), kafkas: JSON.stringify(theirs) }];
     return differentLeaves(at, leavesOf(answer), leavesOf(theirs));
   });

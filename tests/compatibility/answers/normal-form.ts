@@ -19,7 +19,7 @@ type Values = Readonly<Record<string, unknown>>;
 const clockSinceMs = Date.UTC(2026, 0, 1);
 const clockUntilMs = Date.UTC(2050, 0, 1);
 
-/** Fields whose values the server generates. For `producerId`, 0 is a generated value too. */
+/** The fields whose values the server generates. For `producerId`, 0 also counts as a generated value. */
 const generatedFields: ReadonlySet<string> = new Set(['producerId', 'sessionId', 'subscriptionId']);
 
 /** Fields that are ignored because they depend on the cluster's uptime, its disk or a secret key. */
@@ -130,7 +130,7 @@ export class ResponseNormalizer {
   private number(name: string, value: number): unknown {
     if (/errorCode$/i.test(name)) return errorName(value);
     if (value > 0 ? generatedFields.has(name) : value === 0 && name === 'producerId') return `<${name}>`;
-    // Any broker id may be reported as the controller.
+    // Replace the controller id with a placeholder, because a broker may report any broker's id in this field.
     if (name === 'controllerId' && value > 0) return '<broker>';
     if (name === 'port' && value > 0) return this.text(String(value));
     return value >= clockSinceMs && value < clockUntilMs ? '<now>' : value;

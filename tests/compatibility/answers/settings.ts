@@ -12,7 +12,9 @@ export const clusterSetups = [
 ] as const;
 export type ClusterSetup = (typeof clusterSetups)[number];
 
-/** An unprivileged user that may do only what ACLs allow. Unauthenticated clients are the super user. */
+/**
+ * The login of an unprivileged user, who may do only what ACLs allow. Clients that do not log in act as the super user.
+ */
 export const guestCredentials = { name: 'guest', password: 'guest' } as const;
 
 /** Configs that shorten the broker's delays and minimum timeouts. */

@@ -16,24 +16,30 @@ import { RawClient } from '../../support/raw-client.ts';
 import { ResponseNormalizer } from './normal-form.ts';
 import { guestCredentials, type ClusterSetup } from './settings.ts';
 
-/** The recorded result of a step: the response, or what happened instead. */
+/**
+ * The recorded result of a scenario step: the response, or a description of what happened instead, such as a closed
+ * connection.
+ */
 export type RecordedStep = { readonly step: string; readonly answer: unknown };
 
 export type Scenario = {
   readonly name: string;
   /** The cluster setup to run on. Defaults to one node. */
   readonly place?: ClusterSetup;
-  /** The user that sends the recorded requests. Defaults to the super user, which always sends the setup requests. */
+  /**
+   * The user that sends the recorded requests, by default the super user. Setup requests are always sent by the super
+   * user.
+   */
   readonly asker?: 'guest';
   run(side: ScenarioClient): Promise<void>;
 };
 
 type AskOptions = {
-  /** Names the connection to use. Requests on the same connection are answered in order. */
+  /** The name of the connection to use. The broker answers the requests on one connection in order. */
   readonly on?: string;
-  /** The node to send to. Defaults to the first. */
+  /** The node to send the request to. Defaults to the first node. */
   readonly node?: number;
-  /** The listener to send to. Defaults to the client listener. */
+  /** The listener to send the request to. Defaults to the client listener. */
   readonly listener?: 'controller';
   readonly as?: 'guest' | 'super user';
   readonly timeoutMs?: number;
@@ -84,7 +90,9 @@ export class ScenarioClient {
     return typeof answer === 'string' ? null : answer;
   }
 
-  /** Sends a request in every version that Kafka supports and records each response. Resolves with the last one. */
+  /**
+   * Sends a request in every version that Kafka supports and records each response. Resolves with the last response.
+   */
   async askEach<Q, P>(
     step: string,
     api: Api<Q, P>,
@@ -100,8 +108,8 @@ export class ScenarioClient {
   }
 
   /**
-   * Repeats a request until `isSettled` accepts the response, and records only that one. Use it for changes that take
-   * effect with a delay.
+   * Repeats a request until `isSettled` accepts the response, and records only the accepted response. Use it for
+   * changes that take effect with a delay.
    */
   async askUntil<Q, P>(
     step: string,
@@ -147,8 +155,8 @@ export class ScenarioClient {
   }
 
   /**
-   * Assigns a placeholder to a random value now, so that both clusters use the same one regardless of which response
-   * shows the value first.
+   * Assigns a placeholder to a random id now, so that the id gets the same placeholder for both clusters, whichever
+   * response contains it first.
    */
   registerId(text: string): string {
     this.#form.registerId(text);

@@ -18,7 +18,7 @@ import { throwOnError, retry, ResponseError, type RetryingClient } from './wire.
 const codecs: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 export const recordsPerBatch = 20;
 export const consumerGroupId = 'billing';
-/** The log start offset of plain-2 after its oldest records are deleted. */
+/** The log start offset of partition 2 of the topic `plain` after its oldest records are deleted. */
 export const trimmedStartOffset = 30;
 
 /** The state of an idempotent producer, which is carried over from one cluster to the next. */
@@ -138,7 +138,7 @@ async function send(
     answer.responses[0]?.partitionResponses[0] ?? { errorCode: -1, baseOffset: -1 };
   const answer = await wire.toLeader(topic, partition, produceApi, 9, body, (given) => {
     const { errorCode } = first(given);
-    // Do not retry a sequence error, which is final.
+    // Do not throw for OUT_OF_ORDER_SEQUENCE_NUMBER: throwing would retry the request, and that error is final.
     if (errorCode !== outOfOrderSequence) throwOnError('Produce', errorCode);
   });
   const { errorCode, baseOffset } = first(answer);

@@ -13,8 +13,9 @@ const zeros = ' (zeros kept ahead)';
 export type DumpLogResult = { readonly files: number; readonly complaints: readonly string[] };
 
 /**
- * Dumps a node's log directory. After a kill, indexes end in preallocated zeros, which the tool mistakes for entries in
- * Kafka's files as well as Highwater's. `isKilled` suppresses those complaints.
+ * Runs DumpLogSegments on a node's log directory. Pass `isKilled` for a node that was killed, to ignore complaints
+ * about the preallocated zeros at the end of its indexes. The tool mistakes those zeros for entries, in Kafka's files
+ * as well as Highwater's.
  */
 export async function runDumpLogSegments(
   jars: string,

@@ -4,14 +4,15 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { spawnJava } from './nodes.ts';
 
-/** The shell is in a separate jar, kafka-shell, which the server does not need. */
+/** Whether `jars` contains the metadata shell. It is in a separate jar, kafka-shell, which the server does not need. */
 export function hasMetadataShell(jars: string): boolean {
   return readdirSync(jars).some((name) => name.startsWith('kafka-shell-'));
 }
 
 /**
- * Returns the problems found. `topics` lists all of the cluster's topics, including internal ones. A snapshot may lack
- * topics that were created after it.
+ * Opens each of a node's metadata log segments and snapshots in the shell, and returns the number of files opened and
+ * the problems found. `topics` lists all of the cluster's topics, including internal ones. Only the segment that starts
+ * at offset 0 must contain all of them, because a snapshot lacks the topics created after it.
  */
 export async function checkWithMetadataShell(
   jars: string,

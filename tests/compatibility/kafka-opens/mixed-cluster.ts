@@ -43,8 +43,8 @@ export class MixedCluster {
   }
 
   /**
-   * Stops a node cleanly, runs `meanwhile`, restarts the node on the same directory as Highwater or Kafka according to
-   * `to`, and waits until the cluster is in sync.
+   * Stops a node cleanly, runs `meanwhile`, and restarts the node on the same directory with the implementation `to`
+   * (Highwater or Kafka). Then waits until the cluster is in sync.
    */
   async exchange(id: number, to: BrokerImplementation, meanwhile: () => Promise<void>): Promise<void> {
     if (to === 'kafka') await this.#ours.broker('stop', id);

@@ -51,8 +51,8 @@ export async function runMixedClusterFailoverStage({ jars, directory, say }: Sta
       say(`${nodeIds.map((id) => `${id}: ${cluster.product(id)}`).join(', ')}`);
       for (const writer of writers) writer.begin();
       for (const id of nodeIds) await kill(id, `node ${id}`);
-      // Kill the controller twice. Its first successor usually runs the other implementation, so both Highwater and
-      // Kafka controllers get killed.
+      // Kill the active controller twice. The successor of the first one usually runs the other implementation, so both
+      // a Highwater and a Kafka controller get killed.
       await kill(await controllerOf(wire), 'the active controller');
       await kill(await controllerOf(wire), 'the active controller');
       await Promise.all(writers.map((writer) => writer.end()));
@@ -92,7 +92,7 @@ class Writer {
   begin(): void {
     this.#isEnding = false;
     this.#writing = this.#write();
-    // Avoid an unhandled rejection. `more` and `end` report the error.
+    // Avoid an unhandled rejection. The methods `more` and `end` rethrow a write error.
     this.#writing.catch(() => undefined);
   }
 

@@ -63,7 +63,7 @@ async function exchanged(
   return problems;
 }
 
-/** Returns the cluster state without the topic that is written to while nodes are swapped. */
+/** Returns the cluster state without the topic `plain`, which keeps receiving writes while nodes are swapped. */
 function untouched(facts: ClusterState): ClusterState {
   const { plain: _, ...topics } = facts.topics;
   return { ...facts, topics };

@@ -28,9 +28,10 @@ export const sharedConfigs: BrokerProperties = {
   'replica.lag.time.max.ms': '60000',
   'offsets.topic.num.partitions': '4',
   'transaction.state.log.num.partitions': '4',
-  // Low enough that metadata snapshots are written.
+  // Set the threshold low enough that the nodes write metadata snapshots.
   'metadata.log.max.record.bytes.between.snapshots': '4096',
-  // In both Highwater and Kafka, a crash loses a log start offset that has not been checkpointed yet.
+  // Checkpoint log start offsets every second. In both Highwater and Kafka, a crash loses a log start offset that has
+  // not been checkpointed yet.
   'log.flush.start.offset.checkpoint.interval.ms': '1000',
 };
 /** Flags that minimize the overhead of a JVM that runs for about a minute. */
@@ -90,7 +91,7 @@ export class HighwaterCluster {
     });
   }
 
-  /** Controlled shutdown. */
+  /** Stops the cluster with a controlled shutdown. */
   async down(): Promise<void> {
     await end(this.#supervisor, 'SIGTERM');
   }

@@ -6,7 +6,7 @@ import { throwOnError, type RetryingClient } from './wire.ts';
 
 const chunkBytes = 1 << 20;
 
-/** Yields all batches in [startOffset, endOffset). Each is valid only until the next one is yielded. */
+/** Yields all batches in [startOffset, endOffset). A yielded batch is valid only until the next one is yielded. */
 export async function* readBatches(
   wire: RetryingClient,
   topic: string,

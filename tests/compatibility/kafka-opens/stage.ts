@@ -1,4 +1,4 @@
-// The interface of a stage of the run, and the context that it receives.
+// The interface of one stage of `npm run kafka-opens`, and the context that a stage receives.
 
 import type { ClusterState } from './facts.ts';
 
@@ -6,7 +6,10 @@ export type StageContext = {
   readonly jars: string;
   readonly directory: string;
   say(text: string): void;
-  /** Records the cluster state for the report, before and after Highwater and Kafka swap data directories. */
+  /**
+   * Saves, for the report, the cluster state before and after one implementation takes over the other's data
+   * directories.
+   */
   handedOver(label: string, before: ClusterState, after: ClusterState): void;
 };
 

@@ -82,8 +82,8 @@ export const interoperabilityStages: readonly InteroperabilityStage[] = [
 const read = { groups: [consumerGroupId, 'till'], cleaned: ['compacted'] };
 
 /**
- * Renames a partition directory to the name that Highwater uses on case-insensitive file systems (Windows, macOS) when
- * the usual name would collide with that of a topic `STAMPED`.
+ * Renames the partition directory `stamped-0` to `stamped-00`. Highwater uses that name on case-insensitive file
+ * systems (Windows, macOS) when a topic `STAMPED` already has the usual one.
  */
 function renameForCaseClash(cluster: string): void {
   for (const id of nodeIds) renameSync(join(cluster, `node-${id}/stamped-0`), join(cluster, `node-${id}/stamped-00`));
@@ -155,14 +155,14 @@ async function readByTools(
   return problems;
 }
 
-/** Lists the cluster's topics, including the internal ones that filling it created. */
+/** Lists the cluster's topics, including the internal topics that were created while the test data was written. */
 function topicsOf(facts: ClusterState): string[] {
   return [...Object.keys(facts.topics), '__consumer_offsets', '__transaction_state'];
 }
 
 /**
- * Starts Kafka on the directories and checks that it serves what Highwater served and accepts further writes. Returns
- * its final state.
+ * Starts Kafka on Highwater's data directories, and checks that Kafka serves the same data and accepts further writes.
+ * Returns the cluster's final state.
  */
 async function inKafka(
   { jars, directory, say, handedOver }: StageContext,

@@ -9,7 +9,7 @@ import { classifyResult, type KafkaTestOutcome, type RawTestResult } from './out
 const flags = ['-Xmx1g', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:+EnableDynamicAgentLoading'];
 const quiet = ['-Dorg.slf4j.simpleLogger.defaultLogLevel=off', '-Dlog4j2.level=OFF'];
 
-/** Limits each class, so that a hanging test does not block the remaining classes. */
+/** The time limit for one test class, so that a hanging test does not block the remaining classes. */
 const classTimeoutMs = 20 * 60_000;
 
 /** Runs the tests of class `name` whose names match the pattern `tests`. */

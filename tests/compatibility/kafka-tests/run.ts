@@ -70,7 +70,8 @@ async function main(): Promise<number> {
       .flatMap((group) => group.classes)
       .filter((name) => new RegExp(values.only).test(name));
     for (const name of wanted) {
-      // The shim overrides Kafka's classes of the same name only if it comes first on the class path.
+      // Put the shim (replacements for some of Kafka's test classes) first on the class path to test Highwater, and
+      // last to test Kafka itself.
       const classPath = values.kafka ? `${jars}/*:${classes}` : `${classes}:${jars}/*`;
       const found = await runKafkaTestClass(name, classPath, values.tests);
       outcomes.push(...found);

@@ -68,11 +68,15 @@ export async function compileJavaClients(
   mkdirSync(classes, { recursive: true });
   const sources = names.map((name) => join(findProjectRoot(), 'tests/compatibility/clients/java', `${name}.java`));
   await runCommand('javac', ['-cp', `${jars}/*`, '-d', classes, ...sources]);
-  // The jars must come first, or the JVM rejects the class archive that was created from them.
+  // Kafka's jars must come first on the class path. Otherwise the JVM rejects the class data sharing archive that was
+  // created from them.
   return `${jars}/*:${classes}`;
 }
 
-/** Returns the path of the class data sharing archive for a jar directory. With it, a tool starts in half the time. */
+/**
+ * Returns the path of the class data sharing archive for a jar directory. The archive halves the startup time of
+ * Kafka's tools.
+ */
 function archiveOf(classPath: string): string {
   const [jars = ''] = classPath.split(':');
   return join(tmpdir(), `highwater-classes-${createHash('sha256').update(jars).digest('hex').slice(0, 16)}.jsa`);
@@ -124,7 +128,8 @@ export class JvmProcess {
     const onChunk = (chunk: Buffer): void => void (this.#out += chunk.toString());
     this.#child.stdout?.on('data', onChunk);
     this.#child.stderr?.on('data', onChunk);
-    // Ignore write errors. A program that exits without reading all of its input is judged by its output.
+    // Ignore errors when writing to stdin. If a program exits without reading all of its input, the test checks its
+    // output anyway.
     this.#child.stdin?.on('error', () => {});
     if (options.stdin !== undefined) this.#child.stdin?.end(options.stdin);
     const onExit = (): void => void this.#child.kill('SIGKILL');

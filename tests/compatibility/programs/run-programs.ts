@@ -51,7 +51,7 @@ export async function runProgram(
   options: {
     readonly cases: RegExp;
     readonly log: (line: string) => void;
-    /** Called after every case with the results so far. */
+    /** Called after every case with the program's results so far. */
     readonly keep: (result: ProgramResult) => void;
   },
 ): Promise<ProgramResult> {

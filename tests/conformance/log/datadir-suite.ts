@@ -121,7 +121,8 @@ function factsOf(disk: Disk, log: PartitionLog): JsonObject {
   log.updateHighWatermark(log.logEndOffset);
   const hash = createHash('sha256');
   const counts = { batches: 0, controlBatches: 0, records: 0, readable: 0 };
-  // The vectors count whole segment files, including batches before the log start offset, so read the files directly.
+  // Read the segment files directly, because the vectors describe whole files, including the batches before the log
+  // start offset.
   for (const { baseOffset } of log.segments) {
     const bytes = Buffer.from(disk.readFile(`${log.directory}/${String(baseOffset).padStart(20, '0')}.log`));
     hash.update(bytes);
@@ -174,7 +175,10 @@ function readAll(log: PartitionLog): number {
   return offset;
 }
 
-/** An empty segment's timestamp is its file's modification time, which the archive stores in whole seconds. */
+/**
+ * Rounds the timestamps of empty segments down to seconds. An empty segment's timestamp is its file's modification
+ * time, which the tar archive stores in whole seconds.
+ */
 function wholeSeconds(facts: Json | undefined): Json | undefined {
   if (!Array.isArray(facts)) return facts;
   return (facts as readonly JsonObject[]).map((fact) =>

@@ -18,7 +18,10 @@ export function createFixedClock(nowMs: number): Clock {
   return { wallMs: () => nowMs, monotonicMs: () => nowMs, at: () => never, soon: () => never };
 }
 
-/** Deferred writes are collected in `later` instead of being scheduled, so that the test decides when they run. */
+/**
+ * Creates a log's environment with a fixed clock. Deferred writes are appended to `later` instead of being scheduled,
+ * so that the test decides when they run.
+ */
 export function createLogEnvironment(disk: Disk, nowMs: number, later: (() => void)[] = []): LogEnvironment {
   const clock = createFixedClock(nowMs);
   const never = clock.at(0, () => undefined);

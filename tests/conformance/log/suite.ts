@@ -88,7 +88,8 @@ function checkSegments(line: JsonObject, { disk, root }: TestDisk): string | nul
   for (const [name, size] of Object.entries(open)) {
     const path = `${root}/t-0/${name}`;
     const ours = disk.exists(path) ? disk.readFile(path).length : -1;
-    // Unlike Kafka, the log preallocates its indexes only at the first append, so that idle partitions use no space.
+    // Accept an empty index file for a log without records. Unlike Kafka, Highwater preallocates indexes only at the
+    // first append, so that idle partitions use no space.
     const isUnwritten = log.logEndOffset === startOffset && ours === 0;
     if (ours !== size && !isUnwritten) return `${name} has ${ours} bytes while open, not ${formatJsonForFailure(size)}`;
   }
@@ -115,7 +116,8 @@ function segmentStep(log: PartitionLog, step: JsonObject): string | null {
 }
 
 /**
- * The segment vectors come from a log without transaction verification, so treat every transactional batch as verified.
+ * Returns a verification guard for a transactional batch, or null for any other batch. The segment vectors come from a
+ * log without transaction verification, so every transactional batch counts as verified.
  */
 function guardFor(log: PartitionLog, step: JsonObject): ReturnType<PartitionLog['startVerification']> {
   if (step['do'] === 'marker') return null;
@@ -193,8 +195,8 @@ function trySequenceStep(log: PartitionLog, step: JsonObject): AppendResult | Lo
       leaderEpoch: toLeaderEpoch(1),
       origin: isMarker ? 'coordinator' : 'client',
       transactionVersion: (step['transactionVersion'] as number | undefined) ?? 0,
-      // The harness that generated the vectors reused its first verification guard, which is valid only once. So pass a
-      // guard only for sequence 0.
+      // Pass a verification guard only for sequence 0. The program that generated the vectors reused its first guard,
+      // which is valid for only one append.
       verificationGuard: step['sequence'] === 0 ? guard : null,
     });
   } catch (error) {
@@ -222,7 +224,8 @@ function compareResult(result: AppendResult | LogError, expected: JsonObject): s
 }
 
 /**
- * The harness that generated the vectors chose the surviving records by offset, so keep those in the expected result.
+ * Checks one compaction vector. The program that generated the vectors chose the surviving records by offset, so this
+ * check retains the records whose offsets appear in the expected result.
  */
 function checkCompaction(line: JsonObject): string | null {
   const batches = line['batches'] as readonly JsonObject[];
@@ -249,7 +252,8 @@ function checkCompaction(line: JsonObject): string | null {
   }
   const isCompressed = batches.some((batch) => batch['compression'] !== 'none' && batch['count'] !== 0);
   const expected = { ...(line['result'] as JsonObject) };
-  // Compressors produce different bytes, so compare the contents of compressed batches instead.
+  // Different compressors produce different bytes, so ignore the retained byte count for compressed batches. Their
+  // decompressed contents are compared instead.
   if (isCompressed) expected['bytesRetained'] = result.bytesRetained;
   if (!isSameJson(result, expected)) return `${formatJsonForFailure(result)}, not ${formatJsonForFailure(expected)}`;
   const ours = Buffer.concat(output);

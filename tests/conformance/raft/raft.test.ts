@@ -54,7 +54,7 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
     const ends = nodeIds.map((id) => group.member(id).node.logEndOffset);
     const offset = await group.appendAndCommit('one of ours');
     await group.converge();
-    // Only leader-change records lie between Kafka's last record and the new one.
+    // The new record comes after Kafka's last record, with only leader-change records in between.
     expect(offset).toBeGreaterThan(Math.max(...ends));
     expect(offset).toBeLessThan(Math.max(...ends) + 5);
     const { epoch } = (await group.waitForLeader()).node.report();

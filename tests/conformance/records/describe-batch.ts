@@ -103,7 +103,10 @@ function describeControl(record: StoredRecord): JsonObject {
   }
 }
 
-/** Kafka's JSON omits fields that the body's version lacks, whereas the decoder fills in their defaults. */
+/**
+ * Removes `voterDirectoryId` fields that hold the zero UUID. Kafka's JSON omits fields that a record's version lacks,
+ * whereas Highwater's decoder fills in their defaults.
+ */
 function withoutAbsentIds(value: Json): Json {
   if (Array.isArray(value)) return value.map((part: Json) => withoutAbsentIds(part));
   if (value === null || typeof value !== 'object') return value;

@@ -85,7 +85,8 @@ function checkBatches(line: JsonObject): string | null {
   const validBytes = (line['validBytes'] ?? buffer.length) as number;
   if (end !== validBytes) return `whole batches end at ${end}, not ${validBytes}`;
   for (const batch of batchesIn(buffer)) {
-    // Batches with integers beyond 2^53 can be read and stored, but not rebuilt.
+    // Skip the rebuild check for legacy batches, and for batches with integers beyond 2^53, which Highwater can read
+    // and store but not build.
     const problem = batch.isLegacy || line['big'] === true ? null : checkRewrite(batch);
     if (problem !== null) return problem;
   }
@@ -261,7 +262,10 @@ function iterate(buffer: Buffer, checks: boolean): AppendFailure | null {
   }
 }
 
-/** A follower's log also reads the transaction markers for its producer state. */
+/**
+ * Validates batches as a follower does, and also decodes their transaction markers, as the follower's log does for its
+ * producer state.
+ */
 function appendAsFollower(buffer: Buffer, settings: LeaderAppendSettings): AppendValidation {
   const stamped = Buffer.from(buffer);
   const result = validateForFollower(stamped, settings);
@@ -298,7 +302,8 @@ function compare(expected: Expected, result: AppendFailure | AppendValidation | 
 
 function checkProduceError(line: JsonObject, buffer: Buffer, settings: LeaderAppendSettings): string | null {
   const expected = line['produceError'] as ErrorName;
-  // The Produce handler, not validation, rejects a transactional batch without a transactional id.
+  // Only check that the transactional bit is read. A transactional batch without a transactional id is rejected by the
+  // Produce handler, not by batch validation.
   if (expected === 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED') {
     return new RecordBatch(buffer).isTransactional ? null : 'produceError: the transactional bit is not seen';
   }

@@ -8,14 +8,16 @@ import { readRecord, writeRecord, type RecordText } from '../../../main/registry
 import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
 import { restCases, type RestCase } from './golden-cases.ts';
 
-/** Cases in which the response deliberately differs from the real registry's, by case number. */
+/** The cases in which Highwater's response deliberately differs from that of Confluent's registry, by case number. */
 const explained: ReadonlyMap<number, string> = new Map([
   [1, 'no NOOP record is written at startup, because the log end offset is requested instead'],
   [12, 'the commit id differs'],
   [139, 'a schema found by equivalence is returned like any other, without a timestamp or deletion flag'],
 ]);
 
-/** Cases that the HTTP layer decides, which the server's own tests cover. */
+/**
+ * The cases that test HTTP content negotiation. They are skipped here, because the HTTP server's own tests cover them.
+ */
 const httpLayerCases = new Set(['an Accept that is not served', 'a content type that is not served']);
 
 const state = new RegistryState();
@@ -55,7 +57,10 @@ async function sendRequest({
   }
 }
 
-/** Removes the explanatory messages, whose wording differs from the real registry's. */
+/**
+ * Removes the `messages` field from a response, because Highwater words those explanations differently from Confluent's
+ * registry.
+ */
 function withoutMessages(response: unknown): unknown {
   if (typeof response !== 'object' || response === null || !('messages' in response)) return response;
   const { messages: _messages, ...rest } = response;

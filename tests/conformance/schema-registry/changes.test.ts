@@ -3,7 +3,10 @@ import type { ParsedSchema } from '../../../main/registry/formats/parsed-schema.
 import { parseSchema } from '../../../main/registry/formats/parse-schema.ts';
 import { compatibilityCases, type CompatibilityCase } from './golden-cases.ts';
 
-/** Cases in which the verdict deliberately differs from the real registry's, by case number. */
+/**
+ * The cases in which Highwater's compatibility result deliberately differs from that of Confluent's registry, by case
+ * number.
+ */
 const ours = new Map([
   [
     399,
@@ -22,7 +25,8 @@ const ours = new Map([
 ]);
 
 /**
- * Returns the type and path of each incompatibility, sorted, because the real registry's order depends on hash maps.
+ * Returns the type and path of each incompatibility. They are sorted, because Confluent's registry lists them in hash
+ * map order.
  */
 function judged(reader: ParsedSchema, writer: ParsedSchema): readonly string[] {
   return (
@@ -38,12 +42,15 @@ function expected(errors: CompatibilityCase['backwardErrors']): readonly string[
   return (errors ?? []).map(([type, path]) => `${type} ${path}`).sort();
 }
 
-test.each(compatibilityCases)('matches the recorded compatibility verdict for $format: $about ($n)', (change) => {
-  const parse = (text: string) => parseSchema(change.format, text, { references: [], isNew: true });
-  const [old, next] = [parse(change.old), parse(change.new)];
-  const { backward, forward } = ours.get(change.n)?.verdict ?? {
-    backward: expected(change.backwardErrors),
-    forward: expected(change.forwardErrors),
-  };
-  expect({ backward: judged(next, old), forward: judged(old, next) }).toEqual({ backward, forward });
-});
+test.each(compatibilityCases)(
+  'matches the compatibility result recorded from Confluent’s registry for $format: $about ($n)',
+  (change) => {
+    const parse = (text: string) => parseSchema(change.format, text, { references: [], isNew: true });
+    const [old, next] = [parse(change.old), parse(change.new)];
+    const { backward, forward } = ours.get(change.n)?.verdict ?? {
+      backward: expected(change.backwardErrors),
+      forward: expected(change.forwardErrors),
+    };
+    expect({ backward: judged(next, old), forward: judged(old, next) }).toEqual({ backward, forward });
+  },
+);

@@ -1,5 +1,5 @@
 // Cases recorded from a real Confluent Schema Registry 8.5: a sequence of REST requests with their responses and
-// written records, compatibility verdicts for pairs of schemas, and serialized messages.
+// written records, compatibility results for pairs of schemas, and serialized messages.
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -23,7 +23,7 @@ export type RestCase = {
   readonly writes?: readonly (readonly [unknown, unknown])[];
 };
 
-/** A pair of schemas and the real registry's verdicts, where `true` means compatible. */
+/** A pair of schemas and the compatibility results of Confluent's registry for them, where `true` means compatible. */
 export type CompatibilityCase = {
   readonly kind: 'change';
   readonly n: number;
@@ -34,7 +34,10 @@ export type CompatibilityCase = {
   /** Whether the new schema can read old data. */
   readonly backward: boolean;
   readonly backwardErrors?: readonly (readonly [type: string, path: string | null])[];
-  /** Whether the old schema can read new data. An object means that the registry failed with that status. */
+  /**
+   * Whether the old schema can read new data. An object means that the registry's compatibility check failed with that
+   * HTTP status.
+   */
   readonly forward: boolean | { readonly status: number };
   readonly forwardErrors?: readonly (readonly [type: string, path: string | null])[];
 };

@@ -31,7 +31,7 @@ test('decodes Confluent’s Avro and Protobuf bytes to the original values', () 
     const schema = { name: 's', kind, text: textOf(each), message: each.message ?? null, isMainFirst: true } as const;
     const { text, problem } = findDecoder('schema:s', [schema]).decode(Buffer.from(each.hex, 'hex'));
     expect(problem, each.about).toBeNull();
-    // The cases store 64-bit integers as strings.
+    // Quote the integers, because the recorded cases store 64-bit integers as strings.
     const quoted = text.replace(/":(-?\d+)/g, '":"$1"');
     expect(JSON.parse(quoted), each.about).toEqual(each.value);
   }

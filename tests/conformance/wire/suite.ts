@@ -52,8 +52,8 @@ function allMessages(): ReadonlyMap<string, Message<unknown>> {
 }
 
 /**
- * Whether a Fetch vector contains a high watermark of exactly 2^53−1, which the engine uses to represent the default
- * 2^63−1.
+ * Whether a Fetch vector contains a high watermark of exactly 2^53−1. The engine uses that number to represent the
+ * field's default, 2^63−1.
  */
 function holdsEngineDefault(line: JsonObject): boolean {
   return (

@@ -55,7 +55,10 @@ export class JourneyCluster {
     return this.cluster.ready.uiUrl ?? '';
   }
 
-  /** Writes the topics `customers` and `accounts`, and the offsets of the group `audit`, which is part way through. */
+  /**
+   * Fills the topics `customers` and `accounts`, and commits offsets for the group `audit` that leave some records
+   * unread.
+   */
   async seed(): Promise<void> {
     await this.admin.connect();
     await createTopic(this.kafka, 'customers', 3);

@@ -142,7 +142,8 @@ for (const [kind, prefix] of [
     });
 
     test('a filtered search covers both schema versions', async ({ page, journey }) => {
-      // No record is displayed before the search, so the engine has to look up both versions by itself.
+      // Start past the last record, so that no record is decoded before the search and the search must look up both
+      // schema versions itself.
       await open(page, journey, 'messages/customers?from=offset&offset=1000');
       const wanted = customers.filter(({ name, country }) => country === 'NO' || name === 'customer-7');
       await page.getByLabel('Filter expression').fill('value.country == "NO" or value.name == "customer-7"');
@@ -155,7 +156,7 @@ for (const [kind, prefix] of [
       await expect(page.getByText('could not be decoded')).toBeHidden();
     });
 
-    test('the latest value per key and a field column are resumed in a new browser', async ({
+    test('a new browser session restores the latest-value-per-key view and a chosen field column', async ({
       page,
       browser,
       journey,

@@ -32,7 +32,10 @@ export class PageErrorWatcher {
     });
   }
 
-  /** Stays on a loaded screen until cluster updates have arrived for several seconds, and expects no restart. */
+  /**
+   * Stays on a loaded screen until cluster updates have arrived for several seconds, and expects that no query or
+   * subscription restarts.
+   */
   async stay(): Promise<void> {
     const known = this.#starts.length;
     const untilMs = performance.now() + stayMs;

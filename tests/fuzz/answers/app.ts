@@ -82,7 +82,7 @@ const engineCalls: readonly EngineCall[] = [
   ],
   ['messages.read', read as never],
   ['messages.one', { topic: 'orders', partition: 0, offset: 0 }],
-  // Changes are included because their responses are parsed too.
+  // Include calls that change the cluster, because the client parses their responses too.
   ['topic.create', { topic: 'new', partitions: 2, replicationFactor: 1, configs: {} }],
   ['topic.alterConfigs', { topic: 'orders', set: { 'retention.ms': '1' }, unset: [], validateOnly: false }],
   ['topic.addPartitions', { topic: 'orders', count: 3, validateOnly: false }],
@@ -170,7 +170,8 @@ class CorruptingCluster {
     const reader = new WireReader(frame);
     const header = readRequestHeader(reader);
     const { api } = header;
-    // Discovery responses are usually left intact, because the client sends nothing else without them.
+    // Usually leave the cluster discovery responses intact, because the client sends no other requests until it has
+    // discovered the cluster.
     const isDiscovery = discoveryApis.has(api.key) && random.below(40) > 0;
     const isRight = this.isHealthy || isDiscovery || random.below(4) === 0;
     const version = header.apiVersion;
@@ -280,7 +281,7 @@ async function run(random: Random): Promise<number> {
     readOnly: false,
   } as const;
   const secrets = { password: null, privateKey: null };
-  // Opening needs correct discovery responses. All other responses are random from the start.
+  // Open the cluster, which needs correct discovery responses. The other responses are already random at this point.
   const made = await ask('opening the cluster', () =>
     ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }),
   );

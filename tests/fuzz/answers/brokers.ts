@@ -18,9 +18,9 @@ const quietMs = 8000;
 const topicCount = 3;
 
 /**
- * Excludes corruptions that raise the high watermark in a Fetch response. In the metadata log such a value can look
- * valid, and Kafka's protocol has no checksum for it. A node that believed it would later exit rather than truncate
- * records that it considers committed.
+ * Returns false for a corruption that raises the high watermark in a Fetch response. In the metadata log a raised value
+ * can look valid, and Kafka's protocol has no checksum for it. A node that accepted the value would later exit rather
+ * than truncate records that it considers committed.
  */
 function isFair({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;

@@ -82,8 +82,8 @@ async function run(random: Random): Promise<number> {
   };
 
   /**
-   * Runs `work` in an event of the client node, so that an uncaught error crashes that node. Ordinary client errors are
-   * accepted.
+   * Runs `work` as an event of the simulated client node, so that an uncaught error crashes that node. A rejection
+   * counts as a finding only if it indicates a programming error.
    */
   const ask = async (what: string, work: () => Promise<unknown>, timeoutMs = 60_000): Promise<void> => {
     let isOver = false;

@@ -50,7 +50,7 @@ export class CrashAndStallMonitor {
     }
   }
 
-  /** Throws a Finding if the process has crashed or stalled. */
+  /** Throws a FuzzFinding if the process has crashed or stalled. */
   check(corrupter: ResponseCorrupter): void {
     if (this.#troubles.length === 0) return;
     throw new FuzzFinding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${corrupter.last.join('\n')}`);

@@ -20,7 +20,10 @@ export class ResponseCorrupter {
   /** Corrupts one in this many responses. Infinity disables corruption. */
   oneIn = Infinity;
   count = 0;
-  /** Returns false to skip a corruption, for example one that is undetectable and would do lasting harm. */
+  /**
+   * Returns false to skip a corruption, for example one that the receiver could not detect and that would do lasting
+   * harm.
+   */
   allowsCorruption: (asked: SentRequest, right: Buffer, corrupted: Buffer) => boolean = () => true;
   /** The most recent corrupted responses, for the failure report. */
   readonly last: string[] = [];
@@ -49,7 +52,8 @@ export class ResponseCorrupter {
   #corrupt(asked: SentRequest, response: Buffer): Buffer {
     const random = this.#random;
     const kind = random.below(20);
-    // Rarely touch the correlation id, because the client rejects a mismatched response without decoding it.
+    // Only rarely mutate the whole response including its correlation id, because the client rejects a response with a
+    // wrong id without decoding it.
     if (kind === 0) return mutateBytes(response, random);
     if (kind < 12) {
       const other = withOtherValue(asked, response, random);

@@ -21,7 +21,7 @@ type Assigned = readonly number[];
 
 const rebalanceTimeoutMs = 3000;
 const retryMs = 60;
-/** These versions identify topics by name, and OffsetFetch 9 carries the member epoch. */
+/** The request versions to use. Both identify topics by name, and OffsetFetch 9 carries the member epoch. */
 const commitVersion = 9;
 const offsetFetchVersion = 9;
 const leaveEpoch = -1;
@@ -112,7 +112,10 @@ export class ConsumerProtocolMember {
     return this.#reconcile();
   }
 
-  /** Commits and releases revoked partitions, and starts new ones at the group's committed offsets. */
+  /**
+   * Commits the offsets of revoked partitions and releases them, and positions newly assigned partitions at the group's
+   * committed offsets.
+   */
   async #reconcile(): Promise<boolean> {
     const { positions } = this.#fetcher;
     const revoked = [...positions.keys()].filter((each) => !this.#target.includes(each));
@@ -164,7 +167,7 @@ export class ConsumerProtocolMember {
     if (response === null) return this.#failed(null);
     for (const { partitionIndex: partition, errorCode } of response.topics[0]?.partitions ?? []) {
       const offset = offsets.find(([each]) => each === partition)?.[1] ?? 0;
-      // The next heartbeat returns the new epoch.
+      // Ignore STALE_MEMBER_EPOCH, because the next heartbeat returns the new member epoch.
       if (errorCode === ErrorCode.STALE_MEMBER_EPOCH) continue;
       if (errorCode !== ErrorCode.NONE) return this.#failed(errorCode);
       this.#committed.set(partition, offset);

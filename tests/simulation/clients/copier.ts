@@ -1,6 +1,6 @@
 // A read-process-write client. It copies records from one topic to another in small transactions (version 1 or 2) that
-// include the consumed offsets, and restarts from the committed offsets after any fatal error. Another instance with
-// the same transactional id may start at any time. This one is then a zombie and must not be able to commit.
+// include the consumed offsets, and restarts from the committed offsets after any fatal error. A second instance with
+// the same transactional id may start at any time. The first instance is then a zombie and must not be able to commit.
 
 import {
   produceErrorCode,
@@ -76,7 +76,9 @@ export class TransactionalCopier {
   #attemptStartMs = 0;
   #open: Open | null = null;
   #nextNumber = 0;
-  /** Set once the input has stopped growing, to copy in larger transactions without resting. */
+  /**
+   * Set once the input has stopped growing. The copier then uses larger transactions and does not pause between them.
+   */
   isInHurry = false;
   /** The number of transactions whose commit was confirmed. */
   commits = 0;
@@ -125,7 +127,7 @@ export class TransactionalCopier {
       } catch (error) {
         if (!(error instanceof FatalStepError)) throw error;
         this.#history.note(this.#client.name, `starts over: ${error.message}`);
-        // Wait long enough for another instance with the same id to make progress.
+        // Pause before restarting, so that another copier with the same transactional id can make progress.
         await this.#client.sleep(pauseMs * (2 + this.#client.random.below(10)));
       }
     }
@@ -193,7 +195,7 @@ export class TransactionalCopier {
         for (const [partition, offset] of open.offsets) this.#committed.set(partition, offset);
       } else this.#rewind();
     } catch (error) {
-      // A transaction cannot have committed unless the commit was requested.
+      // The outcome is unknown only if the commit was requested. Otherwise the transaction cannot have committed.
       if (error instanceof FatalStepError) this.#settled(open, hasAskedForCommit ? 'unknown' : 'aborted');
       throw error;
     } finally {

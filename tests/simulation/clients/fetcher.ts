@@ -30,8 +30,8 @@ const earliest = -2;
 export class TopicFetcher {
   readonly positions = new Map<number, number>();
   /**
-   * The leader epoch of the record before each position. A leader with an older epoch is never fetched from, because it
-   * may not have that record (KIP-320).
+   * For each partition, the leader epoch of the last record read. The fetcher skips a leader with an older epoch,
+   * because that leader may not have the record (KIP-320).
    */
   readonly epochs = new Map<number, number>();
   /** The latest high watermark received, by partition. */
@@ -128,8 +128,9 @@ export class TopicFetcher {
     const response = await this.#client.request(leader, listOffsetsApi, { replicaId: -1, isolationLevel: 0, topics });
     const start = response?.topics[0]?.partitions[0];
     if (start?.errorCode !== ErrorCode.NONE || !this.positions.has(partition)) return false;
-    // If the log start offset has passed the position, continue from there. Otherwise record the anomaly and do not
-    // reset: the position was served as committed, so that offset must become available again.
+    // If the log start offset has passed the position, continue from the log start offset. Otherwise record the
+    // out-of-range position and keep it: the records before it were served as committed, so the position must become
+    // valid again.
     if (start.offset > position) this.positions.set(partition, start.offset);
     else this.#history.outOfRange(reader, topic, partition, position);
     return false;

@@ -26,7 +26,7 @@ type Generation = { readonly id: number; readonly memberId: string; readonly coo
 
 const retryMs = 60;
 const joinTimeoutMs = 6000;
-/** These versions identify topics by name. */
+/** The OffsetCommit and OffsetFetch versions to use. Both identify topics by name. */
 const commitVersion = 9;
 const offsetFetchVersion = 7;
 
@@ -119,7 +119,7 @@ export class ClassicGroupMember {
     }));
   }
 
-  /** Reads until the generation ends for this member. */
+  /** Consumes the assigned partitions until this member has to rejoin the group or is stopped. */
   async #consume(generation: Generation & { readonly partitions: readonly number[] }): Promise<void> {
     const { topic, group, pauseMs, pollsPerCommit } = this.#options;
     const options = { topic, group, reader: this.#client.name, isolation: 'read_uncommitted', waitMs: 100 } as const;

@@ -48,7 +48,10 @@ type PartitionQueue = {
   nextSequence: number;
   /** One past the last sequence that was acknowledged in this epoch. */
   settledSequence: number;
-  /** True after a sequenced batch was abandoned. No new batch is sent until the later ones have finished. */
+  /**
+   * True after the producer gave up on a batch that had a sequence number. No new batch is sent until the batches with
+   * later sequence numbers have finished.
+   */
   isUnresolved: boolean;
 };
 
@@ -253,8 +256,8 @@ export class SimulatedProducer {
   }
 
   /**
-   * Bumps the epoch after a sequence gap, once no sequenced batch is pending. The new epoch restarts all sequences at
-   * 0.
+   * Bumps the producer epoch after a sequence gap, once no batch with a sequence number is pending. In the new epoch,
+   * every partition's sequence restarts at 0.
    */
   #maybeRaiseEpoch(): void {
     if (this.#identity === null) return;

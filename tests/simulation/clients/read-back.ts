@@ -38,7 +38,7 @@ export async function readTopic(
   });
 }
 
-/** Records the group's committed offsets in `history`, retrying until all of them are stable. */
+/** Fetches the group's committed offsets, retrying until all of them are stable, and adds them to `history`. */
 export async function readCommittedOffsets(
   client: SimulatedClient,
   group: string,

@@ -17,7 +17,7 @@ export const recreatedTopic = 'reborn';
 const timeoutMs = 1500;
 const pauseMs = 60;
 const batchesMax = 6;
-/** Give up on an incarnation after this many attempts, because its leader may be down. */
+/** The number of attempts after which the client gives up on one incarnation of the topic, whose leader may be down. */
 const attemptsMax = 60;
 /** The first versions that identify topics by id. */
 const fetchVersion = 13;

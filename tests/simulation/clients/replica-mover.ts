@@ -43,8 +43,8 @@ export class LogDirReplicaMover {
   }
 
   /**
-   * Returns a directory that holds none of the replicas, or null if there is none (as during a move) or the request
-   * failed.
+   * Returns a log directory of the broker that holds none of the given partitions. Returns null if the request failed
+   * or if every directory holds one, as during a move.
    */
   async #nextDirectory(broker: number, partitions: readonly number[]): Promise<string | null> {
     const request = { topics: [{ topic: this.#topic, partitions }] };

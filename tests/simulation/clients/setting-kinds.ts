@@ -18,7 +18,7 @@ export type SendRequest = <Q, P>(api: Api<Q, P>, request: Writable<Q>) => Promis
 
 export type SettingKind = {
   readonly name: string;
-  /** True if this kind has only one instance and therefore no key. */
+  /** True if the cluster has only one setting of this kind, which therefore needs no key. */
   readonly isSingle?: boolean;
   draw(random: Random): string;
   /** Sets the value, or removes it if `value` is null. Returns the error code, or null if there was no response. */

@@ -6,8 +6,8 @@ import type { SimulatedClient } from './simulated-client.ts';
 import { settingKinds, type SendRequest, type SettingKind } from './setting-kinds.ts';
 
 /**
- * One setting and the values that it may currently have. Several values mean that a change was not confirmed, after
- * which the setting is never changed again.
+ * One setting and the values that it may currently have. It has several possible values when a change was not
+ * confirmed, and the client then never changes it again.
  */
 type Setting = { readonly kind: SettingKind; readonly key: string; possible: readonly (string | null)[] };
 

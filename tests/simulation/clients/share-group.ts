@@ -1,5 +1,5 @@
-// A share group (KIP-932) whose members join and leave, some without notifying the coordinator. Its ledger records all
-// deliveries and acknowledgements.
+// A share group (KIP-932) whose members join and leave, some without notifying the coordinator. A ShareDeliveryTracker
+// (`ledger`) keeps all deliveries and acknowledgements.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
@@ -42,7 +42,10 @@ export class ShareGroup {
     void this.#churnMembers();
   }
 
-  /** Describes the first acknowledged record that no member has handled yet, or returns null if there is none. */
+  /**
+   * Describes the first record that was acknowledged to its producer but that no group member has handled yet, or
+   * returns null if there is none.
+   */
   missing(events: readonly HistoryEvent[]): string | null {
     for (const event of events) {
       if (event.type !== 'acknowledged' || event.topic !== this.#topic || this.ledger.isHandled(event)) continue;

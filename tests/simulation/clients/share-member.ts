@@ -1,6 +1,6 @@
 // A member of a share group (KIP-932). It heartbeats, fetches from the leaders of its partitions, accepts most records
-// and releases or rejects the rest, and records deliveries and acknowledgements in the ledger. Some members stop
-// without leaving the group.
+// and releases or rejects the rest, and reports deliveries and acknowledgements to the ShareDeliveryTracker. Some
+// members stop without leaving the group.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';

@@ -1,4 +1,4 @@
-// The common base of simulated producers, readers and group members: a client on its own node that speaks the Kafka
+// The common base of simulated producers, consumers and group members: a client on its own node that speaks the Kafka
 // protocol. It finds leaders by asking any broker, and ignores metadata with an older leader epoch than it already
 // knows.
 
@@ -33,8 +33,8 @@ export class SimulatedClient {
   readonly #leaders = new Map<string, Map<number, LeaderAndEpoch>>();
   readonly #refreshing = new Map<string, Promise<void>>();
   /**
-   * Per broker, the end of the throttle time from its last response. The broker would not read a request before then
-   * (KIP-219).
+   * For each broker, the time at which the throttle from its last response ends. The broker would not read another
+   * request before that time (KIP-219).
    */
   readonly #quietUntilMs = new Map<number, number>();
   #asked: number;
@@ -53,7 +53,7 @@ export class SimulatedClient {
     this.#connections = new NodeConnections({ clock, network, random, clientId: name, endpointOf, ...options });
   }
 
-  /** The world's time, which all clients share regardless of their own clocks. */
+  /** The simulation's global time, which is the same for all clients even if their own clocks differ. */
   get nowMs(): number {
     return this.#world.nowMs;
   }

@@ -26,7 +26,7 @@ export class TailReader {
     );
   }
 
-  /** The position in each partition. With read_committed, every transaction below it has ended. */
+  /** The next offset to read in each partition. With read_committed, every transaction below that offset has ended. */
   get positions(): ReadonlyMap<number, number> {
     return this.#fetcher.positions;
   }

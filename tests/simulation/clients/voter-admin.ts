@@ -21,23 +21,26 @@ type Quorum = {
 };
 
 /**
- * Whether a node was confirmed to be a voter, and the quorum epoch at that time. Any leader of a later epoch must
- * agree. Null if a change was not confirmed and may still take effect.
+ * The last confirmed voter status of a node, and the quorum epoch of the confirmation. Every leader of a later epoch
+ * must report the same status. Null if a change was not confirmed and may still take effect.
  */
 type Expected = { readonly votes: boolean; readonly epoch: number } | null;
 
 const timeoutMs = 1500;
 const retryMs = 50;
-/** Use a short timeout and try the next broker, because one that is cut off from the controller cannot respond. */
+/**
+ * The timeout of DescribeQuorum. It is short so that the client soon tries the next broker, because a broker that is
+ * cut off from the controller cannot respond.
+ */
 const describeTimeoutMs = 150;
 const upgradeType = 1;
-/** A voter change that takes longer than this counts as slow. In a healthy cluster, none does. */
+/** A voter change that takes longer than this counts as slow. Changes in a healthy cluster are faster. */
 const longMs = 300;
 
 export type VoterAdminOptions = {
   /** Returns the highest epoch that any quorum node has reported. */
   readonly epochNow: () => number;
-  /** Called when a removal is sent directly to the leader of a quorum with more than two voters. */
+  /** Called when a RemoveRaftVoter request is sent directly to the leader of a quorum with more than two voters. */
   readonly onLeaving: (leader: number) => void;
   /** If true, the admin makes no more changes after a slow removal until the cluster has recovered. */
   readonly isPatient: boolean;
@@ -98,8 +101,8 @@ export class VoterAdmin {
   }
 
   /**
-   * Adds or removes voters. Adding is more likely, to keep the quorum full: that is the state that tests whether an
-   * isolated leader can wrongly remove the other voters.
+   * Adds or removes voters. Adding is more likely, so that most nodes are usually voters. Only such a quorum can show
+   * whether an isolated leader wrongly removes the other voters.
    */
   async #change(broker: number, { leaderId, voters, observers }: Quorum): Promise<void> {
     const { random, nowMs: askedMs } = this.#client;

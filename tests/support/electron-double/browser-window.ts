@@ -95,7 +95,8 @@ class WebContents extends EventEmitter implements WindowPageCallbacks {
   }
 
   mayNavigate(url: string, isMainFrame: boolean): boolean {
-    // As in Electron, only navigations that the page starts emit these events, not those from the main process.
+    // As in Electron, will-navigate and will-frame-navigate are emitted only for navigations that the page starts, not
+    // for those that the main process starts.
     if (isMainFrame && this.#loading !== null) return true;
     const names = isMainFrame ? ['will-frame-navigate', 'will-navigate'] : ['will-frame-navigate'];
     return names.every((name) => {
@@ -132,7 +133,7 @@ class WebContents extends EventEmitter implements WindowPageCallbacks {
     if (preload !== undefined) {
       await page.addInitScript({ content: wrapPreloadScript(readFileSync(preload, 'utf8'), this.#names) });
     }
-    // This also fires for same-document navigations, such as those of the page's router.
+    // `framenavigated` also fires for same-document navigations, such as those of the page's router.
     page.on('framenavigated', (frame) => {
       if (frame === page.mainFrame()) this.#url = chromium.protocol.fromBrowser(frame.url());
     });

@@ -43,8 +43,8 @@ export class ChromiumHost {
   #context: BrowserContext | null = null;
   #ownPagesExpected = 0;
   /**
-   * A pop-up and its blocked first request are reported separately, in either order. These queues hold whichever
-   * arrives first.
+   * Playwright reports a pop-up and its blocked first request separately, in either order. These queues hold whichever
+   * of the two arrives first.
    */
   readonly #refused: string[] = [];
   readonly #popUps: ((url: string) => void)[] = [];
@@ -93,8 +93,8 @@ export class ChromiumHost {
       this.#ownPagesExpected -= 1;
       return;
     }
-    // This page is a pop-up. Electron calls the window-open handler before opening one, but the double can only do so
-    // afterwards. The pop-up's first request is always blocked.
+    // This page is a pop-up. Electron calls the window-open handler before it opens a pop-up, but the double can call
+    // the handler only afterwards. The pop-up's first request is always blocked.
     void Promise.all([page.opener(), this.#wantedUrl()])
       .then(([opener, url]) => (opener === null ? undefined : this.#owners.get(opener)?.onWindowOpen(url)))
       .finally(() => page.close());

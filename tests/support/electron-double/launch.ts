@@ -14,7 +14,10 @@ import type { createElectronModuleDouble } from './electron-module.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** The argument of functions that are evaluated in the main process. `double` exists only on the double. */
+/**
+ * The `electron` module, as passed to functions that a spec evaluates in the main process. Its `double` property exists
+ * only on the test double.
+ */
 export type ElectronModule = typeof Electron & {
   readonly double: ReturnType<typeof createElectronModuleDouble>['double'];
 };

@@ -56,7 +56,7 @@ export class ElectronSessionDouble {
   }
 
   setDevicePermissionHandler(): void {
-    // Headless Chromium has no devices.
+    // Nothing to store, because headless Chromium has no devices to grant access to.
   }
 
   /** As in Electron, a permission is granted unless a handler denies it. */

@@ -186,7 +186,7 @@ const instances: Scenario = {
   },
 };
 
-/** Records the responses that each of two members receives during a rebalance. */
+/** A scenario that records the responses which each of two group members receives during a rebalance. */
 const rebalance: Scenario = {
   name: 'Classic groups: two members',
   async run(side) {

@@ -55,7 +55,8 @@ export function generateRandomRequestScenario(seed: number, count: number): Scen
         // different times.
         const least = api.key === ApiKey.Metadata ? 4 : Math.max(versions.min, api.versions.min);
         const version = least + random.below(versions.max - least + 1);
-        // The topic id differs between the clusters, so it is supplied here and must not influence the random sequence.
+        // The topic id differs between the two clusters, so it is passed in as a known value and must not influence the
+        // random choices.
         const words: KnownFieldValues = {
           texts: [topic, `group-${seed}`, 'consumer', 'range', 'nowhere'],
           uuids: [topicId],
@@ -88,12 +89,15 @@ async function initializeCoordinators(side: ScenarioClient, topicId: string): Pr
   for (const [, id] of ids) side.registerId(id);
 }
 
-/** Enum fields and their number of valid values. For other values Kafka only returns a generic failure. */
+/**
+ * The number of valid values of each enum field. Generated requests stay within that range, because Kafka returns only
+ * a generic error for other values.
+ */
 const enumSizes: Readonly<Record<string, number>> = { isolationLevel: 2, configOperation: 4 };
 
 /**
- * Makes a random request plausible by removing duplicate entries and topics without partitions. Kafka's responses to
- * those depend on its internal data structures.
+ * Makes a random request plausible by removing duplicate entries, and topics without partitions. Kafka's responses to
+ * such entries depend on its internal data structures.
  */
 function makePlausible<T>(value: T): T {
   if (Array.isArray(value)) {
@@ -121,7 +125,8 @@ function nameOf(row: unknown): unknown {
 function isHollow(row: unknown): boolean {
   if (typeof row !== 'object' || row === null) return false;
   const { partitions, partitionData, partitionIndexes, partitionIndex, startOffset } = row as Record<string, unknown>;
-  // Drop entries with a negative partition. For those, Kafka creates the share group and then fails.
+  // Drop share group offset entries with a negative partition index, for which Kafka creates the share group and then
+  // fails.
   if (startOffset !== undefined && Number(partitionIndex) < 0) return true;
   return [partitions, partitionData, partitionIndexes].some((each) => Array.isArray(each) && each.length === 0);
 }

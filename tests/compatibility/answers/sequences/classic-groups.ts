@@ -60,7 +60,7 @@ class Group {
     };
     this.#members.push(member);
     await this.#rebalance(member, 'joins');
-    // The join was rejected, for example because the member shares no protocol with the others.
+    // Remove the member if its join was rejected, for example because it shares no protocol with the other members.
     if (member.generationId < 0) this.#members.splice(this.#members.indexOf(member), 1);
     return true;
   }
@@ -182,7 +182,10 @@ class Group {
     await this.#sync([member, ...rejoined], joins, step);
   }
 
-  /** Completes the rebalance after a member has gone: every member that is notified rejoins. */
+  /**
+   * Completes the rebalance after a member has gone. Every member whose heartbeat returns REBALANCE_IN_PROGRESS
+   * rejoins.
+   */
   async #settle(what: string): Promise<void> {
     const heard = await this.#beats(this.#members);
     const rejoined = this.#members.filter((each) => heard.get(each.name) === 'REBALANCE_IN_PROGRESS');

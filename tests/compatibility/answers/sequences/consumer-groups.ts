@@ -24,10 +24,10 @@ type Member = {
   owned: readonly number[];
 };
 
-/** A partition count that divides evenly among one to four members. */
+/** A partition count that is divisible by every group size from one to four members. */
 const evenly = 12;
 
-/** Builds a client-generated member id. normal-form.ts does not replace ids with this prefix. */
+/** Builds a client-generated member id. Its prefix keeps normal-form.ts from replacing it with a placeholder. */
 const idOf = (index: number): string => `bWVtYmVyLSR7aW5kZXg${String(index).padStart(3, '0')}`;
 
 class Group {

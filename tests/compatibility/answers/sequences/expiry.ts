@@ -14,7 +14,7 @@ import type { ScenarioClient } from '../side.ts';
 import { defineSequence, type RandomWalk } from './walk.ts';
 
 const briefMs = 1000;
-/** The broker's retention of one minute, plus a margin. */
+/** The time to wait for offsets to expire: the broker's offset retention of one minute, plus a margin. */
 const minuteMs = 64_000;
 
 export const offsetExpirySequence = defineSequence(
@@ -47,7 +47,8 @@ export const offsetExpirySequence = defineSequence(
         for (const name of [read, unread]) {
           const topics = [{ name, partitions: [{ partitionIndex, committedOffset: 7 }] }];
           const step = walk.stepName(`${groupId} commits ${name}, kept for ${retentionTimeMs} ms`);
-          // KIP-848 members need OffsetCommit version 9, which has no retention time.
+          // Use OffsetCommit version 4, which has a retention time, except for the KIP-848 group, whose members need
+          // version 9.
           await side.ask(step, offsetCommitApi, groupId === newer ? 9 : 4, {
             groupId,
             ...members.get(groupId),

@@ -30,7 +30,7 @@ import { defineSequence, type RandomWalk } from './walk.ts';
 
 const hourMs = 3_600_000;
 
-/** The values to try for each config. The first is the one that the config is reset to. */
+/** The values to try for each topic config. A config is reset to the first value in its list. */
 const settings: Readonly<Record<string, readonly string[]>> = {
   'max.message.bytes': ['1048588', '200', '100'],
   'message.timestamp.type': ['CreateTime', 'LogAppendTime'],
@@ -154,7 +154,8 @@ class Log {
 
   async deleteRecords(): Promise<void> {
     const offset = this.#walk.pick([-1, 0, this.#walk.random.below(this.#end + 1), this.#end + 5]);
-    // -1 deletes up to the high watermark, which also counts transaction markers and is the same in both clusters.
+    // An offset of -1 deletes up to the high watermark. The high watermark counts transaction markers too, and is the
+    // same in both clusters.
     const body = { topics: [{ name: this.#place.name, partitions: [{ partitionIndex: 0, offset }] }], timeoutMs: 5000 };
     await this.#walk.side.ask(this.#walk.stepName(`deleted up to ${offset}`), deleteRecordsApi, 2, body);
     await this.read();
@@ -172,7 +173,7 @@ class Log {
       topics: [{ topicId: this.#place.topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes }] }],
     });
     const { errorCode, highWatermark, lastStableOffset, logStartOffset, records } = responses[0]?.partitions[0] ?? {};
-    // Compare only the first batch. How many follow it depends on segment boundaries.
+    // Compare only the first fetched batch, because the number of batches in a response depends on segment boundaries.
     const [first] = batchesIn(records ?? Buffer.alloc(0));
     const told = { errorCode, highWatermark, lastStableOffset, logStartOffset };
     side.note(this.#walk.stepName(step), { ...told, first: first === undefined ? null : describeBatch(first) });
@@ -221,8 +222,8 @@ class Log {
       'message.timestamp.before.max.ms': '9223372036854775807',
     });
     const { side } = this.#walk;
-    // Transaction markers have current timestamps, so a segment that starts with a marker rolls only for a record with
-    // a later timestamp.
+    // Give the last records timestamps after the current time. Transaction markers carry the current time, so a segment
+    // that starts with a marker rolls only for a record with a later timestamp.
     let timestamp = Date.now();
     const last = async (key: string): Promise<void> => {
       timestamp += hourMs / 5;
@@ -230,7 +231,7 @@ class Log {
       const topicData = [{ name: this.#place.name, partitionData: [{ index: 0, records }] }];
       await side.unrecorded(produceApi, 11, { acks: -1, timeoutMs: 5000, topicData });
     };
-    // Write the same key twice. Once the first copy is gone, the cleaner has run.
+    // Write the same key twice. When the first copy has disappeared, the cleaner has run.
     await last('last');
     await last('last');
     await last('behind');

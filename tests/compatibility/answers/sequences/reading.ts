@@ -14,14 +14,19 @@ export type PartitionRef = { readonly name: string; readonly topicId: string; re
 const all = 0;
 const committedOnly = 1;
 
-/** Records the whole log, its start and end offsets, and the read_committed view of it. */
+/**
+ * Saves the log's contents, its start and end offsets, and its read_committed view as the results of scenario steps.
+ */
 export async function recordLogContents(side: ScenarioClient, step: string, place: PartitionRef): Promise<void> {
   const everything = await read(side, place, all);
   const { aborted, ...committed } = await read(side, place, committedOnly);
   side.note(step, { everything: everything.lines, ...committed, aborted: [...aborted].sort((a, b) => a - b) });
 }
 
-/** Records the active producers without their ids and timestamps, which differ between clusters. */
+/**
+ * Saves the partition's active producers as a step result, without their ids and timestamps, which differ between
+ * clusters.
+ */
 export async function recordActiveProducers(
   side: ScenarioClient,
   step: string,

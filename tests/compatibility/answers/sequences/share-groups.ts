@@ -72,7 +72,8 @@ class Group {
   async fetch(): Promise<void> {
     const member = this.#walk.pick(this.#members);
     const records = this.#walk.pick([1, 2, 4, 10]);
-    // Only accept records here. A record released in a ShareFetch may or may not be redelivered in the same response.
+    // Use only the Accept type for acknowledgements sent inside a ShareFetch. A record that is released in a ShareFetch
+    // may or may not be redelivered in the same response.
     const rows = this.#walk.chance(1, 3) ? this.#some(member, [accept]) : [];
     await this.#fetch(member, records, rows, this.#walk.stepName(`${member.name} takes ${records}${told(rows)}`));
   }
@@ -185,7 +186,7 @@ class Group {
     });
     member.session = 0;
     member.held = [];
-    // Wait briefly, because the broker responds before it releases the records.
+    // Wait briefly, because the broker responds to the session's closing before it releases the session's records.
     await pause(200);
     return true;
   }

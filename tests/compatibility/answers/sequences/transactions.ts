@@ -168,7 +168,10 @@ class Producers {
     return true;
   }
 
-  /** Leaves a transaction open until the coordinator aborts it, and then may use the producer again. */
+  /**
+   * Leaves a transaction open until the coordinator aborts it on timeout. The sequence may use the same producer again
+   * afterwards.
+   */
   async abandon(): Promise<void> {
     const { side } = this.#walk;
     const producer = await this.begin(undefined, hastyMs);

@@ -7,7 +7,10 @@ import { seededRandom } from '../../../../main/runtime/simulated/seeded-random.t
 import type { ClusterSetup } from '../settings.ts';
 import type { Scenario, ScenarioClient } from '../side.ts';
 
-/** One action of a sequence. It resolves with false if it is not possible now, in which case another is chosen. */
+/**
+ * One action of a random sequence. An action that is not possible in the current state resolves with false, and the
+ * sequence then picks another action.
+ */
 export type SequenceAction = () => Promise<boolean | void>;
 
 export class RandomWalk {
@@ -33,7 +36,7 @@ export class RandomWalk {
     return pickRandom(this.random, values);
   }
 
-  /** Returns true with probability `times / of`. */
+  /** Returns true with a probability of `times` divided by `of`. */
   chance(times: number, of: number): boolean {
     return this.random.below(of) < times;
   }

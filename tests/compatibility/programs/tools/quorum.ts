@@ -26,7 +26,8 @@ export function createQuorumToolCases(tools: KafkaCliTools): readonly ProgramTes
     {
       name: 'features: kraft.version 1, and what then is refused',
       run: async () => {
-        // Retry, because voters report their supported versions to a new leader only after a fetch timeout.
+        // Retry the dry run until it succeeds, because voters report their supported kraft.version to a new leader only
+        // after a fetch timeout.
         const dry = await retry('an upgrade that could be', async () => {
           const out = await any('features', 'upgrade --feature kraft.version=1 --dry-run');
           expectMatch(out, /exit code 0/);
