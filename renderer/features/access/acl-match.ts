@@ -26,7 +26,7 @@ export function appliesToOperation({ operation, permission }: AclView, wanted: A
   return permission === 'allow' && (implied[wanted] ?? []).includes(operation);
 }
 
-export type AclDecision = {
+export type AllowedAndDeniedPrincipals = {
   /** Principals, formatted as `User:alice` or `User:alice from 10.0.0.7`. */
   readonly allowed: readonly string[];
   readonly denied: readonly string[];
@@ -35,7 +35,7 @@ export type AclDecision = {
 /**
  * Evaluates the entries that apply to one operation on one resource. Deny entries take precedence over allow entries.
  */
-export function evaluateAcls(acls: readonly AclView[]): AclDecision {
+export function evaluateAcls(acls: readonly AclView[]): AllowedAndDeniedPrincipals {
   const named = ({ principal, host }: AclView): string => (host === '*' ? principal : `${principal} from ${host}`);
   const denials = acls.filter(({ permission }) => permission === 'deny');
   const isDenied = ({ principal, host }: AclView): boolean =>
