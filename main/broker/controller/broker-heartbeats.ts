@@ -64,7 +64,8 @@ export class BrokerHeartbeats {
   }
 
   /**
-   * Restarts the session of a broker whose fencing failed. The session then expires again, which retries the fencing.
+   * Restarts the session of a broker that the controller failed to fence. When the new session expires, the controller
+   * tries to fence the broker again.
    */
   renewUnlessFenced(brokerId: number, nowMs: number): void {
     const contact = this.#brokers.get(brokerId);
@@ -130,8 +131,8 @@ export class BrokerHeartbeats {
   }
 
   /**
-   * Restarts every running session. Used after this process has stalled, when missing heartbeats are no evidence that a
-   * broker has failed.
+   * Restarts the session of every unfenced broker that has one. Called after the controller's own process has stalled,
+   * because heartbeats may then be missing even though the brokers are healthy.
    */
   renewAll(nowMs: number): void {
     for (const contact of this.#brokers.values()) {

@@ -1,5 +1,6 @@
-// Decision functions for brokers and controllers: registration, heartbeats, fencing and controlled shutdown. They are
-// pure, except that they read heartbeat times, which are kept in memory rather than in the metadata log.
+// The controller's decisions about brokers and controllers: registration, heartbeats, fencing and controlled shutdown.
+// The functions are pure, except that they read heartbeat times, which are kept in memory rather than in the metadata
+// log.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -106,7 +107,8 @@ export function registerBroker(
   checkFeatures(view, brokerId, request.features);
   const records: MetadataRecord[] = [];
   if (isNewIncarnation && existing !== null) {
-    // A broker can report its previous epoch only after a clean shutdown, so a match proves that it lost no data.
+    // A broker reports its previous broker epoch only after a clean shutdown. If that epoch matches the existing
+    // registration, the broker has lost no data.
     const wasClean = request.previousBrokerEpoch === existing.epoch;
     records.push(
       ...generateLeaderAndIsrUpdates(view, wasClean ? { removed: brokerId } : { uncleanShutdown: brokerId }),
@@ -229,7 +231,8 @@ function nextState(view: ControllerView, broker: BrokerRegistration, request: Br
       return hasLeaderships(view, broker.id) ? 'controlledShutdown' : 'shutdownNow';
     case 'controlledShutdown': {
       if (hasLeaderships(view, broker.id)) return 'controlledShutdown';
-      // The broker may stop once all active brokers have read the records that moved its leaderships away.
+      // A broker in controlled shutdown may stop once all active brokers have read the metadata records that moved its
+      // partition leaderships away.
       const offset = view.heartbeats.contact(broker.id)?.controlledShutdownOffset ?? null;
       const lowest = view.heartbeats.lowestActiveOffset();
       return offset === null || lowest === null || offset <= lowest ? 'shutdownNow' : 'controlledShutdown';

@@ -88,14 +88,14 @@ function changeRecords(
   const records: MetadataRecord[] = [];
   let changesMinInSync = false;
   for (const [name, value] of changes) {
-    // Broker configs are written even if the value is unchanged, because a file that the value refers to may have
+    // Skip unchanged values, except for broker configs: the value may be the path of a file whose contents have
     // changed.
     if ((before.get(name) ?? null) === value && resource.type !== ConfigResourceType.BROKER) continue;
     records.push(configRecord(resource, name, value));
     if (name === minInSync) changesMinInSync = true;
   }
-  // Eligible leader replicas (ELR) are only valid under the min.insync.replicas they were recorded with, so changing it
-  // clears them.
+  // Changing min.insync.replicas clears the eligible leader replicas (ELR), because the ELR is valid only for the value
+  // that was in effect when it was recorded.
   const clearsElr =
     changesMinInSync && isElrEnabled(view) && (resource.type === ConfigResourceType.TOPIC || resource.name === '');
   if (clearsElr) records.push(...clearedElr(view, resource.name));
@@ -104,7 +104,8 @@ function changeRecords(
 
 /**
  * Returns the records that clear the eligible leader replicas (ELR) of one topic, or of all topics if `topicName` is
- * empty. Unlike Kafka, they restore the ELR of partitions where no other replica could lead (see `restoreElrRecord`).
+ * empty. Unlike in Kafka, additional records restore the ELR of each partition where no other replica could lead (see
+ * `restoreElrRecord`).
  */
 function clearedElr({ image }: ControllerView, topicName: string): MetadataRecord[] {
   const records: MetadataRecord[] = [{ name: 'ClearElrRecord', version: 0, value: { topicName } }];
@@ -252,8 +253,8 @@ function isClientPattern(pattern: string): boolean {
   if (matcher === undefined || expression === undefined || rest.length > 0) return false;
   if (!clientMatchers.has(matcher.trim())) return false;
   try {
-    // Clients choose the strings that this pattern is matched against, so a backtracking regex could be used to stall a
-    // broker. The linear-time engine avoids that, but does not support lookaround.
+    // Compile the pattern with the linear-time regex engine, which does not support lookaround. Clients choose the
+    // strings that the pattern is matched against, so a backtracking engine would let a client stall a broker.
     compileTopicRegex(expression.trim());
     return true;
   } catch {
@@ -340,7 +341,10 @@ function threadCountError(name: string, wanted: number, present: number): string
   );
 }
 
-/** ELR is only safe if all brokers use the same min.insync.replicas, so it must be set at the cluster level. */
+/**
+ * Requires min.insync.replicas to be set at the cluster level rather than per broker, because eligible leader replicas
+ * (ELR) are safe only if all brokers use the same value.
+ */
 function checkMinInSync(resource: ConfigResource, value: string | null): void {
   if (resource.name !== '') {
     throw invalidConfig(`Broker-level ${minInSync} cannot be altered while ELR is enabled.`);
@@ -453,8 +457,8 @@ function applyOperation(
 }
 
 /**
- * Returns the value that APPEND and SUBTRACT start from: the explicit value if set, otherwise the inherited or default
- * one.
+ * Returns the config value that an APPEND or SUBTRACT operation modifies: the resource's own value if set, otherwise
+ * the inherited or default value.
  */
 function presentValue(view: ControllerView, resource: ConfigResource, definition: ConfigDefinition): string {
   const set = configValues(view.image.configs, resource.type, resource.name).get(definition.name);
@@ -477,8 +481,8 @@ export function alterConfigs(view: ControllerView, request: AlterConfigsRequest)
 }
 
 /**
- * ELR requires a cluster-level min.insync.replicas in the metadata log. If there is none, returns a record that sets it
- * to this node's static value.
+ * Returns a record that sets the cluster-level min.insync.replicas to this node's static value, or no record if the
+ * metadata log already has that config. Eligible leader replicas (ELR) require a cluster-level value.
  */
 export function generateClusterMinIsrRecords(view: ControllerView): MetadataRecord[] {
   const resource = { type: ConfigResourceType.BROKER, name: '' };

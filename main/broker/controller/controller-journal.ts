@@ -1,5 +1,6 @@
-// Turns committed metadata changes into journal events. Only the active controller records them, so each change appears
-// once. Events are linked to their cause: for example, a fencing is the cause of the elections in the same batch.
+// Turns committed metadata changes into journal events. Only the active controller journals them, so each change
+// appears once. Events are linked to their cause: for example, fencing a broker is the cause of the leader elections in
+// the same batch.
 
 import type { EventId, Journal, JournalEntry } from '../../core/journal.ts';
 import { hiddenSecretPlaceholder, isSecretSetting } from '../../core/secret-settings.ts';
@@ -29,8 +30,8 @@ export function journalChange(journal: Journal, change: CommittedChange): void {
 }
 
 /**
- * Records journal events for the broker changes. Returns the id of the last one, if any, which becomes the cause of the
- * partition events in the same batch.
+ * Journals the changes to broker registrations. Returns the id of the last journal event, if any, which becomes the
+ * cause of the partition events in the same batch.
  */
 function journalBrokers(journal: Journal, { delta, after, cause }: CommittedChange): EventId | null {
   let explaining: EventId | null = null;
@@ -58,7 +59,8 @@ function journalBrokers(journal: Journal, { delta, after, cause }: CommittedChan
 
 function journalConfigs(journal: Journal, { delta, after, cause }: CommittedChange): void {
   for (const resource of delta.changedConfigs.values()) {
-    // A deleted topic's configs are removed with it, and the deletion event covers that.
+    // Do not journal the config changes of a deleted topic. The topic's deletion event already implies that its configs
+    // were removed.
     if (resource.type === ConfigResourceType.TOPIC && !after.topics.byName.has(resource.name)) continue;
     const before = configValues(delta.image.configs, resource.type, resource.name);
     const now = configValues(after.configs, resource.type, resource.name);

@@ -23,9 +23,9 @@ import type { QuorumController } from './quorum-controller.ts';
 const principalVersionBytes = 2;
 
 /**
- * Builds the controller listener's routes. `access` is null if there is no authorizer. `alsoForwarded` lists other
- * routes that may arrive in an Envelope, such as DescribeQuorum, and they must already include their authorization
- * guards.
+ * Builds the controller listener's routes. `access` is null if there is no authorizer. `alsoForwarded` lists additional
+ * routes that may arrive in an Envelope, such as DescribeQuorum. The caller must already have wrapped those additional
+ * routes in authorization checks.
  */
 export function createControllerRoutes(
   controller: QuorumController,
@@ -44,8 +44,8 @@ export function createControllerRoutes(
 }
 
 /**
- * Converts an exception to the error that the client receives. Anything other than an ApiError is a bug. It is reported
- * as UNKNOWN_SERVER_ERROR, and may also be fatal to the process.
+ * Converts an exception to the error that the client receives. Any exception other than an ApiError indicates a bug:
+ * the client receives UNKNOWN_SERVER_ERROR, and the process may also terminate.
  */
 function errorOf(error: unknown): ItemError {
   if (error instanceof ApiError) return toItemError(error);

@@ -80,7 +80,10 @@ export function captureItemError(action: () => void): ItemError {
 /** The maximum number of records that one user request may generate, as in Kafka. They must fit in a single batch. */
 export const recordsPerRequestMax = 10_000;
 
-/** The maximum number of records that one run of a periodic task writes, as in Kafka. The next run writes the rest. */
+/**
+ * The maximum number of records that one run of a periodic controller task writes, as in Kafka. Any remaining records
+ * are written by the task's next run.
+ */
 export const recordsPerPeriodicTaskMax = 1000;
 
 export function checkRecordLimit(count: number): void {

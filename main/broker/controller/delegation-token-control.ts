@@ -165,8 +165,8 @@ type Change = { readonly errorCode: number; readonly expiryTimestampMs: number; 
 
 function unchanged(errorCode: number): Decision<Change> {
   const isAsked = errorCode !== ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
-  // Match Kafka's expiry timestamp in error responses: -1 if the client may not use the token APIs at all, and 0 for
-  // other errors.
+  // Match the expiry timestamp in Kafka's error responses: -1 for DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, and 0 for every
+  // other error.
   return { records: [], response: { errorCode, expiryTimestampMs: isAsked ? 0 : noTokenTimestamp, throttleTimeMs: 0 } };
 }
 

@@ -1,9 +1,9 @@
-// Removes brokers whose session has expired from their partitions, in batches of 1,000 partitions. In a large cluster,
-// a single decision for all partitions would block every other request.
+// Removes each broker whose session has expired from its partitions, 1,000 partitions per decision. In a large cluster,
+// a single decision for all partitions would block every other controller request.
 //
-// Partitions that the broker led are handled first, and their new leaders are committed before the remaining ISR
+// The partitions that the broker led are handled first, and their new leaders are committed before the remaining ISR
 // changes start. The fencing record is written last. If the controller fails over midway, the new controller sees an
-// unfenced broker, waits for its session to expire, and repeats the process.
+// unfenced broker, waits for its session to expire, and starts the removal again.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -24,8 +24,8 @@ export type BrokerFencingQueueOptions = {
   /** Whether the broker has resumed heartbeating. */
   readonly hasSession: (brokerId: number) => boolean;
   /**
-   * Runs a decision on the controller. `onWritten` is called only if its records were appended. Resolves when they are
-   * committed or have failed.
+   * Runs a decision function on the controller, and calls `onWritten` only if the resulting records were appended. The
+   * promise resolves once the records are committed or the decision has failed.
    */
   readonly decide: (
     decision: (view: ControllerView) => readonly MetadataRecord[],
@@ -33,8 +33,8 @@ export type BrokerFencingQueueOptions = {
   ) => Promise<void>;
   readonly onFenced: (brokerId: number) => void;
   /**
-   * Called when the work for a broker ends, because the broker was fenced, resumed heartbeating, or could not be
-   * fenced.
+   * Called when the queue stops processing a broker, because the broker was fenced, resumed heartbeating, or could not
+   * be fenced.
    */
   readonly onFinished: (brokerId: number) => void;
 };
@@ -42,8 +42,8 @@ export type BrokerFencingQueueOptions = {
 export class BrokerFencingQueue {
   readonly #options: BrokerFencingQueueOptions;
   /**
-   * The brokers waiting to be removed from their partitions. Only the first is in progress, so that its decisions see
-   * the changes made for the previous broker.
+   * The ids of the brokers waiting to be removed from their partitions. Brokers are processed one at a time, so that
+   * the decisions for each broker see the changes made for the previous one.
    */
   readonly #brokers: number[] = [];
   #remaining: BrokerPartitions | null = null;

@@ -97,7 +97,8 @@ class History {
       previousBrokerEpoch: how === 'clean' ? (previous?.epoch ?? -1) : -1,
     });
     if (how === 'unclean') {
-      // Simulate a power loss: a replica may lose unflushed records, and then no longer counts as a holder.
+      // Simulate a power loss: the replica may lose unflushed records, in which case the model stops counting it as
+      // having every acknowledged record.
       for (const model of this.#models.values()) if (this.#random.below(2) === 0) model.holders.delete(id);
     }
     this.#replay(registered.records);
@@ -155,8 +156,8 @@ class History {
     const topicId = this.image.topics.byName.get('t')?.id ?? '';
     const request = { brokerId: leader, brokerEpoch: epochOf(leader), topics: [{ topicId, partitions: [requested] }] };
     const { records } = alterPartition(this.#view, request, 3);
-    // The leader only adds a replica that has caught up. Update the model before the replay, because the change may
-    // complete a reassignment and elect that replica immediately.
+    // The leader adds a replica to the ISR only after the replica has caught up. Update the model before replaying the
+    // records, because the ISR change may complete a reassignment and elect that replica immediately.
     if (records.length > 0 && newIsr.includes(other)) this.#models.get(index)?.holders.add(other);
     this.#replay(records);
   }
@@ -204,7 +205,8 @@ class History {
       expect(now.eligibleLeaderReplicas.some((id) => now.inSyncReplicas.includes(id))).toBe(false);
       const isElection = now.leaderEpoch !== before.leaderEpoch && now.leader !== noLeader;
       if (isElection && now.leaderRecoveryState === 1) {
-        // An unclean election explicitly gives up any records that only other replicas have.
+        // An unclean election accepts the loss of records that the new leader lacks, so the new leader's log becomes
+        // the model's reference.
         model.holders = new Set([now.leader]);
       } else if (isElection) {
         expect(

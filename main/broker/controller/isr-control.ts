@@ -73,8 +73,8 @@ function alterOne(
     records.push(record);
     after = applyPartitionChangeRecord(partition, record.value);
     const { leader } = record.value;
-    // The change completed a reassignment that moved leadership to another broker, so the sender must refresh its
-    // metadata.
+    // The ISR change completed a reassignment that moved leadership to another broker. Return NEW_LEADER_ELECTED, so
+    // that the former leader waits for new metadata.
     if (leader !== leaderUnchanged && leader !== brokerId) return failed(partitionIndex, ErrorCode.NEW_LEADER_ELECTED);
   }
   return {
@@ -116,7 +116,7 @@ function isEligible(
 ): boolean {
   const broker = view.image.cluster.brokers.get(member.brokerId);
   if (broker === undefined || broker.isFenced || broker.inControlledShutdown) return false;
-  // A broker's epoch changes when it restarts. Fetches by its previous incarnation do not prove that it still has the
-  // data.
+  // Reject an ISR member whose broker epoch is outdated. The broker has restarted since the fetch that the leader saw,
+  // and may have lost data.
   return member.brokerEpoch === -1 || member.brokerEpoch === broker.epoch;
 }

@@ -28,8 +28,8 @@ function viewOf(image: MetadataImage): ControllerView {
 const heartbeat = { wantFence: false, wantShutDown: false, offlineLogDirs: [], cordonedLogDirs: null };
 
 /**
- * Returns the records that this controller generates for the broker lifecycle event that `trigger` records, or null if
- * `trigger` is another kind of record.
+ * Returns the records that this controller generates for the same broker lifecycle event as Kafka's record `trigger`.
+ * Returns null if `trigger` is not a broker lifecycle record.
  */
 function decide(image: MetadataImage, trigger: MetadataRecord): readonly MetadataRecord[] | null {
   const view = viewOf(image);
@@ -89,7 +89,7 @@ it('generates the same records as Kafka when brokers register, are unfenced, are
     }
   }
   expect(differences).toEqual([]);
-  // Check that enough events were compared, including some that changed more than 100 leaders or ISRs.
+  // Check that enough broker lifecycle events were compared, including some that changed more than 100 leaders or ISRs.
   expect(sameCount).toBeGreaterThan(30);
   expect(withManyRecords).toBeGreaterThanOrEqual(10);
 });

@@ -25,11 +25,14 @@ import { buildPartitionChangeRecord, type ElectionStrategy, type PartitionChange
 
 /** A change in broker availability. Each field is a broker id. */
 export type BrokerAvailabilityChange = {
-  /** This broker is removed from every ISR and loses its leaderships. */
+  /** The id of a broker to remove from every ISR and from every leadership. */
   readonly removed?: number;
-  /** This broker may now lead, although the image still shows it as fenced. */
+  /** The id of a broker that may now be elected leader, although the metadata image still shows it as fenced. */
   readonly added?: number;
-  /** This broker may have lost data, so it is removed from every ISR and ELR. */
+  /**
+   * The id of a broker that may have lost data, and must therefore leave every ISR and every set of eligible leader
+   * replicas (ELR).
+   */
   readonly uncleanShutdown?: number;
 };
 
@@ -91,7 +94,10 @@ export function* filterPartitions(
   for (const placed of allPartitions(view)) if (isWanted(placed[2])) yield placed;
 }
 
-/** Returns the leader and ISR changes for those partitions in `among` that the event affects. */
+/**
+ * Returns the records that update the leader and ISR of each partition in `among` after the change in broker
+ * availability. Unaffected partitions get no record.
+ */
 export function generateLeaderAndIsrUpdates(
   view: ControllerView,
   event: BrokerAvailabilityChange,
@@ -133,7 +139,7 @@ const uncleanElection = 1;
 
 export function electLeaders(view: ControllerView, request: ElectLeadersRequest): Decision<ElectLeadersResponse> {
   const { electionType, topicPartitions } = request;
-  // Like Kafka, skip even the validation of the election type if the list is empty.
+  // Like Kafka, return at once if the request's topic list is empty, without validating the election type.
   if (topicPartitions?.length === 0) {
     return { records: [], response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, replicaElectionResults: [] } };
   }

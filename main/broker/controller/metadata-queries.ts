@@ -35,7 +35,8 @@ export function createLeaderEligibilityCheck(
 }
 
 /**
- * Returns the log directory for a new replica. If the broker has several, it is left unassigned and the broker chooses.
+ * Returns the log directory id for a new replica on the broker. If the broker has several log directories, returns the
+ * "unassigned" id, and the broker chooses a directory itself.
  */
 export function defaultDirectory(view: ControllerView, brokerId: number): string {
   const directories = view.image.cluster.brokers.get(brokerId)?.directories ?? [];

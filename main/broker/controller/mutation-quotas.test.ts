@@ -17,7 +17,7 @@ it('allows a burst, then throws THROTTLING_QUOTA_EXCEEDED until the token bucket
   const world = new SimulatedWorld({ seed: 1 });
   const quotas = new MutationQuotas(world.runtimeFor(1).clock, new BrokerSettings({ 'node.id': '1' }));
   const strict = quotas.begin(image, client, true);
-  // The bucket holds 11 seconds of quota at 2 partitions per second.
+  // The token bucket holds 22 tokens: 11 seconds of quota at 2 partitions per second.
   strict.use(22);
   expect(strict.throttleMs()).toBe(0);
   strict.use(10);

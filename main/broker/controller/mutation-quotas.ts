@@ -1,6 +1,6 @@
 // The controller mutation quota (KIP-599) limits how many partitions per second a client may create or delete. Each
-// quota has a token bucket that holds the allowance of all quota windows combined. A burst may overdraw the bucket, and
-// the client is then throttled until the balance is back at zero.
+// quota has a token bucket whose capacity is the rate multiplied by the total length of the quota windows. A burst may
+// take the bucket below zero, and the client is then throttled until the bucket has refilled to zero.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { resolveQuota, type QuotaClient } from '../metadata/client-quota-limits.ts';
@@ -11,7 +11,7 @@ import { ApiError } from './decision.ts';
 
 type Bucket = { tokens: number; refilledMs: number };
 
-/** The maximum number of buckets. The oldest are evicted first. */
+/** The maximum number of token buckets. The oldest buckets are evicted first. */
 const bucketCountMax = 10_000;
 
 type MutationUse = {
@@ -36,8 +36,8 @@ export class MutationQuotas {
   }
 
   /**
-   * `isStrict` is true if the client's API version supports THROTTLING_QUOTA_EXCEEDED. Other clients only receive a
-   * throttle time.
+   * Starts charging one request to the client's quota. `isStrict` is true if the request's API version supports
+   * THROTTLING_QUOTA_EXCEEDED. Requests of older versions are never rejected and only receive a throttle time.
    */
   begin(image: ClientQuotasImage, client: QuotaClient, isStrict: boolean): MutationUse {
     const limit = resolveQuota(image, 'controller_mutation_rate', client);

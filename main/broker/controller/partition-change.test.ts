@@ -108,13 +108,13 @@ describe('eligible leader replicas', () => {
     });
   });
 
-  it('are replaced by the last known leader as the election candidate once the ELR is empty', () => {
+  it('once empty, leave the last known leader as the only candidate for election', () => {
     const lost = partition({ leader: -1, inSyncReplicas: [], lastKnownEligibleLeaders: [3] });
     expect(after(lost, [1, 2])).toBeNull();
     expect(after(lost, [1, 2, 3])).toMatchObject({ leader: 3, inSyncReplicas: [3], leaderRecoveryState: 1 });
   });
 
-  it('use the last ISR member as the last known leader if the partition had no leader', () => {
+  it('the last ISR member becomes the last known leader if the partition already had no leader', () => {
     // The replica's log directory is offline, so it is in the ISR but cannot lead.
     const before = partition({ leader: -1, inSyncReplicas: [1] });
     const empty = after(before, [], { inSyncReplicas: [], uncleanShutdownReplicas: [1] });
@@ -149,7 +149,7 @@ describe('reassignment', () => {
     expect(done?.directories).toHaveLength(3);
   });
 
-  it('completes while a remaining replica is down, unless the ISR would become too small', () => {
+  it('completes even if a replica that stays assigned is down, unless the ISR would become too small', () => {
     const moving = partition({
       replicas: [1, 2, 4, 3],
       addingReplicas: [4],
@@ -164,7 +164,8 @@ describe('reassignment', () => {
     });
     const isLeftAlone = after(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4], minInSyncReplicas: 3 });
     expect(isLeftAlone).toMatchObject({ replicas: [1, 2, 4, 3], inSyncReplicas: [1, 3, 4] });
-    // If the removed replica is out of sync anyway, completing does not shrink the ISR.
+    // If the replica being removed is already outside the ISR, completing the reassignment does not shrink the ISR, so
+    // the reassignment completes.
     const behind = after({ ...moving, inSyncReplicas: [1] }, [1, 4], { inSyncReplicas: [1, 4], minInSyncReplicas: 3 });
     expect(behind).toMatchObject({ replicas: [1, 2, 4], inSyncReplicas: [1, 4] });
     const fewer = partition({ removingReplicas: [3], inSyncReplicas: [1, 3] });

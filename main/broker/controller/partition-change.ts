@@ -75,7 +75,7 @@ export function buildPartitionChangeRecord(options: PartitionChangeOptions): Met
   updateEligible(options, target);
   elect(options, target, change);
   // Removing a replica must bump the leader epoch, so that requests from the removed replica are fenced. Setting the
-  // leader field has that effect.
+  // record's leader field bumps the epoch, even if the leader stays the same.
   if (change.leader === leaderUnchanged && !containsAll(target.replicas, partition.replicas)) {
     change.leader = partition.leader;
   }
@@ -96,8 +96,8 @@ export function restoreElrRecord(
   place: { readonly topicId: string; readonly partitionId: number },
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {
-  // While the ISR is empty no records are written, so the ELR members still have all committed data. Without them, no
-  // clean election would ever be possible again.
+  // Restore the ELR only while the ISR is empty. The partition accepts no writes in that state, so the ELR members
+  // still have all committed data, and they are the only candidates for a clean election.
   if (inSyncReplicas.length > 0 || eligibleLeaderReplicas.length + lastKnownElr.length === 0) return null;
   const value = { ...emptyChange(place), eligibleLeaderReplicas, lastKnownElr };
   return { name: 'PartitionChangeRecord', version: partitionChangeVersion, value };
@@ -136,9 +136,9 @@ function isNoOp(change: Change): boolean {
 /**
  * Completes a reassignment once all added replicas are in sync, by dropping the replicas marked for removal.
  *
- * It normally does not wait for the other remaining replicas to be in sync. It does wait if the replication factor is
- * being reduced, or if the removal would shrink the ISR below min.insync.replicas. Kafka does not check the second
- * condition.
+ * The replicas that stay assigned normally need not be in sync. Completion waits for them in two cases: the replication
+ * factor is being reduced, or the removal would shrink the ISR below min.insync.replicas. Kafka does not check the
+ * second case.
  */
 function completeReassignment(target: Target, minInSyncReplicas: number): void {
   const { removing, adding } = target;
@@ -156,9 +156,10 @@ function completeReassignment(target: Target, minInSyncReplicas: number): void {
 }
 
 /**
- * Updates the ELR. While the ISR is smaller than min.insync.replicas, the high watermark cannot advance. A replica that
- * leaves the ISR in that state therefore still has every committed record, and can safely be elected. Once the ISR is
- * large enough again, new records are committed without those replicas, so the ELR must be emptied.
+ * Updates the eligible leader replicas (ELR). While the ISR is smaller than min.insync.replicas, the high watermark
+ * cannot advance. A replica that leaves the ISR in that state therefore still has every committed record, and can
+ * safely be elected. Once the ISR is large enough again, new records are committed without the ELR members, so the ELR
+ * must be emptied.
  */
 function updateEligible(options: PartitionChangeOptions, target: Target): void {
   if (!options.isElrEnabled) return;
@@ -167,8 +168,8 @@ function updateEligible(options: PartitionChangeOptions, target: Target): void {
     return;
   }
   const { partition, uncleanShutdownReplicas: unclean = [] } = options;
-  // A broker that is removed from the replica set deletes its log, and would start empty if it were added back. It must
-  // therefore leave the ELR, although Kafka keeps it there.
+  // Drop brokers that are removed from the replica set from the ELR, although Kafka keeps them there. A removed broker
+  // deletes its log, and would start empty if it were assigned again.
   const isStillReplica = (id: number): boolean => partition.replicas.includes(id) && target.replicas.includes(id);
   const candidates = [...new Set([...target.eligible, ...partition.inSyncReplicas])].sort((a, b) => a - b);
   target.eligible = candidates.filter(
@@ -185,7 +186,8 @@ function elect(options: PartitionChangeOptions, target: Target, change: Change):
   change.leader = leader;
   if (target.eligible.includes(leader)) {
     target.inSyncReplicas = [leader];
-    // If the new leader alone satisfies min.insync.replicas, it will commit records that the other ELR members lack.
+    // Empty the ELR if the new leader alone satisfies min.insync.replicas, because the leader will then commit records
+    // that the other ELR members lack.
     const others = target.eligible.filter((replica) => replica !== leader);
     target.eligible = options.minInSyncReplicas <= 1 ? [] : others;
   }
@@ -216,7 +218,8 @@ function electionResult(options: PartitionChangeOptions, target: Target): Electi
 }
 
 /**
- * When both the ISR and the ELR are empty, the last known leader is the best candidate, because it had the longest log.
+ * Returns the last known leader as the election candidate if both the ISR and the ELR are empty, and null otherwise.
+ * That replica is the best remaining choice, because it had the longest log.
  */
 function lastKnownLeader(options: PartitionChangeOptions, target: Target): number | null {
   const [lastKnown, ...others] = options.partition.lastKnownEligibleLeaders;
@@ -240,8 +243,8 @@ function writeLastKnownLeader(options: PartitionChangeOptions, change: Change): 
   const { leader } = options.partition;
   const isNoted = lastKnown.length === 1 && lastKnown[0] === leader;
   const keepsLeader = leader !== noLeader && change.leader !== noLeader;
-  // If the partition was already leaderless, record the last ISR member instead. Kafka records -1 here, after which no
-  // leader can be elected.
+  // If the partition already had no leader, store the last ISR member as the last known leader. Kafka stores -1 in this
+  // case, after which no leader can be elected.
   const last = leader === noLeader ? (inSyncReplicas.at(-1) ?? noLeader) : leader;
   if (change.isr !== null && change.isr.length === 0 && !isNoted) change.lastKnownElr = [last];
   else if ((change.leader >= 0 || keepsLeader) && lastKnown.length > 0) change.lastKnownElr = [];

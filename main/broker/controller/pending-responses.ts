@@ -1,6 +1,6 @@
-// Controller responses that are waiting for their records to be committed, in log order.
+// Holds controller responses, in log order, until the metadata records that they depend on are committed.
 //
-// Records that a controller appended before losing leadership can still be committed by its successor. The response is
+// Records that a controller appended before losing leadership can still be committed by its successor. A response is
 // therefore held until the log shows the outcome. Returning NOT_CONTROLLER earlier would make the client retry a change
 // that may have succeeded.
 
@@ -35,8 +35,8 @@ export class PendingResponses {
   }
 
   /**
-   * Settles every response up to the end of a committed batch. `onDone` is called for each successful change before its
-   * response is resolved.
+   * Resolves or rejects each pending response whose last offset is at or before the end of the committed batch. For a
+   * response whose own records were committed, `onDone` is called before the response is resolved.
    */
   committed(
     batch: { readonly lastOffset: number; readonly epoch: LeaderEpoch },
@@ -60,14 +60,17 @@ export class PendingResponses {
   }
 
   /**
-   * Rejects all pending responses. Called when this node leads again and its whole log is committed: any records still
-   * pending are not in that log.
+   * Rejects all pending responses with `error`. Called when this node has become leader again and its whole log is
+   * committed. A response that is still pending at that point depends on records that another leader replaced.
    */
   replaced(error: ApiError): void {
     for (const each of this.#waiting.splice(0)) each.reject(error);
   }
 
-  /** Rejects all pending responses with REQUEST_TIMED_OUT, for when this node cannot learn their outcome. */
+  /**
+   * Rejects all pending responses with REQUEST_TIMED_OUT. Called when this node cannot find out whether their records
+   * were committed.
+   */
   abandon(): void {
     const message = 'The controller stopped before this was committed. The request may have been carried out.';
     for (const each of this.#waiting.splice(0)) each.reject(new ApiError(ErrorCode.REQUEST_TIMED_OUT, message));

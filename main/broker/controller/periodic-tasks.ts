@@ -67,8 +67,8 @@ export class PeriodicTasks {
   /** Schedules a session check for the earliest known session expiry. */
   sessionDeadline(deadlineMs: number | null): void {
     if (deadlineMs === null || this.#isStopped) return;
-    // Keep an earlier timer. Heartbeats only postpone deadlines, and resetting the timer for each one would be
-    // wasteful.
+    // Keep the existing timer if it fires no later than the new deadline. Heartbeats only postpone session deadlines,
+    // and resetting the timer on every heartbeat would be wasteful.
     if (this.#session !== null && this.#session.atMs <= deadlineMs) return;
     this.#session?.timer.cancel();
     const timer = this.#clock.at(deadlineMs, () => {
@@ -104,8 +104,8 @@ export class PeriodicTasks {
 
   #beat(): void {
     if (this.#idleIntervalMs === null) return;
-    // Write the no-op record just before the next multiple of the idle interval. The followers' idle fetches complete
-    // at that time (see `nextAlignedTickMs`), so their responses carry the record.
+    // Write the no-op record just before the next multiple of the idle interval. The Raft followers' idle fetches
+    // complete at that multiple (see `nextAlignedTickMs`), so the no-op record travels in those fetch responses.
     this.#at(nextAlignedTickMs(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#beat();

@@ -247,7 +247,8 @@ describe('a broker that stops heartbeating', () => {
 
   it('is not fenced if the controller itself was stalled', async () => {
     const { cluster } = await threeBrokers(4, { 'broker.session.timeout.ms': '5000' });
-    // From now on, timers fire a minute late and heartbeats are not received, as between SIGSTOP and SIGCONT.
+    // From now on, the controller's timers fire a minute late and it receives no heartbeats, as if its process had been
+    // stopped with SIGSTOP.
     cluster.timerLagMs = 60_000;
     await cluster.world.runFor(5000);
     for (const id of [1, 2, 3]) cluster.silence(id);
@@ -298,7 +299,8 @@ describe('kraft.version', () => {
     const before = cluster.raft.logEndOffset;
     expect(await update(1, 1)).toMatchObject(fine);
     expect(cluster.raft.kraftVersion).toBe(1);
-    // Three records: kraft.version, the voter set, and the no-op that the response waited for.
+    // The upgrade appended three records: kraft.version, the voter set, and the no-op record that the UpdateFeatures
+    // response waited for.
     expect(cluster.raft.logEndOffset).toBe(before + 3);
     expect(cluster.loader.image.features.finalized.has('kraft.version')).toBe(false);
     const refusal =
@@ -319,7 +321,7 @@ describe('kraft.version', () => {
 });
 
 describe('controller requests', () => {
-  it('complete with their true outcome if leadership is lost while they are in flight', async () => {
+  it('report whether their records were committed, even if leadership is lost while they are in flight', async () => {
     const { cluster } = await threeBrokers(6);
     const request = topicRequest('in-between', 1, 1);
     const pending = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));
@@ -330,7 +332,7 @@ describe('controller requests', () => {
     expect(cluster.loader.image.topics.byName.has('in-between')).toBe(true);
   });
 
-  it('see earlier changes that are not committed yet', async () => {
+  it('are decided on metadata that includes earlier, uncommitted changes', async () => {
     const { cluster } = await threeBrokers(7);
     const request = topicRequest('twice', 1, 1);
     const first = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));

@@ -2,9 +2,9 @@
 // which are appended to the metadata log and immediately replayed on the controller's own image. The response is sent
 // once the records are committed.
 //
-// The controller becomes active when this node is the Raft leader and has replayed the log. When it loses leadership,
-// it becomes inactive and discards its image, which may contain uncommitted records. Pending requests get their
-// response once the log shows whether their records were committed.
+// The controller becomes active when this node is the Raft leader and has replayed the log. When the node loses
+// leadership, the controller becomes inactive and discards its image, which may contain uncommitted records. Pending
+// requests get their response once the log shows whether their records were committed.
 
 import type { LeaderEpoch } from '../../core/ids.ts';
 import { AssertionFailure, assert } from '../../core/assert.ts';
@@ -68,8 +68,8 @@ export type QuorumControllerOptions = {
   readonly bootstrapRecords: () => readonly MetadataRecord[];
   readonly raft: ControllerRaft;
   /**
-   * The metadata loader. Register it with Raft before the controller, so that its image is complete when the controller
-   * becomes active.
+   * The metadata loader. Register the loader as a Raft listener before the controller, so that the loader's image is up
+   * to date when the controller becomes active.
    */
   readonly loader: MetadataLoader;
   /** The maximum number of replicas that one broker has memory for. */
@@ -83,7 +83,7 @@ type Active = {
   readonly heartbeats: BrokerHeartbeats;
   readonly tasks: PeriodicTasks;
   readonly departing: BrokerFencingQueue;
-  /** Includes records that are appended but not yet committed. */
+  /** The controller's metadata image, including records that are appended but not yet committed. */
   image: MetadataImage;
 };
 
@@ -125,8 +125,8 @@ export class QuorumController {
   }
 
   /**
-   * The metadata loader reads the snapshot. A snapshot does not show whether the records of pending requests were
-   * committed, so their outcome stays unknown.
+   * Handles a snapshot from Raft, which only the metadata loader needs to read. A snapshot does not show whether the
+   * records of pending requests were committed, so the outcome of those requests stays unknown.
    */
   onSnapshot(): void {
     assert(this.#active === null, 'an active controller was given a snapshot of another leader');
@@ -171,7 +171,8 @@ export class QuorumController {
       const lastOffset = change?.after.provenance.lastContainedOffset ?? this.#pending.lastOffset;
       afterAppend?.(active.heartbeats, lastOffset);
       active.tasks.sessionDeadline(active.heartbeats.deadlineMs);
-      // Nothing was written and no earlier write is pending, so the decision only read committed state.
+      // Respond immediately if the decision wrote no records and no earlier write is pending, because the decision then
+      // read only committed metadata.
       if (change === null && this.#pending.count === 0) resolve(response);
       else this.#pending.add({ lastOffset, epoch: active.epoch, change, resolve: () => resolve(response), reject });
     });
@@ -185,7 +186,7 @@ export class QuorumController {
       return registerBroker(view, request);
     };
     return this.perform(`BrokerRegistration of broker ${brokerId}`, decide, (heartbeats) => {
-      // A new incarnation must not inherit the session of the previous one.
+      // A restarted broker (a new incarnation) must not inherit the heartbeat session of its previous process.
       if (isNewIncarnation) heartbeats.remove(brokerId);
       const isFenced = this.#active?.image.cluster.brokers.get(brokerId)?.isFenced ?? true;
       heartbeats.register(brokerId, isFenced, this.#options.clock.monotonicMs());
@@ -393,8 +394,8 @@ function heartbeatCause(request: BrokerHeartbeatRequest): string {
 }
 
 /**
- * Returns the first records that a newly active controller writes: the bootstrap records of a new cluster, or an abort
- * of the metadata transaction that its predecessor left open.
+ * Returns the first records that a newly active controller writes: the bootstrap records of a new cluster, or a record
+ * that aborts a metadata transaction which the previous controller left open.
  */
 function activationRecords(
   view: ControllerView,

@@ -1,5 +1,5 @@
-// Limits the number of replicas so that they fit in a broker's heap. Above the limit, Node.js would terminate the
-// broker, and would do so again on every restart.
+// Limits the number of replicas so that they fit in a broker's heap. With more replicas, Node.js would terminate the
+// broker for running out of memory, and would do so again on every restart.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
@@ -7,8 +7,8 @@ import { isActiveBroker } from './metadata-queries.ts';
 import { ApiError, type ControllerView } from './decision.ts';
 
 /**
- * The heap budget per replica, including its share of the metadata. The usage measured with 50,000 partitions on three
- * brokers was lower.
+ * The heap bytes reserved per replica, including the replica's share of the metadata. The actual usage, measured with
+ * 50,000 partitions on three brokers, was lower.
  */
 const heapBytesPerReplica = 20_000;
 
@@ -24,8 +24,9 @@ export function countNewReplicas(records: readonly MetadataRecord[]): number {
 }
 
 /**
- * Throws POLICY_VIOLATION if the new replicas would exceed the limit. All brokers run on this machine with the same
- * heap size, so the check uses the average per broker rather than the actual assignment.
+ * Throws POLICY_VIOLATION if the new replicas would exceed the number of replicas that fit in a broker's heap. All
+ * brokers run on this machine with the same heap size, so the limit is compared with the average replica count per
+ * broker rather than with the actual assignment.
  */
 export function checkReplicaMemoryLimit(view: ControllerView, newReplicas: number): void {
   const { image, replicasMax = Infinity } = view;

@@ -85,7 +85,8 @@ class RackRing {
 
   place(replicationFactor: number): number[] {
     const count = this.#racks.length;
-    // Shuffle after one round per unfenced broker, because the same assignments would otherwise repeat from here.
+    // Reshuffle the racks and brokers after placing as many partitions as there are unfenced brokers. Otherwise the
+    // same replica assignments would repeat from here on.
     if (this.#round === this.#aliveCount && this.#aliveCount > 1) {
       shuffle(this.#racks, this.#random);
       for (const rack of this.#racks) {
@@ -103,7 +104,7 @@ class RackRing {
     }
     const replicas = [leader];
     let rack = start;
-    // Skip the leader's rack once, because it already has a replica.
+    // Skip the leader's rack on the first pass over the racks, because that rack already has a replica.
     let skipped = first;
     while (replicas.length < replicationFactor) {
       if (rack === skipped) {

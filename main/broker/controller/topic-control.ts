@@ -49,7 +49,7 @@ export function createTopics(view: ControllerView, request: CreateTopicsRequest)
   refuseTooManyPartitions(partitionsWanted(view, request));
   const results: TopicResult[] = [];
   const answered = new Set<string>();
-  /** Topics created earlier in this request also count for the collision check. */
+  /** Topics created earlier in the same request also count when checking for names that differ only in '.' and '_'. */
   const made: string[] = [];
   let replicas = 0;
   for (const topic of request.topics) {
@@ -74,7 +74,10 @@ export function createTopics(view: ControllerView, request: CreateTopicsRequest)
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, topics: results } };
 }
 
-/** Returns the total number of partitions requested, which is checked before any topic is validated. */
+/**
+ * Returns the total number of partitions in a CreateTopics request. The caller checks this total against the limit
+ * before validating any topic.
+ */
 function partitionsWanted({ settings }: ControllerView, { topics }: CreateTopicsRequest): number {
   const counts = topics.map(({ assignments, numPartitions }) => {
     if (assignments.length > 0) return assignments.length;

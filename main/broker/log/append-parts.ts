@@ -1,5 +1,5 @@
-// Splits a follower append at batch boundaries. A fetch response can exceed the follower's segment size, and one append
-// writes to a single segment.
+// Splits the records that a follower fetched into several appends, at batch boundaries. A fetch response can be larger
+// than the follower's segment size, and each append must fit into a single segment.
 
 import { wholeBatchSize } from '../../wire/records/record-batch.ts';
 import type { AppendResult } from './log-types.ts';
@@ -26,8 +26,9 @@ export function appendInParts(
 }
 
 /**
- * Returns the end of the part that begins at `start`. A trailing partial batch stays in the last part, for validation
- * to handle. Throws RecordsError on malformed bytes.
+ * Returns the end position of the run of batches that begins at `start` and is appended in one call. An incomplete
+ * batch at the end of the buffer stays in the last run, for append validation to handle. Throws RecordsError on
+ * malformed bytes.
  */
 function endOfPart(records: Buffer, start: number, bytesMax: number): number {
   let end = start;

@@ -80,8 +80,9 @@ export function formatPartitionMetadata(topicId: TopicId): string {
 }
 
 /**
- * Replaces a small file by rename, without a sync. Readers see the old or the new contents, but a power loss may tear
- * the file. Use it only for files that recovery can rebuild, and `writeFileAtomic` for the rest.
+ * Replaces a small file by renaming a temporary file over it, without a sync. Other processes see either the old or the
+ * new contents, but a power loss may leave the file partially written. Use this function only for files that recovery
+ * can rebuild, and `writeFileAtomic` for all others.
  */
 export function replaceFile(disk: Disk, path: string, text: string): void {
   const temporary = `${path}.tmp`;
@@ -106,8 +107,8 @@ export function writeNewFile(disk: Disk, path: string, text: string): void {
 }
 
 /**
- * Reads a file as text, or returns null if it is missing. It catches the error instead of checking for existence first,
- * which saves a system call for each of thousands of files.
+ * Reads a file as text, or returns null if the file is missing. Catching the not-found error instead of checking for
+ * existence first saves one system call for each of thousands of files.
  */
 function readText(disk: Disk, path: string): string | null {
   try {

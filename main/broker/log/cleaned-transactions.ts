@@ -1,6 +1,6 @@
-// Tracks transactions during compaction, to decide which batches belong to aborted transactions and which markers have
-// no data left. Batches must be passed in offset order. A marker must outlive its transaction's data: without it,
-// consumers could not determine whether the data was committed. No I/O.
+// Tracks transactions during compaction, to decide which batches belong to aborted transactions and which transaction
+// markers have no data left. Batches must be passed in offset order. A marker must be kept as long as its transaction
+// has data in the log, because consumers need the marker to determine whether that data was committed. No I/O.
 
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';

@@ -48,7 +48,8 @@ export function computeCleaningRange(
     minOffset(options.lastStableOffset, active.baseOffset),
     young?.baseOffset ?? active.baseOffset,
   );
-  // Segments are cleaned whole, so the one that contains the limit is excluded.
+  // Compaction rewrites whole segments, so exclude the entire segment that contains the first offset that may not be
+  // cleaned.
   const firstUncleanable = segments[floorIndex(segments, maxOffset(firstDirtyOffset, limit))] ?? active;
   const firstUncleanableOffset = firstUncleanable.baseOffset;
   const cleanableBytes = bytesOf(dirty.filter((segment) => segment.baseOffset < firstUncleanableOffset));

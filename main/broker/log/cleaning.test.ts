@@ -151,7 +151,8 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('compaction with se
       for (let count = 0; count < stopAfter && !isDone; count++) {
         const step = steps.next();
         isDone = step.done === true;
-        // Leave the last step's sync unfinished, so that the crash interrupts it.
+        // If the last compaction step before the crash started a sync, do not wait for that sync, so that the crash
+        // interrupts it.
         if (step.value instanceof Promise && count + 1 < stopAfter) await world.settle(step.value);
       }
       log.abandon();

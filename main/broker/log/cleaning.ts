@@ -1,12 +1,12 @@
-// One compaction pass over a log. It maps each key in the dirty range to its latest offset, rewrites the segments
+// One compaction pass over a log. The pass maps each key in the dirty range to its latest offset, rewrites the segments
 // without superseded records, and swaps the new segments in.
 //
 // Compaction never changes an offset and never removes the latest value of a key. The log is untouched until a new
 // segment is complete and synced, so a crash leaves either the old segments or their replacement. If the log is
 // truncated or loses segments during the pass, the pass is abandoned, because a swap would bring removed records back.
 //
-// The pass is a generator that yields after each chunk, so that the event loop keeps running. It yields a promise when
-// it must wait for a sync, which can take a second and would otherwise block every request to the broker.
+// The pass is a generator that yields after each chunk, so that the event loop keeps running. To wait for a sync, the
+// generator yields a promise. A sync can take a second, and a blocking one would stall every request to the broker.
 
 import type { Offset } from '../../core/ids.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
@@ -24,8 +24,8 @@ import { OffsetMap } from './offset-map.ts';
 import type { Segment } from './segment.ts';
 
 /**
- * A running compaction pass. It yields either the bytes read and written since the last yield, or a promise that the
- * caller must await before resuming it.
+ * A running compaction pass. The generator yields either the number of bytes read and written since the last yield, or
+ * a promise that the caller must await before resuming the generator.
  */
 export type CleaningPass = Generator<number | Promise<void>, number | null, undefined>;
 
@@ -97,7 +97,8 @@ function* buildMap(log: CleanableLog, range: CleaningRange, map: OffsetMap): Gen
       if (isFull) return;
       yield piece.end - piece.start;
     }
-    // Also cover any offset gap between this segment's last batch and the next segment.
+    // Advance the map's latest offset to just before the next segment, so that the map also covers any offset gap after
+    // this segment's last batch.
     map.latestOffset = Math.max(map.latestOffset, (dirty[index + 1]?.baseOffset ?? end) - 1);
   }
 }
@@ -146,7 +147,7 @@ function* cleanGroup(
       visitPiece(segment, piece, (batch) => {
         const bytes = batch.isLegacy ? batch.bytes : filterBatch(batch, filter).bytes;
         if (bytes === null) return;
-        // Copy an unchanged batch, because the next read overwrites its buffer.
+        // If the filter returned the original bytes, copy them, because the next disk read reuses their buffer.
         kept.push(bytes.buffer === batch.buffer.buffer ? Buffer.from(bytes) : bytes);
         lastOffset = batch.lastOffset;
       });
@@ -198,14 +199,15 @@ class CleanerFilter implements RecordFilter {
 
   #retention(batch: RecordBatch): BatchDecision['retention'] {
     if (batch.hasProducerId && this.#isLastOfProducer(batch)) return 'retain-empty';
-    // Keep the last batch of the range, even if it becomes empty, so that the last offset is preserved.
+    // Keep the last batch of the range being compacted, even if all its records are removed, so that the range's last
+    // offset is preserved.
     if (batch.nextOffset === this.#cleaning.upperBound) return 'retain-empty';
     return this.#discardsRecords ? 'delete' : 'delete-empty';
   }
 
   /**
-   * Whether this is the producer's last batch. It must be kept, because recovery restores the producer's sequence
-   * number or epoch from it.
+   * Whether `batch` is its producer's last batch. Compaction must keep such a batch, because recovery restores the
+   * producer's sequence number or epoch from it.
    */
   #isLastOfProducer(batch: RecordBatch): boolean {
     const last = this.#log.lastRecordOf(batch.producerId);
@@ -253,8 +255,8 @@ export function groupSegmentsBySize(segments: readonly Segment[], config: LogCon
 type Piece = { readonly start: number; end: number };
 
 /**
- * Yields consecutive chunks of a segment. The caller must visit a chunk's batches before requesting the next chunk,
- * because the visit determines the batch boundary where the next one starts. Throws RecordsError if the file ends in
+ * Yields consecutive byte ranges of a segment. The caller must pass each range to `visitPiece` before requesting the
+ * next, because `visitPiece` sets the batch boundary at which the range ends. Throws RecordsError if the file ends in
  * the middle of a batch.
  */
 function* piecesOf(segment: Segment, start: number): Generator<Piece, void, undefined> {

@@ -38,7 +38,7 @@ test("an empty new log gets all of Kafka's files after a short delay", async () 
   expect(log.read(0, 100, 'log-end', true).sizeBytes).toBeGreaterThan(0);
 });
 
-test('a log killed before its index files exist recovers without a journal entry', () => {
+test('a log killed before its index files exist recovers without journaling a repair', () => {
   const { world, disk, clock } = newWorld();
   append(openTestLog({ disk, clock }), ['a'], {}, 1);
   world.kill(1);

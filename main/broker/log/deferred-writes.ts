@@ -5,16 +5,16 @@
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 const delayMs = 1000;
-/** The writes per event-loop iteration, which take a few milliseconds in total. */
+/** The maximum number of deferred writes per event-loop iteration. Together they take a few milliseconds. */
 const writesPerIteration = 16;
 const pauseMs = 20;
 /**
- * If this many writes are queued during one delay, many logs or leaders are being created at once. The writes are then
- * delayed again, so that they do not compete with that work for the disk.
+ * If at least this many writes are queued during one delay period, many logs or leaders are being created at once. The
+ * queued writes are then postponed by another period, so that they do not compete with that creation for the disk.
  */
 const burstSizeMin = 500;
 
-/** The owner of a deferred write. The callback must not throw. */
+/** An object with a pending deferred write. `writeDeferred` must not throw. */
 export type DeferredWriter = { writeDeferred(): void };
 
 export class DeferredWriteQueue {
@@ -36,7 +36,10 @@ export class DeferredWriteQueue {
     this.#waiting.delete(writer);
   }
 
-  /** Waits until a burst is over. The wait is bounded, because each log is queued at most once. */
+  /**
+   * Starts the queued writes after a delay, and repeats the delay while many new writes keep arriving. The total wait
+   * is bounded, because each log is queued at most once.
+   */
   #delay(): void {
     const countBefore = this.#waiting.size;
     this.#after(delayMs, () => (this.#waiting.size - countBefore >= burstSizeMin ? this.#delay() : this.#writeSome()));

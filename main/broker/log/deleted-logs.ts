@@ -1,5 +1,5 @@
-// Removes the `…-delete` directories of deleted logs after file.delete.delay.ms. Until then, their files may still be
-// open.
+// Removes the `…-delete` directories of deleted logs after file.delete.delay.ms. During that delay, a deleted log's
+// files may still be open.
 
 import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
 import { fileInUseRetryMs } from './partition-directory.ts';
@@ -22,7 +22,10 @@ export class DeletedLogRemover {
     this.#removals.push({ path, dueMs: this.#clock.wallMs() + delayMs });
   }
 
-  /** Starts removing the directories that are due, in the background. Returns the time at which the next one is due. */
+  /**
+   * Starts removing, in the background, the directories whose deletion delay has passed. Returns the time at which the
+   * next directory is due for removal.
+   */
   removeDue(nowMs: number): number {
     if (this.#removals.length === 0) return Number.POSITIVE_INFINITY;
     for (const { path, dueMs } of this.#removals) {

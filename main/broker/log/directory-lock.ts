@@ -14,7 +14,10 @@ const holderName = '.highwater-lock';
 export function lockDirectory(options: {
   readonly disk: Disk;
   readonly path: string;
-  /** Path of the lock that records its holder. Defaults to a file in the directory. */
+  /**
+   * Path of the lock file that identifies the process holding the directory. Defaults to a file inside the log
+   * directory.
+   */
   readonly lockFile?: string;
 }): { release(): void } {
   const { disk, path } = options;
@@ -42,7 +45,8 @@ export function lockDirectory(options: {
   return {
     release: () => {
       file.close();
-      // A failing disk may leave the empty file behind, which is harmless because it locks nothing.
+      // Ignore a disk error while removing Kafka's `.lock` file. A leftover file is harmless, because it is empty and
+      // locks nothing.
       ignoringDiskErrors(() => disk.remove(joinPath(path, lockName)));
       ignoringDiskErrors(() => holder.release());
     },

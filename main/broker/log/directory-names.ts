@@ -20,7 +20,8 @@ export function parsePartitionDirectory(name: string): {
   const digits = live.slice(dash + 1);
   if (dash < 1 || !/^\d{1,10}$/.test(digits)) return null;
   const topic = live.slice(0, dash);
-  // Accept only legal topic names. Kafka may have shortened the name in a directory that it renamed for deletion.
+  // Reject the directory name unless its topic part is a legal topic name. In a directory renamed for deletion, the
+  // topic part may be a name that Kafka shortened.
   if (!/^[a-zA-Z0-9._-]{1,249}$/.test(topic)) return null;
   const mark = marked?.[3];
   const state = mark === 'delete' || mark === 'stray' || mark === 'future' ? mark : 'live';
@@ -58,7 +59,8 @@ export function liveDirectoryName(disk: Disk, parent: string, topic: string, par
   if (!disk.exists(joinPath(parent, plain))) return plain;
   const taken = new Set(disk.list(parent));
   for (let name = plain, digits = String(partition).length; ;) {
-    // An exact match, including case, is this log's own directory, left by a crash or a disk failure.
+    // Use the name if it is free, or if a directory with exactly this name and case exists. Such a directory is this
+    // log's own, left behind by a crash or a disk failure.
     if (taken.has(name) || !disk.exists(joinPath(parent, name))) return name;
     digits += 1;
     name = `${topic}-${String(partition).padStart(digits, '0')}`;

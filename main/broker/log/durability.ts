@@ -2,9 +2,9 @@
 // leader-epoch-checkpoint.
 //
 // After an unclean shutdown, recovery trusts everything below the recovery point and validates the rest. A recovery
-// point that is too low only costs time. One that is too high would let torn batches be served as valid. It therefore
-// advances only after the segments and the directory are synced, and only if no batches were removed during that sync.
-// A truncation lowers it immediately.
+// point that is too low only makes recovery slower, but one that is too high would let partially written batches be
+// served as valid. The recovery point therefore advances only after the segments and the directory are synced, and only
+// if no batches were removed during that sync. A truncation lowers the recovery point immediately.
 
 import { maxOffset, minOffset, type Offset } from '../../core/ids.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
@@ -50,7 +50,7 @@ export class RecoveryPointTracker {
     return this.#lastFlushMs;
   }
 
-  /** The first error of a background sync. After it, unsynced records may be lost. */
+  /** The first error from a background sync, or null. After such an error, unsynced records may be lost. */
   get failure(): DiskError | null {
     return this.#failure;
   }
@@ -71,12 +71,12 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * Flushes the log if a truncation is still unsynced. Called before each append.
+   * Flushes the log if a truncation has not been synced yet. Called before each append.
    *
    * Pages reach the disk in any order. Without this flush, a power loss could restore a truncated batch in front of the
-   * batches that replaced it. That batch has a valid checksum and a lower epoch, so the replica would diverge
-   * undetected. The whole log is flushed, because syncing only the truncated segment could preserve it while the end of
-   * the previous segment is lost.
+   * batches that replaced it. The restored batch would have a valid checksum and a lower epoch, so the replica would
+   * diverge undetected. The whole log is flushed, because if only the truncated segment were synced, a power loss could
+   * keep that segment and lose the end of the previous one.
    */
   syncPendingTruncation(logEndOffset: Offset): void {
     if (this.#options.marks.hasTruncation) this.flush(logEndOffset);
@@ -115,7 +115,10 @@ export class RecoveryPointTracker {
     flush().catch((error: unknown) => this.#noteFailure(error));
   }
 
-  /** Records that batches or segments were removed, which invalidates any sync in progress. */
+  /**
+   * Invalidates any sync in progress, so that it does not advance the recovery point. Call it after removing batches or
+   * segments.
+   */
   noteRemoval(): void {
     this.#removalCount++;
   }
@@ -127,12 +130,18 @@ export class RecoveryPointTracker {
     return isLower;
   }
 
-  /** Raises the recovery point without a sync. Use it only for offsets below which no record needs recovery. */
+  /**
+   * Raises the recovery point to `offset` without a sync. The caller must ensure that the log holds no unsynced records
+   * below `offset`.
+   */
   raiseTo(offset: Offset): void {
     this.#recoveryPoint = maxOffset(this.#recoveryPoint, offset);
   }
 
-  /** Records a clean close. The caller has already synced everything. */
+  /**
+   * Advances the recovery point to the log end offset on a clean close. The caller must already have synced all of the
+   * log's files.
+   */
   close(logEndOffset: Offset): void {
     this.#options.marks.noteSynced(logEndOffset);
     this.raiseTo(logEndOffset);
@@ -153,8 +162,9 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * Syncs the segments and the directory, then calls `onSynced` and returns true. Returns false without calling it if
-   * batches were removed or the log was closed during the sync, because the synced data may no longer match the log.
+   * Syncs the segments and the directory, then calls `onSynced` and returns true. If batches were removed or the log
+   * was closed during the sync, returns false without calling `onSynced`, because the synced data may no longer match
+   * the log.
    */
   async #syncSegments(segments: readonly Segment[], onSynced: () => void): Promise<boolean> {
     const removals = this.#removalCount;

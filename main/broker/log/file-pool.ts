@@ -5,7 +5,10 @@ import { assert } from '../../core/assert.ts';
 import type { Disk, File } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
-/** The limit per node. It is low because all brokers on the machine share the system's file descriptors. */
+/**
+ * The default maximum number of open log files per node. The limit is low because all brokers on the machine share the
+ * system's file descriptors.
+ */
 export const openFilesMaxDefault = 768;
 
 export class FilePool {
@@ -66,7 +69,10 @@ type OpenHandle = { readonly file: File; syncs: number; isReleased: boolean };
 
 export class PooledFile {
   readonly #pool: FilePool;
-  /** Stored separately from the name to save memory: both strings are usually shared with other files. */
+  /**
+   * The file's directory. Storing the directory and the file name separately saves memory, because both strings are
+   * usually shared with other files.
+   */
   #directory: string;
   #name: string;
   #opening: OpenHandle | null = null;
@@ -74,8 +80,8 @@ export class PooledFile {
   /** True if the file appeared in a directory listing, which saves an existence check before the first open. */
   #isSeen: boolean;
   /**
-   * The number of changes to the file. The file needs a sync while this differs from the count at the last sync. It
-   * starts at 1, because an earlier process may have left unsynced writes.
+   * The number of changes to the file. The file needs a sync while this count differs from `#syncedChangeCount`. The
+   * count starts at 1, because an earlier process may have left unsynced writes.
    */
   #changeCount = 1;
   #syncedChangeCount = 0;
@@ -127,7 +133,7 @@ export class PooledFile {
 
   async sync(): Promise<void> {
     if (this.#syncedChangeCount === this.#changeCount) return;
-    // Writes made during the sync are not covered by it.
+    // Capture the change count before the sync starts, because the sync does not cover writes made while it runs.
     const covered = this.#changeCount;
     if (this.exists()) await this.#syncOpening(this.#opening ?? this.#open());
     this.#syncedChangeCount = Math.max(this.#syncedChangeCount, covered);
@@ -152,7 +158,7 @@ export class PooledFile {
     if (opening.syncs === 0) opening.file.close();
   }
 
-  /** Closes the file first, because Windows cannot rename open files. A missing file is not an error. */
+  /** Renames the file after closing it, because Windows cannot rename open files. A missing file is not an error. */
   rename(to: string): void {
     this.close();
     this.#isSeen = false;

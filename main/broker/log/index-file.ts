@@ -1,6 +1,6 @@
 // A file of fixed-size entries, used by the offset index and the time index. New entries are buffered in memory and
-// written in blocks. That is safe because recovery rebuilds an index that lost its tail, so an append never needs an
-// index write.
+// written in blocks, so an append to the log need not write to the index. Buffering is safe because recovery rebuilds
+// an index that lost its last entries.
 
 import { assert } from '../../core/assert.ts';
 import type { PooledFile } from './file-pool.ts';
@@ -91,7 +91,7 @@ export class IndexFile {
   /** Extends the file with zeros to its maximum size, like Kafka's memory-mapped indexes. */
   preallocate(): void {
     if (this.#isPreallocated) return;
-    // Read `count` before extending the file, while its size still gives the number of entries.
+    // Read `count` before extending the file, because the entry count is derived from the file's size on first use.
     const bytes = Math.max(this.maxEntries, this.count) * this.entryBytes;
     const file = this.#fileForWrite();
     if (file.size() < bytes) file.truncate(bytes);
@@ -160,8 +160,8 @@ export class IndexFile {
   }
 
   /**
-   * Counts the entries in the file. Trailing zeros are preallocated space left by a crash. Only the first real entry
-   * can be all zeros.
+   * Counts the entries in the index file, ignoring trailing all-zero entries, which are preallocated space left by a
+   * crash. A real entry can be all zeros only if it is the first one.
    */
   #countOnDisk(): number {
     if (!this.file.exists()) return 0;

@@ -45,7 +45,10 @@ function dyingDisk(disk: Disk, changesMax: number): Disk {
   });
 }
 
-/** Large segments test header-only scanning. Small ones test skipping rolled segments. */
+/**
+ * Seeds below 60 use large segments, to test recovery's header-only scan. The other seeds use small segments, to test
+ * that recovery skips rolled segments.
+ */
 const settingsOf = (seed: number) => ({
   'internal.segment.bytes': seed < 60 ? '150000' : '30000',
   'index.interval.bytes': '2000',
@@ -65,7 +68,7 @@ function work(disk: Disk, seed: number): string[] {
   try {
     for (let step = 0; step < 60; step++) {
       const dice = random.below(14);
-      // Flush to write the leader epoch checkpoint. In a broker, a timer writes it.
+      // Flush occasionally, so that leader-epoch-checkpoint is written. In a real broker, a timer triggers that write.
       if (step % 7 === seed % 7) log.flush();
       if (dice === 0) log.assignEpoch(toLeaderEpoch(++epoch), log.logEndOffset);
       else if (dice === 1 && log.logEndOffset > 0) {
@@ -212,7 +215,7 @@ test('rolled segments that recovery skipped after a kill become durable with the
   first.flush();
   // Delay the sync after each roll, so that it is unfinished at the kill.
   world.disk(3).syncDelayMs = 1000;
-  // The batches are so small that even a header scan would read every byte.
+  // Use large values. With small batches, recovery's header scan would read every byte anyway.
   for (let count = 0; count < 1000; count++) append(first, ['v'.repeat(3000)]);
   expect(first.segments).toHaveLength(4);
 

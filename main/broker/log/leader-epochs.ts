@@ -25,7 +25,10 @@ export class LeaderEpochs {
     return this.#entries.at(-1)?.epoch ?? null;
   }
 
-  /** Records that `epoch` starts at `startOffset` and removes conflicting entries. Returns true if anything changed. */
+  /**
+   * Adds an entry stating that `epoch` starts at `startOffset`, and removes conflicting entries. Returns true if
+   * anything changed.
+   */
   assign(epoch: number, startOffset: number): boolean {
     assert(epoch >= 0 && startOffset >= 0, `epoch ${epoch} cannot begin at ${startOffset}`);
     const last = this.#entries.at(-1);
@@ -63,8 +66,8 @@ export class LeaderEpochs {
   }
 
   /**
-   * Removes the epochs that end at or before `startOffset`, and moves the start of the epoch that contains it. Returns
-   * true if anything changed.
+   * Removes the epochs that end at or before `startOffset`. The epoch that contains `startOffset` then starts at that
+   * offset. Returns true if anything changed.
    */
   truncateFromStart(startOffset: number): boolean {
     const index = this.#entries.findLastIndex((entry) => entry.startOffset <= startOffset);

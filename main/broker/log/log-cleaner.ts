@@ -1,6 +1,6 @@
-// Compacts the logs of one directory, like Kafka's LogCleaner.CleanerThread: one log at a time, the dirtiest first, a
-// few chunks per call. Between passes it also applies retention to compacted logs. LogDirectory applies retention to
-// the other logs on a separate schedule.
+// Compacts the logs of one log directory, like Kafka's LogCleaner.CleanerThread: one log at a time, the dirtiest first,
+// a few chunks per call to `step`. Between compaction passes, the cleaner also applies retention to compacted logs.
+// LogDirectory applies retention to non-compacted logs on a separate schedule.
 
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
@@ -9,9 +9,9 @@ import type { CleaningPass } from './cleaning.ts';
 import type { CleaningRange } from './cleaning-range.ts';
 import type { PartitionLog } from './partition-log.ts';
 
-/** The chunks processed per call, before control returns to the event loop. */
+/** The maximum number of chunks that one call to `step` compacts before control returns to the event loop. */
 const piecesPerStepMax = 8;
-/** How often to poll for the completion of a sync. */
+/** How often the cleaner checks whether the disk sync that a compaction pass is waiting for has finished. */
 const syncPollMs = 20;
 
 /** The cleaner's dynamic settings, which are read again on every step. */
@@ -33,15 +33,15 @@ export const cleanerDefaults: CleanerSettings = {
 type Work = {
   readonly log: PartitionLog;
   readonly steps: CleaningPass;
-  /** `waiting` while a sync is in progress. */
+  /** The state of the compaction pass: `ready` to continue, `waiting` for a disk sync, or the failure of that sync. */
   state: 'ready' | 'waiting' | { readonly failure: unknown };
 };
 
 export type LogCleanerOptions = {
   readonly settings: () => CleanerSettings;
-  /** The offset at which each log's last pass ended, from cleaner-offset-checkpoint. */
+  /** The offset at which each log's last compaction pass ended, from cleaner-offset-checkpoint. */
   readonly cleanedTo: ReadonlyMap<string, number>;
-  /** Called after each completed pass. */
+  /** Called after each completed compaction pass. */
   readonly onCleaned: () => void;
 };
 
@@ -92,7 +92,7 @@ export class LogCleaner {
     return this.#throttledUntilMs;
   }
 
-  /** Advances the current pass and returns the bytes read and written. */
+  /** Advances the current compaction pass and returns the number of bytes read and written. */
   #advance(work: Work): number {
     const { log, steps, state } = work;
     let bytes = 0;
@@ -116,7 +116,8 @@ export class LogCleaner {
     } catch (error) {
       this.#work = null;
       if (error instanceof CodecNotLoaded) {
-        // Load the codec and retry the pass. If the codec cannot be loaded, skip the log.
+        // Load the missing compression codec, so that the compaction pass can be retried. If the codec cannot be
+        // loaded, mark the log as uncleanable.
         prepareCompression(error.codec).catch(() => this.#uncleanable.add(log.name));
         this.#idleSinceMs = Number.NEGATIVE_INFINITY;
         return bytes;
@@ -128,8 +129,8 @@ export class LogCleaner {
   }
 
   /**
-   * Applies retention to compacted logs. Even with `cleanup.policy=compact` alone, DeleteRecords can leave segments
-   * below the log start offset.
+   * Applies retention to compacted logs. This is needed even if `cleanup.policy` is only `compact`, because
+   * DeleteRecords can leave whole segments below the log start offset.
    */
   #deleteOldSegments(logs: readonly PartitionLog[], nowMs: number): void {
     for (const log of logs) {

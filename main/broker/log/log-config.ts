@@ -38,7 +38,8 @@ export type LogConfig = {
   readonly messageTimestampAfterMaxMs: number;
   readonly minInsyncReplicas: number;
   readonly uncleanLeaderElectionEnable: boolean;
-  // `producer.id.expiration.ms`. This and the following field come from broker settings, not topic settings.
+  // The broker setting `producer.id.expiration.ms`. This field and the next one come from broker settings, not topic
+  // settings.
   readonly producerIdExpirationMs: number;
   readonly transactionPartitionVerificationEnable: boolean;
 };

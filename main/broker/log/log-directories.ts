@@ -21,7 +21,9 @@ export class LogDirectories {
   readonly #paths: readonly string[];
   /** Paths of directories that get no new logs (KIP-1066). */
   #cordoned: ReadonlySet<string> = new Set();
-  /** The requested directories of logs that do not exist yet, keyed by `topic-n`. */
+  /**
+   * The log directory requested through AlterReplicaLogDirs for each log that does not exist yet, keyed by `topic-n`.
+   */
   readonly #preferred = new Map<string, LogDirectory>();
 
   /**
@@ -103,8 +105,9 @@ export class LogDirectories {
   }
 
   /**
-   * Whether a log that is assigned to `directoryId` but was not found may be created. False if it may be in a failed
-   * directory, because an empty new log would be mistaken for the replica that holds the data.
+   * Whether the broker may create an empty log for a replica that is assigned to `directoryId` but was not found on
+   * disk. False if the replica's log may be in a failed directory, because the empty log would be mistaken for the one
+   * that holds the data.
    */
   mayCreate(directoryId: string | null): boolean {
     if (this.#offline.length === 0 || directoryId === null || directoryId.startsWith(reservedIdPrefix)) return true;
@@ -139,8 +142,8 @@ export class LogDirectories {
   }
 
   /**
-   * Requests a directory for a log that will be created later. No effect if that directory already holds the log or its
-   * future copy.
+   * Sets the directory in which the partition's log will be created later. Has no effect if `directory` already holds
+   * the log or its future copy.
    */
   prefer(topic: string, partition: PartitionId, directory: LogDirectory): void {
     const name = partitionName(topic, partition);
@@ -157,8 +160,8 @@ export class LogDirectories {
     const from = present(this.directoryOf(log), `directory of ${log.name}`);
     const to = present(this.directoryOf(future), `directory of the future ${future.name}`);
     future.flush();
-    // Delete before promoting. A crash in between then leaves only the future log, which the next start promotes if the
-    // metadata names its directory.
+    // Delete the current log before promoting the future log. A crash between the two steps then leaves only the future
+    // log, which the next start promotes if the metadata assigns the replica to that directory.
     from.deleteLog(topic, partition);
     // Sync the deletion. Otherwise a power loss could restore the old log beside the new one.
     from.syncNames();
@@ -263,8 +266,8 @@ export class LogDirectories {
 
   /**
    * Throws if two directories hold the same partition with the same topic id, because only the user can decide which
-   * copy to keep. Different topic ids are allowed. They mean that a topic was deleted while its directory was offline,
-   * and its log will be identified as a stray.
+   * copy to keep. Copies with different topic ids are allowed: one belongs to a topic that was deleted while its
+   * directory was offline, and is later identified as a stray log.
    */
   #rejectDuplicateLogs(): void {
     const known = new Map<string, { readonly path: string; readonly topicId: TopicId | null }>();

@@ -261,7 +261,8 @@ test('maintain compacts logs and records the progress in cleaner-offset-checkpoi
   const log = directory.createLog('t', toPartitionId(0), topicId);
   for (let index = 0; index < 40; index++) append(log, [record(`value ${index}`, startMs, `key ${index % 4}`)]);
   const before = log.sizeBytes;
-  // Loop until the cleaner backs off, which takes far longer than any pause within a pass.
+  // Keep calling `maintain` until the cleaner is idle. The cleaner's idle backoff is far longer than any pause within a
+  // compaction pass.
   for (let nextMs = startMs; nextMs < startMs + 1000; await world.runFor(10)) nextMs = directory.maintain(startMs);
   expect(log.sizeBytes).toBeLessThan(before / 2);
   expect(readLogContents(log).slice(-4)).toEqual(['36:value 36', '37:value 37', '38:value 38', '39:value 39']);
@@ -277,7 +278,7 @@ test('createLog rewrites a torn partition.metadata with the topic id from the me
   const file = world.runtimeFor(3).disk.open(path, 'write');
   file.truncate(20);
   file.close();
-  // Directories from early releases have no .highwater-topic-ids file.
+  // Simulate a log directory from an early Highwater release, which has no .highwater-topic-ids file.
   world.runtimeFor(3).disk.remove('/node-3/.highwater-topic-ids');
   world.kill(3);
   const directory = open(world.runtimeFor(3).disk);
@@ -290,7 +291,8 @@ test('the first append makes the topic id survive a power loss', () => {
   const world = new SimulatedWorld({ seed: 15 });
   format(world.runtimeFor(3).disk);
   append(open(world.runtimeFor(3).disk).createLog('t', toPartitionId(0), topicId), ['a']);
-  // Simulate the file system persisting the partition directory's name on its own.
+  // Sync only the parent directory, as if the file system had written the partition directory's entry to disk without
+  // being asked to.
   world.runtimeFor(3).disk.syncDirectory('/node-3');
   world.crash(3);
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
@@ -396,7 +398,7 @@ test('topics that differ only in case get separate directories on a case-insensi
   append(first.createLog('orders', partition, inOtherLetters), ['b', 'c']);
   append(first.createLog('ORDERS', partition, toTopicId('FFFFFFFFFFFFFFFFFFFFFF')), ['d']);
   const partitions = (): string[] => world.runtimeFor(3).disk.list('/node-3');
-  // Kafka parses all three names as partition 0.
+  // The directory names differ in their zero padding, and Kafka parses all three as partition 0.
   expect(partitions().filter((name) => /^orders/i.test(name))).toEqual(['ORDERS-000', 'Orders-0', 'orders-00']);
   world.kill(3);
   const second = open(world.runtimeFor(3).disk);
@@ -407,7 +409,7 @@ test('topics that differ only in case get separate directories on a case-insensi
   expect([held('Orders'), held('orders'), held('ORDERS')]).toEqual([['0:a'], ['0:b', '1:c'], ['0:d']]);
   second.deleteLog('Orders', partition);
   expect(held('orders')).toEqual(['0:b', '1:c']);
-  // The unpadded name is free again for the next topic.
+  // The directory name without zero padding is free again, so the next topic with a colliding name gets it.
   second.createLog('oRDERS', partition, toTopicId('GGGGGGGGGGGGGGGGGGGGGG'));
   expect(partitions()).toContain('oRDERS-0');
   second.close(1);

@@ -1,9 +1,9 @@
 // One log directory of a node: its lock, identity, checkpoint files and partition logs. The broker's timers drive the
 // periodic work through `maintain` and the checkpoint methods.
 //
-// The clean shutdown marker is written only after every log and checkpoint is synced, and never after a disk error,
-// because the next start skips recovery when it finds the marker. Checkpoint entries are keyed by partition name, not
-// topic id, so a deleted topic's entries are purged before a log of the same name is created.
+// The next start skips recovery if it finds the clean shutdown marker. The marker is therefore written only after every
+// log and checkpoint is synced, and never after a disk error. Checkpoint entries are keyed by partition name, not topic
+// id, so a deleted topic's entries are purged before a log of the same name is created.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { assert, present } from '../../core/assert.ts';
@@ -50,8 +50,8 @@ const recoveryPointsName = 'recovery-point-offset-checkpoint';
 const logStartsName = 'log-start-offset-checkpoint';
 const cleanedToName = 'cleaner-offset-checkpoint';
 /**
- * The number of logs that `settle` syncs concurrently. Concurrent syncs can share one device flush, but each keeps its
- * files open.
+ * The maximum number of logs that `settle` syncs concurrently. Concurrent syncs can share one device flush, but each
+ * log keeps its files open while it is being synced.
  */
 const settledAtOnceMax = 256;
 /** Files that stay unused for a whole interval are closed. */
@@ -74,7 +74,10 @@ export type LogDirectoryOptions = {
   /** Whether to preallocate active index files, as Kafka does. False saves memory on a simulated disk. */
   readonly preallocateIndexes?: boolean;
   readonly journal?: Journal;
-  /** Path of the lock that records its holder. Defaults to a file in the directory. */
+  /**
+   * Path of the lock file that identifies the process holding the directory. Defaults to a file inside the log
+   * directory.
+   */
   readonly lockFile?: string;
   /** The environment of the node's other directories, so that all share one file pool and one tail cache. */
   readonly environment?: LogEnvironment;
@@ -111,7 +114,7 @@ export class LogDirectory {
   readonly #recoveryPointFile: OffsetCheckpoint<PartitionLog>;
   readonly #logStartFile: OffsetCheckpoint<PartitionLog>;
   readonly #cleanedToFile: OffsetCheckpoint<PartitionLog>;
-  /** One callback shared by all logs. */
+  /** Rewrites the recovery point checkpoint after a truncation. All logs in the directory share this one callback. */
   readonly #onRecoveryPointLowered = (): void => this.#recoveryPointFile.writeNow();
   /** The first error from background work, such as a removal or a checkpoint write. */
   #failure: DiskError | null = null;
@@ -190,7 +193,8 @@ export class LogDirectory {
     const existing = this.getLog(topic, partition);
     if (existing !== null) {
       existing.adoptTopicId(topicId);
-      // Logs are opened at startup, before the metadata with their topic's settings is loaded.
+      // Apply the topic's settings now, because existing logs are opened at startup, before the metadata with those
+      // settings is loaded.
       if (config !== undefined) existing.updateConfig(config);
       return existing;
     }
@@ -260,7 +264,7 @@ export class LogDirectory {
     return log;
   }
 
-  /** Opens a log that needs no recovery, because it is new or this process closed it. */
+  /** Opens a log without running recovery. The log must be new, or must have been closed cleanly by this process. */
   #openWithoutRecovery(
     { directory, topic, partition, topicId, config }: LogIdentity,
     { recoveryPoint, logStartOffset } = { recoveryPoint: zeroOffset, logStartOffset: zeroOffset },
@@ -281,8 +285,8 @@ export class LogDirectory {
   }
 
   /**
-   * Purges the checkpoint entries of a deleted log with the same name. If the new log inherited them, a restart would
-   * skip its recovery or hide its first records.
+   * Purges the checkpoint entries that a deleted log with the same name left behind. If the new log inherited those
+   * entries, a restart would skip the new log's recovery or hide its first records.
    */
   #purgeCheckpointEntries(name: string): void {
     this.#highWatermarks.delete(name);
@@ -418,7 +422,10 @@ export class LogDirectory {
     await Promise.all(Array.from({ length: settledAtOnceMax }, settleNext));
   }
 
-  /** The first disk error of any log or background task. After one, the directory needs a restart with recovery. */
+  /**
+   * The first disk error of any log or background task, or null. After a disk error, the directory is unusable until a
+   * restart recovers it.
+   */
   get failure(): DiskError | null {
     if (this.#failure !== null) return this.#failure;
     for (const log of this.#everyLog()) if (log.failure !== null) return log.failure;
@@ -426,8 +433,8 @@ export class LogDirectory {
   }
 
   /**
-   * Shuts down cleanly: closes all logs, writes the checkpoints and .kafka_cleanshutdown, and releases the lock. After
-   * a disk error it calls `abandon` instead, so that the next start runs recovery.
+   * Shuts down cleanly: closes all logs, writes the checkpoints and .kafka_cleanshutdown, and releases the lock. If a
+   * disk error has occurred, calls `abandon` instead, so that the next start runs recovery.
    */
   close(brokerEpoch: number): void {
     if (this.#isClosed) return;
@@ -478,7 +485,8 @@ export class LogDirectory {
           this.#futures.set(log.name, log);
           break;
         }
-        // Kafka renames logs that are missing from the metadata to `-stray`. They are kept but not served.
+        // Kafka adds the `-stray` suffix to the directory of a log that is missing from the metadata. Leave such a
+        // directory on disk, but do not serve it.
         case 'stray':
           break;
       }

@@ -13,7 +13,10 @@ export type LogEnvironment = SegmentEnvironment & {
   readonly tailCache: TailCache;
   readonly deferredWrites: DeferredWriteQueue;
   readonly journal?: Journal;
-  /** The topic id file of the log's directory. If absent, each log syncs its own partition.metadata. */
+  /**
+   * The file that stores the topic ids of all new logs in the log directory. If absent, each log syncs its own
+   * partition.metadata instead.
+   */
   readonly topicIds?: TopicIdFile;
 };
 
@@ -34,8 +37,8 @@ export type PartitionLogOptions = {
   /** True if the machine has not lost power since an unclean shutdown, so every completed write is intact. */
   readonly hasKeptPower?: boolean;
   /**
-   * Whether the tail cache also stores follower appends. Set for the metadata log, which followers read immediately.
-   * Other logs are normally read only on the leader.
+   * Whether the tail cache also stores the batches that this replica appends as a follower. Set for the metadata log,
+   * which is read right after each append on followers too. Other logs are normally read only on the leader.
    */
   readonly isReadWhileFollowing?: boolean;
   /**

@@ -4,7 +4,7 @@
 import { RecordBatch, wholeBatchSize } from '../../wire/records/record-batch.ts';
 import type { PooledFile, ReadableFile } from './file-pool.ts';
 
-/** The size of a complete batch header in the largest message format. */
+/** The size of the largest batch header of any message format version. */
 const headerBytes = 61;
 const overheadBytes = 12;
 const headerChunkBytes = 4096;
@@ -16,9 +16,9 @@ const seekThresholdBytes = 8192;
 const wholeChunkBytes = 256 * 1024;
 
 /**
- * Visits the header of each complete batch in the byte range [start, end), with its position in the file. Only header
- * fields may be read from the view. Stops at a partial batch, at a malformed header, or when `visit` returns false.
- * Returns the position at which it stopped, which is `end` if every batch was visited.
+ * Calls `visit` with the header and file position of each complete batch in the byte range [start, end). `visit` may
+ * read only the batch's header fields. The scan stops at a partial batch, at a malformed header, or when `visit`
+ * returns false. Returns the position at which the scan stopped, which is `end` if every batch was visited.
  */
 export function forEachHeader(
   log: PooledFile,

@@ -1,5 +1,6 @@
-// Reads and writes meta.properties, which holds the cluster id, node id and directory id. It is written once by
-// formatting and checked at every start, so that a directory is never used by another node or cluster.
+// Reads and writes meta.properties, which holds the cluster id, node id and directory id. The file is written once,
+// when the log directory is formatted. It is checked at every start, so that the directory is never used by another
+// node or cluster.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { LogDirectoryError } from './log-error.ts';

@@ -44,14 +44,15 @@ test('writeNow supersedes a background write in progress', async () => {
   world.disk(node).syncDelayMs = 1500;
   const renewal = checkpoint.write();
   expect(checkpoint.mayContain('t-0')).toBe(true);
-  // Simulate a truncation, which lowers the offset. If the older background write replaced this file later, recovery
-  // would trust torn records after a crash.
+  // Simulate a truncation, which lowers the checkpointed offset. If the earlier background write replaced the file
+  // afterwards, the offset would be too high and recovery would trust unsynced records after a crash.
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 3 };
   checkpoint.writeNow();
   await world.runFor(5000);
   await renewal;
   expect(textOn(disk)).toBe('0\n1\nt 0 3\n');
-  // The superseded write must not be remembered as the file's contents either.
+  // Write offset 9, the value of the superseded background write. The checkpoint must not skip this write on the
+  // assumption that the file already holds 9.
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 9 };
   checkpoint.writeNow();
   expect(textOn(disk)).toBe('0\n1\nt 0 9\n');

@@ -1,9 +1,10 @@
 // A checkpoint file with one offset per partition: high watermarks, recovery points, log start offsets or cleaner
 // offsets.
 //
-// Periodic writes run in the background. Under heavy load a sync can take over a second, and a broker that blocked on
-// it would appear dead. `writeNow` blocks, and is used when correctness depends on the new contents. It supersedes a
-// background write, which could otherwise finish later and restore a recovery point that a truncation has lowered.
+// Periodic writes run in the background, because under heavy load a sync can take over a second and a blocked broker
+// would appear dead. `writeNow` blocks, and is used when correctness depends on the new contents. `writeNow` also
+// supersedes any background write in progress, which could otherwise finish later and restore a recovery point that a
+// truncation has lowered.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { DamagedCheckpointError, formatOffsetCheckpoint, readOffsetCheckpoint } from './checkpoints.ts';
@@ -32,8 +33,8 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
   /** The names of the logs that may have an entry in the file. */
   #named: ReadonlySet<string> = new Set();
   /**
-   * A token for the background write in progress. If the token has been replaced when the write finishes, the write was
-   * superseded and must not replace the file.
+   * A token that identifies the background write in progress. A write that finishes and finds a different token here
+   * has been superseded, and must not replace the file.
    */
   #activeWrite: object | null = null;
 
@@ -50,7 +51,7 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
       return offsets;
     } catch (error) {
       if (!(error instanceof DamagedCheckpointError)) throw error;
-      // Continue without the checkpoint. Each log then falls back to the start of its first segment.
+      // Treat a damaged checkpoint file as empty. Each log then falls back to the start of its first segment.
       return new Map();
     }
   }
@@ -117,8 +118,8 @@ export class OffsetCheckpoint<Log extends CheckpointedLog> {
   }
 
   /**
-   * Returns the current entries, or null if they match the file. On an idle broker, this avoids a write every few
-   * seconds.
+   * Returns the current checkpoint entries, or null if the file already holds the same entries. Skipping unchanged
+   * entries saves an idle broker a write every few seconds.
    */
   #changedLines(): Lines<Log> | null {
     const logs: Log[] = [];

@@ -1,9 +1,9 @@
-// Maps each key in the dirty range of a log to its latest offset. Its size is bounded. When it is full, the pass stops
-// at the last fully mapped batch, and a later pass continues from there.
+// Maps each key in the dirty range of a log to its latest offset, within a memory limit. When the map is full, the
+// compaction pass stops at the last fully mapped batch, and a later pass continues from there.
 
 /**
- * The default memory limit of the offset map. It is below Kafka's log.cleaner.dedupe.buffer.size, which holds about
- * five million keys, because logs on a laptop have fewer keys.
+ * The default memory limit of the offset map. It is lower than Kafka's log.cleaner.dedupe.buffer.size (about five
+ * million keys), because logs on a laptop have fewer keys.
  */
 export const offsetMapBytesMaxDefault = 32 * 1024 * 1024;
 /** The approximate memory per entry, excluding its key. */

@@ -1,10 +1,11 @@
 // Manages the files of a partition directory other than its segments: partition.metadata, leader-epoch-checkpoint and
 // files awaiting delayed removal.
 //
-// Unlike Kafka, it writes partition.metadata and leader-epoch-checkpoint without a sync, so that creating or electing
-// thousands of partitions does not block on the disk. It tracks which files and directory entries are unsynced, and
-// RecoveryPointTracker syncs them before it advances the recovery point. Otherwise a power loss could keep records
-// whose epochs or segment file names are lost. The topic id must be durable even earlier (see `syncTopicId`).
+// Unlike Kafka, this class writes partition.metadata and leader-epoch-checkpoint without a sync, so that creating or
+// electing thousands of partitions does not block on the disk. The class tracks which files and directory entries are
+// unsynced, and RecoveryPointTracker syncs them before advancing the recovery point. Otherwise a power loss could keep
+// records but lose their leader epochs or their segments' directory entries. The topic id must be durable even earlier,
+// before the first append (see `syncTopicId`).
 
 import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -35,7 +36,7 @@ const metadataFileNames = [partitionMetadataName, epochCheckpointName] as const;
 
 type MetadataFileName = (typeof metadataFileNames)[number];
 
-/** A shared empty array, which saves memory because most logs have nothing in the lists that use it. */
+/** An empty array that all logs share as the initial value of their usually empty lists, to save memory. */
 const none: readonly never[] = [];
 
 /** Receives the errors of background work. */
@@ -54,12 +55,15 @@ export class PartitionDirectory implements DeferredWriter {
   /** A counter that numbers the changes to this directory. A sync covers only the changes made before it started. */
   #changeCount = 0;
   /**
-   * For partition.metadata and leader-epoch-checkpoint, the number of the file's latest unsynced change, or 0 if it is
-   * synced.
+   * For partition.metadata and leader-epoch-checkpoint, the value of `#changeCount` at the file's latest unsynced
+   * change, or 0 if the file is synced.
    */
   readonly #unsyncedFiles: Record<MetadataFileName, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
   #isTopicIdUnsynced = false;
-  /** The number of the latest unsynced change to the directory's entries, or null if they are synced. */
+  /**
+   * The value of `#changeCount` at the latest unsynced file creation, rename or removal, or null if the directory's
+   * entries are synced.
+   */
   #unsyncedNames: number | null = 0;
   #isParentUnsynced: boolean;
   /** The entries in the checkpoint file, or null if unknown. */
@@ -85,9 +89,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Marks partition.metadata and leader-epoch-checkpoint as unsynced if they exist, so that the next flush includes
-   * them. This is needed after a crash, and for an empty log, because a clean shutdown does not sync an empty log's
-   * files.
+   * Marks partition.metadata and leader-epoch-checkpoint as unsynced if they exist, so that the next flush syncs them.
+   * Call it after a crash. Also call it for an empty log, because a clean shutdown does not sync an empty log's files.
    */
   noteUnsyncedFiles(): void {
     for (const name of this.#found) this.#unsyncedFiles[name] = ++this.#changeCount;
@@ -156,8 +159,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   writeEpochs(entries: readonly EpochEntry[]): void {
-    // Write the first entries in place instead of by rename. An empty file has nothing to lose, and a rename over it
-    // would make the file system flush immediately.
+    // If leader-epoch-checkpoint is still empty, write it in place instead of renaming a new file over it. An empty
+    // file has no contents to lose, and such a rename would make the file system flush immediately.
     const isFirst = this.#storedEpochs?.length === 0;
     this.#deferredEpochs = null;
     this.#lacksEpochFile = false;
@@ -166,8 +169,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Schedules a deferred write of the epoch checkpoint. A sync of the directory writes it earlier, so it is never
-   * behind the recovery point.
+   * Defers writing the leader epoch checkpoint. A directory sync forces the write, so the checkpoint never lags the
+   * recovery point.
    */
   deferEpochWrite(entries: () => readonly EpochEntry[]): void {
     this.#deferredEpochs = entries;
@@ -195,8 +198,8 @@ export class PartitionDirectory implements DeferredWriter {
   }
 
   /**
-   * Performs the deferred writes before a clean shutdown. The checkpoint is not rewritten just for an epoch without
-   * records, which the next start would discard.
+   * Performs the deferred file writes before a clean shutdown. Skips rewriting leader-epoch-checkpoint if the only new
+   * epochs have no records, because the next start would discard those epochs.
    */
   completeBeforeClose(logEndOffset: number): void {
     const isWithin = ({ startOffset }: EpochEntry): boolean => startOffset < logEndOffset;
@@ -230,7 +233,7 @@ export class PartitionDirectory implements DeferredWriter {
     if (this.#lacksEpochFile) this.createEpochFile();
   }
 
-  /** Records that a file was created, renamed or removed, so the directory needs a sync. */
+  /** Marks the directory as needing a sync, after a file in it was created, renamed or removed. */
   noteNamesChanged(): void {
     this.#unsyncedNames = ++this.#changeCount;
   }
@@ -278,7 +281,10 @@ export class PartitionDirectory implements DeferredWriter {
     if (paths.length > 0) this.#removals = [...this.#removals, { paths, dueMs }];
   }
 
-  /** Starts removing the files that are due. Returns the time at which the next removal is due. */
+  /**
+   * Starts removing the deleted files whose deletion delay has passed. Returns the time at which the next file is due
+   * for removal.
+   */
   removeDue(nowMs: number): number {
     let nextMs = Number.POSITIVE_INFINITY;
     if (this.#removals.length === 0) return nextMs;

@@ -139,7 +139,7 @@ describe('truncating', () => {
     expect(log.latestEpoch).toBe(3);
   });
 
-  test('the whole log restarts it at the given offset, which survives reopening', () => {
+  test('the whole log restarts the log at the given offset, and a reopened log keeps that offset', () => {
     const disk = newDisk();
     const log = openTestLog({ disk, settings: smallSegments });
     fill(log, 30);
@@ -339,7 +339,8 @@ describe('reopening a log', () => {
     append(log, ['a'], {}, 1);
     append(log, ['b', 'c'], {}, 2);
     log.abandon();
-    // Simulate a power loss that undid a truncation to offset 0 but kept the checkpoint written after it.
+    // Simulate a power loss that undid a truncation to offset 0, but kept the leader-epoch-checkpoint that was written
+    // after the truncation.
     const file = disk.open('/data/t-0/leader-epoch-checkpoint', 'create');
     file.truncate(0);
     file.write(Buffer.from('0\n1\n3 0\n'), 0);
@@ -376,7 +377,8 @@ describe('reopening a log', () => {
       for (let life = 0; life < 4; life++) {
         const log = openTestLog({ disk, settings: smallSegments, hadCleanShutdown: false, recoveryPoint });
         const found = readLogContents(log);
-        // An unflushed truncation may be undone, which restores the records that it removed.
+        // Compare only the records below the recovery point. Above it, a power loss may undo an unflushed truncation
+        // and bring back the truncated records.
         expect(found.slice(0, recoveryPoint)).toEqual(written.slice(0, recoveryPoint));
         expect(found.filter((line) => !everWritten.has(line))).toEqual([]);
         expect(found.map((line) => Number.parseInt(line))).toEqual([...Array(log.logEndOffset).keys()]);
@@ -463,7 +465,8 @@ describe('damaged files', () => {
       for (let from = 0; from < expected.length; from += 3) {
         expect(readLogContents(log, from, 150), `bit ${bit} from ${from}`).toEqual(expected.slice(from));
       }
-      // Append enough for a new index entry, whose offset must be above the previous entry's.
+      // Append enough data to add an offset index entry. The new entry's offset must be above that of the previous,
+      // possibly corrupted, entry.
       for (let count = 0; count < 3; count++) append(log, ['more'.repeat(20)]);
       log.truncateTo(expected.length);
       log.close();

@@ -153,8 +153,9 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Sets the topic id of a log whose partition.metadata was lost or torn in a power loss, and rewrites the file.
-   * Without the rewrite, the broker would reject the torn file at its first start after the next flush.
+   * Sets the topic id of a log whose partition.metadata was lost or partially written in a power loss, and rewrites the
+   * file. Once the log has been flushed, startup no longer tolerates a damaged partition.metadata, so the file must be
+   * repaired now.
    */
   adoptTopicId(topicId: TopicId): void {
     this.#topicId ??= this.#directory.openTopicId(this.name, topicId, true);
@@ -164,7 +165,7 @@ export class PartitionLog implements FailureListener {
     return this.#config;
   }
 
-  /** Takes effect with the next append, roll or retention run. */
+  /** Replaces the log's settings. The new settings take effect with the next append, segment roll or retention run. */
   updateConfig(config: LogConfig): void {
     this.#config = config;
   }
@@ -212,9 +213,9 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Validates the batches, assigns their offsets and appends them. A retried batch is not written again and returns its
-   * original offsets. The log takes ownership of `records`: it patches the buffer in place and may cache it. Throws
-   * LogError, whose code is returned to the client, or DiskError.
+   * Validates the batches, assigns their offsets and appends them. A retried batch is not written again, and the result
+   * holds its original offsets. The log takes ownership of the `records` buffer, which is patched in place and may be
+   * cached. Throws DiskError, or LogError with the error code for the client.
    */
   appendAsLeader(records: Buffer, options: AppendAsLeaderOptions): AppendResult {
     this.#requireUsable();
@@ -237,8 +238,8 @@ export class PartitionLog implements FailureListener {
       return this.#appendAsFollower(records, leaderEpoch);
     } catch (error) {
       if (!(error instanceof UnexpectedAppendOffset) || !this.#beginsWithin(error)) throw error;
-      // DeleteRecords moved the leader's log start into the middle of a batch, and this log is empty. As in Kafka,
-      // restart the log at that batch's base offset, or the follower could never append it.
+      // DeleteRecords moved the leader's log start offset into the middle of a batch, and this follower's log is empty.
+      // As in Kafka, restart the log at that batch's base offset. Otherwise the follower could never append the batch.
       this.truncateFullyAndStartAt(error.firstOffset, this.#logStartOffset);
       return this.#appendAsFollower(records, leaderEpoch);
     }
@@ -367,16 +368,16 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Syncs partition.metadata and leader-epoch-checkpoint before the recovery point first rises above 0. From then on,
-   * startup assumes that partition.metadata is intact.
+   * Syncs partition.metadata and leader-epoch-checkpoint before the recovery point first rises above 0. Startup assumes
+   * that partition.metadata is intact whenever the recovery point is above 0.
    */
   #syncFirstFiles(): void {
     if (this.recoveryPoint === 0 && this.#directory.isUnsynced) this.#directory.syncNow();
   }
 
   /**
-   * Records the start offset of a new leader epoch. A leader must call this before it serves fetches, so that followers
-   * can find where they diverge.
+   * Stores the start offset of a new leader epoch. A leader must call this method before serving fetches, so that
+   * followers can find the offset at which their logs diverge.
    */
   assignEpoch(leaderEpoch: LeaderEpoch, startOffset: Offset): void {
     if (this.#epochs.assign(leaderEpoch, startOffset)) this.#noteEpochs();
@@ -401,8 +402,8 @@ export class PartitionLog implements FailureListener {
 
   /**
    * Starts verifying a transaction before its first append (KIP-890). Returns a guard to pass to `appendAsLeader` once
-   * the coordinator has confirmed the transaction, or null if it is already open in this log. Throws LogError
-   * INVALID_PRODUCER_EPOCH for a fenced producer.
+   * the coordinator has confirmed the transaction, or null if the transaction is already open in this log. Throws
+   * LogError INVALID_PRODUCER_EPOCH for a fenced producer.
    */
   startVerification(
     producerId: number,
@@ -428,7 +429,10 @@ export class PartitionLog implements FailureListener {
     return this.#durability.sync(this.#logEndOffset);
   }
 
-  /** The first disk error of a write or a background flush, or null. The owner must then take the directory offline. */
+  /**
+   * The first disk error of a write or a background flush, or null. After such an error, the log's owner must take the
+   * log directory offline.
+   */
   get failure(): DiskError | null {
     return this.#failure ?? this.#durability.failure;
   }
@@ -453,7 +457,10 @@ export class PartitionLog implements FailureListener {
     return count;
   }
 
-  /** Performs the due file removals and the `flush.ms` flush. Returns the time at which to call again. */
+  /**
+   * Removes deleted files whose deletion delay has passed, and flushes the log if `flush.ms` has elapsed. Returns the
+   * time at which to call again.
+   */
   maintain(nowMs: number): number {
     let nextMs = this.#directory.removeDue(nowMs);
     if (this.recoveryPoint < this.#logEndOffset && this.#config.flushMs < neverMs) {
@@ -497,7 +504,8 @@ export class PartitionLog implements FailureListener {
       createCleaned: (baseOffset) => this.#lifecycle.createCleaned(baseOffset),
       replace: (cleaned, sources) => {
         // Evict the compacted range from the tail cache. Compaction may have removed aborted transactions from the
-        // index, and consumers would then treat their cached records as committed.
+        // transaction index, and read_committed consumers would then receive the cached records of those transactions
+        // as if they were committed.
         this.#tail.dropBefore(this.#segments.active.baseOffset);
         return this.#lifecycle.replace(cleaned, sources);
       },
@@ -538,9 +546,9 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Takes over the in-memory producer state of `former`, the PartitionLog that had these files before the directory was
-   * renamed. A producer snapshot holds only each producer's last batch, but the leader must also recognize retries of
-   * earlier batches.
+   * Takes over the in-memory producer state of `former`, the PartitionLog that used these files before their directory
+   * was renamed. Loading a producer snapshot is not enough: a snapshot holds only each producer's last batch, and the
+   * leader must also recognize retries of earlier batches.
    */
   adoptProducers(former: PartitionLog): void {
     assert(
@@ -561,8 +569,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Checks the producers and writes the batches. If the append is a duplicate, writes nothing and returns the original
-   * batch.
+   * Validates the batches against the producer state and writes them. If the append is a producer's retry, writes
+   * nothing and returns the metadata of the original batch.
    */
   #append(validated: ValidatedAppend, origin: BatchOrigin, options: ProducerOptions): BatchMetadata | null {
     return this.#guarded(() => {
@@ -599,8 +607,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Assigns the epoch, rolls if needed and checks the producers, in Kafka's order. A rejected append may therefore
-   * leave a new, empty segment.
+   * Assigns the leader epoch, rolls the segment if needed and validates the producer state, in the same order as Kafka.
+   * An append that fails producer validation may therefore leave a new, empty segment.
    */
   #prepare(validated: ValidatedAppend, origin: BatchOrigin, options: ProducerOptions): ProducerChanges {
     const { records, lastOffset } = validated;
@@ -651,8 +659,8 @@ export class PartitionLog implements FailureListener {
   }
 
   /**
-   * Schedules a write of the epoch checkpoint. It can be deferred, because recovery rebuilds the epochs above the
-   * recovery point from the batches.
+   * Schedules a write of leader-epoch-checkpoint. Deferring the write is safe, because recovery rebuilds the leader
+   * epochs above the recovery point from the batches.
    */
   #noteEpochs(): void {
     this.#directory.deferEpochWrite(() => this.#epochs.entries);

@@ -9,7 +9,10 @@ import { append, batchOf, readLogContents, openTestLog, record, startMs } from '
 const pageBytes = 4096;
 const twoPagesPerSegment = { 'internal.segment.bytes': String(2 * pageBytes) };
 
-/** A value whose batch fills exactly one page, so that an old batch can reappear exactly in place of a new one. */
+/**
+ * Returns a record value whose batch fills exactly one disk page, so that a power loss can put a whole old batch back
+ * in place of a new one.
+ */
 function pageOf(name: string): string {
   const overheadBytes = batchOf(['.'.repeat(4000)]).length - 4000;
   return name.padEnd(pageBytes - overheadBytes, '.');

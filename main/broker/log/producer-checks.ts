@@ -1,6 +1,6 @@
-// Checks an append against the producer state before anything is written: duplicates, sequence numbers, epochs and
-// transactions. It returns the changes without applying them. The log applies them after the write succeeds, so the
-// state never describes batches that are not in the log.
+// Validates an append against the producer state before anything is written: duplicates, sequence numbers, producer
+// epochs and transactions. The resulting state changes are returned, not applied. The log applies them after the write
+// succeeds, so the producer state never describes batches that are not in the log.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { forEachBatch, type RecordBatch } from '../../wire/records/record-batch.ts';
@@ -79,8 +79,8 @@ export function checkNotFenced(state: ProducerState, producerId: number, produce
 }
 
 /**
- * A transaction's first batch requires the coordinator's confirmation. Otherwise a late batch could open a transaction
- * that no marker ever ends, which would block the last stable offset (KIP-890).
+ * Rejects a transaction's first batch unless the coordinator has confirmed the transaction (KIP-890). Otherwise a late
+ * batch could open a transaction that no marker ever ends, which would block the last stable offset.
  */
 function checkVerified(state: ProducerState, batch: RecordBatch, options: ValidateProducerBatchesOptions): void {
   const { producerId, producerEpoch } = batch;

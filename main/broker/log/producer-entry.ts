@@ -63,8 +63,8 @@ export function findDuplicate(entry: ProducerEntry, batch: RecordBatch): BatchMe
 }
 
 /**
- * A pending transaction verification. `lowestSequence` prevents a later batch from overtaking an earlier one that still
- * awaits the coordinator.
+ * A pending transaction verification. `lowestSequence` is the lowest sequence number submitted for verification. A
+ * batch with a higher one is rejected, so that it cannot overtake a batch that still awaits the coordinator.
  */
 export type VerificationState = {
   readonly guard: { readonly producerId: number };
@@ -175,8 +175,8 @@ export class ProducerAppendValidator {
     const { producerId, producerEpoch: known, currentTxnFirstOffset } = this.updated;
     const isStrict = transactionVersion >= 2;
     if (isStrict ? producerEpoch > known : producerEpoch >= known) return;
-    // Allow a retried marker: its epoch is already current, and either no transaction is open or the epoch is at its
-    // maximum.
+    // Allow a retried transaction marker. A marker counts as a retry if its producer epoch is already the current one,
+    // and either no transaction is open or the epoch has reached its maximum.
     const isRepeated = producerEpoch === known && (currentTxnFirstOffset < 0 || producerEpoch === producerEpochMax);
     if ((isStrict && isRepeated) || this.#options.origin === 'replication') return;
     throw new LogError(
@@ -214,7 +214,8 @@ export class ProducerAppendValidator {
       );
     }
     if (producerEpoch !== known) {
-      // An unknown producer may start at any sequence number, because its state may have expired or been deleted.
+      // A new producer epoch must start at sequence number 0. An unknown producer may start at any number, because its
+      // state may have expired or been deleted.
       if (sequence === 0 || known === -1) return;
       // Kafka's message verbatim, including the missing space, because client libraries and runbooks match on it.
       throw outOfOrder(

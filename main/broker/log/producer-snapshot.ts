@@ -79,7 +79,7 @@ function decrementSequence(sequence: number, by: number): number {
 }
 
 /**
- * Sorts the producers in the iteration order of Kafka's hash map. Readers accept any order, but this one makes the
+ * Sorts the producers in the iteration order of Kafka's hash map. Any order is valid, but this one makes the snapshot
  * files byte-identical to Kafka's.
  */
 function inHashOrder(entries: readonly ProducerEntry[]): ProducerEntry[] {

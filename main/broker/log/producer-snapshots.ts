@@ -1,8 +1,8 @@
 // The producer state of a partition and its `.snapshot` files. Snapshot N holds the state after all batches below
 // offset N.
 //
-// Snapshots save replaying the whole log at startup or after a truncation. A snapshot beyond the log end describes
-// batches that no longer exist, so it must be deleted before the state is reloaded.
+// Snapshots avoid replaying the whole log at startup or after a truncation. A snapshot beyond the log end offset
+// describes batches that no longer exist, and must be deleted before the state is reloaded.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { decodeProducerSnapshot, DamagedProducerSnapshotError, encodeProducerSnapshot } from './producer-snapshot.ts';
@@ -72,8 +72,9 @@ export class ProducerSnapshots {
   }
 
   /**
-   * Deletes the snapshots outside (logStartOffset, logEndOffset] and loads the newest remaining one, unless the state
-   * is already at the log end. The caller must then replay the log from `mapEndOffset`.
+   * Deletes the snapshots outside (logStartOffset, logEndOffset]. Then loads the newest remaining snapshot, unless the
+   * in-memory producer state is already at the log end offset. The caller must afterwards replay the log from
+   * `mapEndOffset`.
    */
   truncateAndReload(logStartOffset: number, logEndOffset: number, nowMs: number): void {
     for (const offset of this.#offsets) {
@@ -136,7 +137,8 @@ export class ProducerSnapshots {
         return;
       } catch (error) {
         if (!(error instanceof DamagedProducerSnapshotError)) throw error;
-        // Fall back to an older snapshot. Replaying more of the log gives the same state.
+        // Delete the damaged snapshot and fall back to an older one. Replaying more of the log gives the same producer
+        // state.
         this.remove(latest);
       }
     }

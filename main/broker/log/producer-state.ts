@@ -1,9 +1,9 @@
 // The in-memory state of a partition's producers: sequence numbers, epochs and open transactions. ProducerSnapshots
-// persists it. No I/O.
+// persists this state. No I/O.
 //
-// It also determines the last stable offset. A transaction holds that offset back until its marker is below the high
-// watermark, not merely written. An unreplicated marker can still be truncated, so read_committed consumers must not
-// act on it.
+// The state also determines the last stable offset. A transaction holds the last stable offset back until the
+// transaction's marker is below the high watermark, not merely written. An unreplicated marker can still be truncated,
+// so read_committed consumers must not depend on it.
 
 import { emptyMap, setInSparseMap, deleteFromSparseMap } from '../../core/sparse.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
@@ -96,7 +96,10 @@ export class ProducerState {
     }
   }
 
-  /** Completes a transaction and returns its transaction index entry, which the caller stores if it was aborted. */
+  /**
+   * Completes a transaction and returns its entry for the transaction index. The caller stores the entry only if the
+   * transaction was aborted.
+   */
   complete(transaction: CompletedTransaction): AbortedTransaction {
     const next = this.#ongoing.find((open) => open.producerId !== transaction.producerId);
     const index = this.#ongoing.findIndex((open) => open.firstOffset === transaction.firstOffset);

@@ -1,13 +1,13 @@
-// Loads a partition's files after a clean or unclean shutdown, like Kafka's LogLoader. It completes or undoes an
+// Loads a partition's files after a clean or unclean shutdown, like Kafka's LogLoader. Recovery completes or undoes an
 // interrupted compaction, rebuilds indexes, truncates after the last valid batch and rebuilds the producer state.
 //
-// The recovered log must be a prefix of a history that this replica really had. A follower fetches a missing suffix
-// again, but it compares only its last epoch and end offset with the leader, so a hole or a stale batch in the middle
-// would never be repaired. Recovery therefore stops at the first invalid batch and drops all later segments, even
-// intact ones.
+// The recovered log must be a prefix of a log that this replica really had. A follower fetches missing records at the
+// end of its log again. A hole or a stale batch in the middle, however, would never be repaired, because the follower
+// compares only its last epoch and end offset with the leader. Recovery therefore stops at the first invalid batch and
+// drops all later segments, even intact ones.
 //
-// Segments below the recovery point were synced and are not validated. Above it, the epochs are rebuilt from the
-// batches, because the checkpoint and the batches reach the disk independently.
+// Segments below the recovery point were synced and are not validated. Above the recovery point, the leader epochs are
+// rebuilt from the batches, because leader-epoch-checkpoint and the batches reach the disk independently.
 
 import { maxOffset, toOffset, type Offset, type PartitionId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
@@ -108,8 +108,8 @@ class Recovery {
     const { hadCleanShutdown, logStartOffset } = this.#options;
     const { epochs } = this.#found;
     const checkpointed = epochs.entries.slice();
-    // Discard the uncertain epochs before loading the segments, because loading already recovers any segment that has
-    // no index.
+    // Discard the leader epochs that recovery must rebuild before loading the segments, because loading already
+    // recovers any segment that has no index.
     this.#forgetUncertainEpochs();
     if (hadCleanShutdown) this.#marks.clear();
     this.#loadSegments(this.#names);
@@ -141,8 +141,8 @@ class Recovery {
   }
 
   /**
-   * Removes the roll markers of segments that are synced or deleted, and sets the truncation marker if recovery
-   * truncated the log.
+   * Updates the marker files for unsynced changes after recovery. Removes the markers of rolled segments that are now
+   * synced or deleted, and creates the truncation marker if recovery truncated the log.
    */
   #settleMarks(active: Segment): void {
     const { environment, directory, recoveryPoint } = this.#options;
@@ -240,8 +240,8 @@ class Recovery {
       const isIndexed = names.has(stem + offsetIndexSuffix);
       // As in Kafka, a missing time index is recreated empty, while a missing offset index causes both to be rebuilt.
       if (isIndexed && !names.has(stem + timeIndexSuffix)) segment.timeIndex.entries.reset();
-      // After an unclean shutdown the last segment is recovered later anyway, and a new log may not have had its index
-      // files yet.
+      // After an unclean shutdown, do not rebuild a missing index of the last segment here, because that segment is
+      // recovered later anyway. A new log may simply not have created its index files before the crash.
       const isRecoveredLater = !isIndexed && !this.#options.hadCleanShutdown && name === newest;
       if (!isRecoveredLater && (!isIndexed || !segment.transactionIndex.isSane())) {
         this.#findings.push(`rebuilt the indexes of segment ${stem}`);
@@ -252,9 +252,9 @@ class Recovery {
   }
 
   /**
-   * After an unclean shutdown, discards the epochs at or above the recovery point, so that they are rebuilt from the
-   * batches. The checkpoint may have reached the disk while the truncation and the batches that it describes did not.
-   * With wrong epochs, a diverged log would appear to match its leader's.
+   * After an unclean shutdown, discards the leader epochs at or above the recovery point, so that they are rebuilt from
+   * the batches. leader-epoch-checkpoint may have reached the disk even though the truncation and the batches that it
+   * describes did not. With wrong epochs, a diverged log would appear to match its leader's.
    */
   #forgetUncertainEpochs(): void {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
@@ -288,8 +288,8 @@ class Recovery {
   }
 
   /**
-   * Whether `segment` lost its last batches. An offset gap before `next` does not prove that, because compaction also
-   * leaves gaps, so this checks the marker files of unsynced rolls.
+   * Whether `segment` lost its last batches in a power loss. An offset gap before `next` is not proof of a loss,
+   * because compaction also leaves gaps. The marker files of unsynced segment rolls distinguish the two cases.
    */
   #hasLostEnd(segment: Segment, next: Segment | undefined): boolean {
     if (next === undefined) return false;
@@ -298,8 +298,9 @@ class Recovery {
 
   /**
    * Returns the index of the first segment that recovery must read. If the machine has not lost power, a rolled segment
-   * can be skipped when a producer snapshot exists at its end offset. That snapshot proves that the segment's indexes
-   * are complete, because a roll writes it after the indexes and recovery deletes it before changing them.
+   * can be skipped when a producer snapshot exists at its end offset and its last batch matches
+   * leader-epoch-checkpoint. The snapshot proves that the segment's indexes are complete: a roll writes the snapshot
+   * after the indexes, and recovery deletes the snapshot before changing the indexes.
    */
   #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
@@ -318,7 +319,10 @@ class Recovery {
     }
   }
 
-  /** Truncates a malformed tail even after a clean shutdown. Batches appended after it would be unreadable. */
+  /**
+   * Truncates malformed bytes at the end of the log, even after a clean shutdown. Otherwise batches appended after
+   * those bytes would be unreadable.
+   */
   #recoverDamagedEnd(): void {
     const last = this.#segments.at(-1);
     if (last === undefined || last.endsWithCompleteBatch) return;
@@ -335,7 +339,8 @@ class Recovery {
    */
   #recoverSegment(segment: Segment): number {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
-    // Damage found after a clean shutdown has an external cause, so every checksum must be verified.
+    // After a clean shutdown, a segment is recovered only because something outside the broker damaged its files, so
+    // verify every checksum.
     const hasKeptPower = !hadCleanShutdown && this.#options.hasKeptPower === true;
     const producers = this.#newProducers();
     this.#rebuild(producers, this.#options.logStartOffset, segment.baseOffset, false);
@@ -358,7 +363,7 @@ class Recovery {
       },
     });
     if (isActive) this.#producers = producers;
-    // No sync is needed, because a torn snapshot fails its checksum and is discarded.
+    // The producer snapshot needs no sync, because a partially written snapshot fails its checksum and is discarded.
     else producers.take({ syncNow: false });
     this.#snapshots = producers.offsets;
     this.#truncatedBytes += cut;

@@ -47,7 +47,8 @@ export class SegmentLifecycle {
     const { segments, producers, durability, marks } = this.#options;
     const { active } = segments;
     if (active.baseOffset === baseOffset && active.sizeBytes === 0) {
-      // The active segment is empty and has the same base offset. Replace it, so that the current settings apply.
+      // If the active segment is empty and already has the new base offset, remove it and create it again, so that the
+      // current log settings apply.
       segments.removeFrom(segments.all.length - 1);
       active.remove();
     } else active.seal();
@@ -67,8 +68,8 @@ export class SegmentLifecycle {
     const behind = segments.removeFrom(segments.floorIndex(offset) + 1);
     this.drop(behind.toReversed());
     marks.removeEnds(segments.active.baseOffset);
-    // Sync the removal of the later segments first. Otherwise a power loss could keep the truncation but restore those
-    // segments, leaving a hole.
+    // Sync the removal of the later segments before truncating this one. Otherwise a power loss could keep the
+    // truncation but restore the later segments, leaving a hole in the log.
     if (behind.length > 0) directory.syncNow();
     marks.noteTruncation();
     segments.active.truncateTo(offset);
@@ -97,8 +98,8 @@ export class SegmentLifecycle {
 
   /**
    * Replaces the source segments with the compacted one, in Kafka's order: rename `.cleaned` to `.swap`, delete the
-   * sources, then drop the `.swap` suffix. After a crash, recovery completes the swap if the first rename happened, and
-   * otherwise undoes it. Resolves once the renames are synced.
+   * sources, then drop the `.swap` suffix. After a crash, recovery completes the replacement if the first rename
+   * happened, and otherwise discards the compacted segment. Resolves once the renames are synced.
    */
   replace(cleaned: Segment, sources: readonly Segment[]): Promise<void> {
     const { segments, directory, producers, marks } = this.#options;

@@ -20,8 +20,8 @@ export type SegmentRecoveryOptions = {
 };
 
 /**
- * Whether a rolled segment ends with a complete batch whose leader epoch matches the checkpoint. If it does and the
- * machine has not lost power, the checkpoint also has all earlier epochs.
+ * Whether a rolled segment ends with a complete batch whose leader epoch matches leader-epoch-checkpoint. If so, and if
+ * the machine has not lost power, the checkpoint also contains all earlier epochs of the segment.
  */
 export function endMatchesEpochCheckpoint(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
   let isNamed = false;

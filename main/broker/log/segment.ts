@@ -1,9 +1,9 @@
 // One segment: a `.log` file of batches from a base offset on, with its offset, time and transaction indexes.
 // Producers, epochs and the high watermark are handled by PartitionLog and recovery.
 //
-// The `.log` file is the source of truth. The offset and time indexes have no checksums, so an entry is checked against
-// the batch that it points to, and both indexes are rebuilt on a mismatch. An unchecked entry could make a read skip
-// records, or retention delete a segment too early.
+// The `.log` file is the source of truth. The offset and time indexes have no checksums, so each index entry that is
+// used is checked against the batch that it points to, and both indexes are rebuilt on a mismatch. A corrupted entry
+// could otherwise make a read skip records, or make retention delete a segment too early.
 
 import { toOffset, type Offset } from '../../core/ids.ts';
 import { assert } from '../../core/assert.ts';
@@ -171,8 +171,8 @@ export class Segment {
   }
 
   /**
-   * Returns the last time index entry after checking it against its batch, and rebuilds the indexes on a mismatch.
-   * Retention depends on this entry, which has no checksum.
+   * Returns the last time index entry after comparing it with the batch that it points to, and rebuilds the indexes on
+   * a mismatch. Retention depends on this entry, and the index has no checksum.
    */
   #checkedLastTime(): TimestampOffset {
     const last = this.timeIndex.lastEntry;
@@ -207,7 +207,8 @@ export class Segment {
     let found: { position: number; sizeBytes: number; baseOffset: number } | null = null;
     this.#walk(offset, (header, position) => {
       if (header.lastOffset < offset) return true;
-      // In old message formats the header holds only the batch's last offset, so `baseOffset` is that offset.
+      // In old message formats, the header holds only the batch's last offset, so the `baseOffset` computed here equals
+      // the last offset.
       found = { position, sizeBytes: header.sizeInBytes, baseOffset: header.lastOffset - header.lastOffsetDelta };
       return false;
     });
@@ -241,7 +242,8 @@ export class Segment {
   /** The offset after the last complete batch. */
   nextOffset(): Offset {
     let { nextOffset } = this.#tail();
-    // The index points past the end of the log. Rebuild it, or the next append would add an entry out of order.
+    // If the last offset index entry points past the end of the log, rebuild the indexes. Otherwise the next append
+    // would add an index entry out of order.
     if (this.offsetIndex.entries.count > 0 && this.offsetIndex.lastOffset >= nextOffset) {
       this.#rebuildIndexes();
       ({ nextOffset } = this.#tail());
@@ -263,8 +265,8 @@ export class Segment {
   }
 
   /**
-   * The file position at which to start scanning for `offset`. The index has no checksum, so its entry is used only if
-   * it points to a batch that ends at or before `offset`. Otherwise the indexes are rebuilt.
+   * The file position at which to start scanning for `offset`. The offset index has no checksum, so a position from the
+   * index is used only if the batch there ends at or before `offset`. Otherwise the indexes are rebuilt.
    */
   positionBefore(offset: number): number {
     const position = this.offsetIndex.positionBefore(offset);
@@ -340,7 +342,8 @@ export class Segment {
       this.#firstBatchTimestamp = null;
     }
     this.#bytesSinceLastIndexEntry = 0;
-    // The binary search above can miss entries if the index is corrupted and out of order.
+    // Rebuild the indexes if they still have entries at or after `offset`. The binary search that truncated them can
+    // miss entries if an index is corrupted and out of order.
     if (this.#hasEntryFrom(offset)) this.#rebuildIndexes();
     this.#maxTimestamp = this.#readMaxTimestamp();
     return dropped;
@@ -402,7 +405,7 @@ export class Segment {
   async sync(): Promise<void> {
     this.offsetIndex.entries.writePending();
     this.timeIndex.entries.writePending();
-    // Writes made during the sync are not covered by it.
+    // Capture the change count before the sync starts, because the sync does not cover writes made while it runs.
     const covered = this.#changeCount;
     await Promise.all(this.#files().map((file) => file.sync()));
     this.#syncedChangeCount = Math.max(this.#syncedChangeCount, covered);
@@ -475,8 +478,8 @@ export class Segment {
   }
 
   /**
-   * Sets the files' modification time. A compacted segment inherits that of its last source, because retention may
-   * depend on it.
+   * Sets the modification time of the segment's files. A compacted segment inherits the modification time of its last
+   * source segment, because time-based retention uses that time if no record has a timestamp.
    */
   setModifiedMs(ms: number): void {
     const { disk } = this.#environment.pool;

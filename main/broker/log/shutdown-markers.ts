@@ -11,7 +11,10 @@ import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 const cleanShutdownName = '.kafka_cleanshutdown';
-/** A marker that stays valid only until the machine restarts or loses power. */
+/**
+ * The marker file that shows whether the machine has kept running. The marker becomes invalid when the machine restarts
+ * or loses power.
+ */
 const powerMarkName = '.highwater-power-mark';
 
 export class ShutdownMarkers {
@@ -35,7 +38,7 @@ export class ShutdownMarkers {
 
   /**
    * Writes the marker that lets the next start detect whether the machine lost power. Call it only after all logs are
-   * open, so that an interrupted full recovery is repeated.
+   * open. If a full recovery is interrupted, the missing marker makes the next start repeat it.
    */
   markPower(): void {
     this.#disk.markPower(this.#powerMark);
@@ -72,8 +75,8 @@ function takeCleanShutdown(disk: Disk, path: string): number | null {
   if (!disk.exists(note)) return null;
   const text = Buffer.from(disk.readFile(note)).toString('utf8');
   disk.remove(note);
-  // Sync the removal. Otherwise a power loss could restore the marker, and the next start would skip recovery of torn
-  // logs.
+  // Sync the removal of the clean shutdown marker. Otherwise a power loss could restore the marker, and the next start
+  // would skip the recovery of partially written logs.
   disk.syncDirectory(path);
   const epoch = /"brokerEpoch"\s*:\s*(-?\d+)/.exec(text)?.[1];
   return epoch === undefined ? -1 : Number(epoch);

@@ -1,17 +1,17 @@
 // Keeps the newest batches of each log in memory, so that caught-up followers and consumers are served without a disk
-// read. All logs of a node share one budget, and the oldest entries are evicted first.
+// read. All logs of a node share one memory limit, and the oldest entries are evicted first.
 //
 // A log's cached entries must be a contiguous suffix of the log. Reads concatenate entries without checking their
-// offsets, so a gap would make readers skip records. Any operation that would leave a gap clears that log's entries
+// offsets, so a gap would make fetches skip records. Any operation that would leave a gap clears that log's entries
 // instead.
 
 import { assert } from '../../core/assert.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 
 /**
- * The cache size per node. The same bytes are in the page cache, so this cache only saves copies and system calls. It
- * is small because long-lived buffers are promoted to V8's old generation and trigger full garbage collections. Writing
- * 800 MB caused 16 of them with a 16 MB cache, and one with this size.
+ * The default cache size per node. The same bytes are in the page cache, so this cache only saves copies and system
+ * calls. The size is small because long-lived buffers are promoted to V8's old generation and trigger full garbage
+ * collections. Writing 800 MB caused 16 full collections with a 16 MB cache, and one with this size.
  */
 export const tailCacheBytesMaxDefault = 4 * 1024 * 1024;
 /** The approximate memory per entry, excluding its records. */
@@ -19,12 +19,13 @@ const entryOverheadBytes = 160;
 /** Records are cached without copying if their underlying buffer is at most this many times their size. */
 const retentionRatioMax = 2;
 /**
- * The size of the shared slabs that small records are copied into. Records count as small up to a quarter of this size.
+ * The size of the shared buffers (slabs) that small appends are copied into. An append counts as small if it is at most
+ * a quarter of this size.
  */
 const slabBytes = 64 * 1024;
 /**
- * Records that are too large for a slab are cached without copying if their request frame takes at most this fraction
- * of the cache size.
+ * An append that is too large for a shared slab buffer is cached without copying if its request frame is at most this
+ * fraction of the cache size.
  */
 const framePartMax = 1 / 4;
 /** Above this length, the queue is compacted to remove entries that were dropped out of order. */
@@ -82,14 +83,14 @@ export class TailCache {
   }
 
   /**
-   * Returns the buffer to cache for `records`, and the memory to charge for it. The records are copied if they would
-   * otherwise keep a much larger request frame alive. Small copies go into the cache's own slabs, which are freed whole
-   * because entries are evicted in order. With Node's shared buffer pool instead, the cache retained eight times its
-   * size limit.
+   * Returns the buffer to cache for `records`, and the bytes to count against the cache's limit. The records are copied
+   * if they would otherwise keep a much larger request frame alive. Small copies go into the cache's own slabs, which
+   * are freed whole because entries are evicted in order. When Node's shared buffer pool was used instead, the cache
+   * retained eight times its size limit.
    *
-   * One request frame often holds the batches of several partitions. They are added and evicted consecutively, so only
-   * the first is charged for the frame and none of the others is copied. Copying them took a tenth of the CPU time
-   * under produce load.
+   * One request frame often holds the batches of several partitions. Those batches are added and evicted consecutively,
+   * so the frame's size is counted for the first batch only, and the other batches are not copied. Copying them took a
+   * tenth of the CPU time under produce load.
    */
   own(records: Buffer): Pick<TailEntry, 'records' | 'heldBytes'> {
     const { length } = records;
@@ -139,8 +140,8 @@ export class LogTailCache {
 
   /**
    * Caches batches that were just appended. Follower appends are skipped unless `isReadWhileFollowing` is set. At
-   * replication factor 3 they make up two thirds of a broker's writes and are rarely read, so they would only evict the
-   * batches that this broker's followers need.
+   * replication factor 3, follower appends make up two thirds of a broker's writes and are rarely read, so caching them
+   * would only evict the batches of the partitions that this broker leads.
    */
   append(records: Buffer, firstOffset: number, nextOffset: number, isFollowing = false): void {
     const isWanted = !isFollowing || this.#isReadWhileFollowing;
@@ -187,13 +188,17 @@ export class LogTailCache {
     while (this.#entries.length > this.#head && entry !== undefined && entry.nextOffset > offset) {
       this.#entries.pop();
       this.#cache.forget(entry);
-      // Part of this entry remains in the log, so dropping it leaves a gap. Drop the earlier entries too.
+      // The truncation point is inside this cache entry. Dropping only this entry would leave a gap before the log end,
+      // so clear all of the log's entries.
       if (entry.firstOffset < offset) return this.clear();
       entry = this.#entries.at(-1);
     }
   }
 
-  /** Drops the entries that start before `offset`, which compaction has made stale. */
+  /**
+   * Drops the cache entries that start before `offset`. Called after compaction has rewritten the log below that
+   * offset.
+   */
   dropBefore(offset: number): void {
     while ((this.#entries[this.#head]?.firstOffset ?? offset) < offset) this.dropOldest();
   }

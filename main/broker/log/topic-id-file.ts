@@ -1,9 +1,9 @@
-// Stores the topic ids of all new logs in a directory in one append-only file.
+// Stores the topic ids of all new logs in a log directory in one append-only file.
 //
 // A log's topic id must be durable before its first record. Otherwise, after a power loss, a later topic of the same
 // name would adopt the records. Syncing a thousand new `partition.metadata` files one by one would block the broker for
-// seconds, whereas one sync of this file covers them all. An id is taken from here only if `partition.metadata` is
-// missing or torn.
+// seconds, whereas one sync of this file covers them all. A log's topic id is read from this file only if its
+// `partition.metadata` is missing or partially written.
 
 import { toTopicId, type TopicId } from '../../core/ids.ts';
 import type { Disk } from '../../runtime/runtime.ts';
@@ -19,7 +19,7 @@ export class TopicIdFile {
   /** The synced ids, keyed by partition name. */
   readonly #synced = new Map<string, TopicId>();
   readonly #waiting = new Map<string, TopicId>();
-  /** The number of lines in the file. A name has one line for each topic that has used it. */
+  /** The number of lines in the file. A partition name has one line for each topic id that has used the name. */
   #lineCount = 0;
 
   constructor(disk: Disk, directory: string) {
@@ -61,8 +61,8 @@ export class TopicIdFile {
   }
 
   /**
-   * Rewrites the file without obsolete lines once there are many. Call it periodically, or the file grows with every
-   * topic ever created.
+   * Rewrites the file without the lines of deleted logs once there are more than `staleLinesMax` such lines. Call this
+   * method periodically, or the file grows with every topic ever created.
    */
   trim(isThere: (name: string) => boolean): void {
     if (this.#lineCount <= staleLinesMax) return;

@@ -34,7 +34,7 @@ export class TransactionIndex {
     entries.push(aborted);
   }
 
-  /** Records that the directory listing had no such file. */
+  /** Marks the `.txnindex` file as missing, because the directory listing did not include it. */
   setMissing(): void {
     this.#isMissing = true;
   }

@@ -1,14 +1,14 @@
-// Empty marker files in a partition directory that record an unsynced segment roll or truncation. A marker exists until
-// the change is synced. Recovery needs them because it cannot detect these changes from the batches alone. Apache Kafka
-// ignores them.
+// Manages empty marker files in a partition directory, each of which indicates a segment roll or truncation that is not
+// yet synced. A marker is removed once its change is synced. Recovery needs the markers because it cannot detect these
+// changes from the batches alone. Apache Kafka ignores the marker files.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 /**
- * The prefix of a roll marker, followed by the rolled segment's end offset. Without the marker, a segment that lost its
- * last batches looks like a compacted one. The marker is created before the next segment, and a journaling file system
- * preserves that order in a power loss.
+ * The file name prefix of the marker for an unsynced segment roll. The rolled segment's end offset follows the prefix.
+ * Without the marker, recovery could not distinguish a segment that lost its last batches from a compacted segment. The
+ * marker is created before the next segment, and a journaling file system preserves that order in a power loss.
  */
 const rollPrefix = '.highwater-unsynced-to-';
 const cutName = '.highwater-unsynced-cut';
@@ -63,8 +63,8 @@ export class UnsyncedChangeMarkers {
   }
 
   /**
-   * Removes the truncation marker and the roll markers up to `endOffset`. Call it only if the log was synced up to
-   * there and not truncated since.
+   * Removes the truncation marker and the segment roll markers up to `endOffset`. The log must be synced up to
+   * `endOffset`, with no truncation after that sync.
    */
   noteSynced(endOffset: number): void {
     this.removeEnds(0, endOffset);
