@@ -5,10 +5,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { pageHeaders } from './renderer-files.ts';
+import { buildSecurityHeaders } from './renderer-files.ts';
 
 test("the content security policy allows only the page's own scripts and forbids framing", () => {
-  const policy = pageHeaders([])['content-security-policy'] ?? '';
+  const policy = buildSecurityHeaders([])['content-security-policy'] ?? '';
   const rules = new Map(policy.split('; ').map((rule) => [rule.split(' ')[0], rule.split(' ').slice(1).join(' ')]));
   expect(rules.get('script-src') ?? rules.get('default-src')).toBe("'self'");
   expect(rules.get('frame-ancestors')).toBe("'none'");

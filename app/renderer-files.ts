@@ -16,7 +16,7 @@ const contentTypes: Readonly<Record<string, string>> = {
 };
 
 /** Returns the security headers of the page. `connect` lists the additional origins that it may connect to. */
-export function pageHeaders(connect: readonly string[]): Record<string, string> {
+export function buildSecurityHeaders(connect: readonly string[]): Record<string, string> {
   return {
     'content-security-policy': `${buildContentSecurityPolicy(connect)}; frame-ancestors 'none'`,
     'x-content-type-options': 'nosniff',
@@ -26,7 +26,7 @@ export function pageHeaders(connect: readonly string[]): Record<string, string> 
 }
 
 /** Returns the file for a URL, or null if there is none inside `root`. */
-export async function rendererFile(
+export async function readRendererFile(
   root: string,
   address: string,
 ): Promise<{ readonly body: Uint8Array<ArrayBuffer>; readonly contentType: string } | null> {

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { clientMessageBytesMax } from '../../main/contract/contract.ts';
 import type { AppApi } from '../../main/contract/host.ts';
-import { serveUi, type UiServer } from './server.ts';
+import { startUiServer, type UiServer } from './server.ts';
 
 const rendererDir = mkdtempSync(join(tmpdir(), 'highwater-ui-'));
 /** The current subscribers to the engine's channels. */
@@ -29,7 +29,7 @@ beforeAll(async () => {
       return () => void pushes.delete(receive);
     },
   } as unknown as AppApi;
-  server = await serveUi(app, { port: 0, rendererDir });
+  server = await startUiServer(app, { port: 0, rendererDir });
   url = new URL(server.url);
 });
 

@@ -11,7 +11,7 @@ import { clientMessageBytesMax } from '../../main/contract/contract.ts';
 import { openSession, type AppApi } from '../../main/contract/host.ts';
 import { localWebSocketOrigins } from '../../main/contract/page-policy.ts';
 import { requireUnsharedPort } from '../../main/runtime/node/shared-ports.ts';
-import { pageHeaders, rendererFile } from '../renderer-files.ts';
+import { buildSecurityHeaders, readRendererFile } from '../renderer-files.ts';
 import { OneTimeCodes } from './entry-codes.ts';
 import { limitUnauthenticatedConnections } from './waiting-connections.ts';
 
@@ -30,10 +30,10 @@ export type UiServer = {
 const bufferedBytesMax = 16 * 1024 * 1024;
 const sessionsMax = 32;
 
-const headers = pageHeaders(localWebSocketOrigins);
+const headers = buildSecurityHeaders(localWebSocketOrigins);
 
 /** Serves `rendererDir` and the app on 127.0.0.1:`port` (0 picks a free one). */
-export async function serveUi(app: AppApi, options: { port: number; rendererDir: string }): Promise<UiServer> {
+export async function startUiServer(app: AppApi, options: { port: number; rendererDir: string }): Promise<UiServer> {
   await requireUnsharedPort('127.0.0.1', options.port);
   const token = randomBytes(24).toString('base64url');
   const sockets = new WebSocketServer({ noServer: true, maxPayload: clientMessageBytesMax, perMessageDeflate: false });
@@ -132,7 +132,7 @@ function refuse(socket: Duplex): void {
 }
 
 async function serveFile(request: IncomingMessage, response: ServerResponse, root: string): Promise<void> {
-  const file = await rendererFile(root, request.url ?? '/');
+  const file = await readRendererFile(root, request.url ?? '/');
   if (file === null) return void response.writeHead(404, headers).end('Not found.');
   response.writeHead(200, { ...headers, 'content-type': file.contentType });
   response.end(request.method === 'HEAD' ? undefined : file.body);

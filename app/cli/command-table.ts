@@ -2,12 +2,12 @@
 // is accepted exactly if the help lists it.
 
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
-import { flagOption, repeatableOption, valueOption, type Options } from './parse-options.ts';
+import { flagOption, repeatableOption, valueOption, type OptionDefinitions } from './parse-options.ts';
 
-export type Command = {
+export type CommandDefinition = {
   /** Each form of the command: the words after its name, and their description. */
   readonly forms: readonly (readonly [synopsis: string, description: string])[];
-  readonly options: Options;
+  readonly options: OptionDefinitions;
   /** Whether the command accepts positional arguments. */
   readonly takesArguments?: boolean;
   /** Preformatted text that follows the options in the help. */
@@ -269,7 +269,7 @@ export const commands = {
   },
   version: { forms: [['', 'Prints the version.']], options: {} },
   help: { forms: [['[COMMAND]', 'Lists the commands, or every option of one command.']], options: {} },
-} as const satisfies Readonly<Record<string, Command>>;
+} as const satisfies Readonly<Record<string, CommandDefinition>>;
 
 export type CommandName = keyof typeof commands;
 

@@ -5,13 +5,13 @@ import type { UnexpectedBrokerExit } from '../../main/cluster/supervisor/supervi
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
 import {
-  configOptions,
+  parseConfigOptions,
   validateHostNames,
   integerOption,
   ownHostName,
   profileOption,
   parseSecurityOptions,
-  text,
+  stringOption,
   repeatedOptionValues,
 } from './options.ts';
 import type { ParsedArguments } from './parse-options.ts';
@@ -21,7 +21,7 @@ import { UsageError } from './usage.ts';
  * Builds the engine options. `keptDir` is used as the data directory, except that --ephemeral without --data creates a
  * temporary one.
  */
-export function engineOptions(parsed: ParsedArguments, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
+export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;
   const brokers = integerOption(parsed, 'brokers');
   const port = integerOption(parsed, 'port');
@@ -41,13 +41,14 @@ export function engineOptions(parsed: ParsedArguments, keptDir: string): Omit<En
     ...(parsed.values['schema-registry'] === true ? { schemaRegistry: true } : {}),
     ...(startTimeout === undefined ? {} : { startTimeoutMs: startTimeout * 1000 }),
     certificates: { hosts: advertise === undefined ? hosts : [advertise, ...hosts] },
-    configs: configOptions(parsed),
+    configs: parseConfigOptions(parsed),
     firstTopics: { topics: topics(parsed), offsetsTopic: parsed.values['offsets-topic'] === true },
     onBrokerEnd: reportBrokerEnd,
     ephemeral,
   };
   // Create the temporary directory last, so that an invalid option leaves none behind.
-  const dataDir = text(parsed, 'data') === undefined && ephemeral ? makeTemporaryDirectory('highwater-') : keptDir;
+  const dataDir =
+    stringOption(parsed, 'data') === undefined && ephemeral ? makeTemporaryDirectory('highwater-') : keptDir;
   return { dataDir, ...options };
 }
 
@@ -56,7 +57,7 @@ function reportBrokerEnd({ brokerId, message, advice }: UnexpectedBrokerExit): v
 }
 
 function advertisedHost(parsed: ParsedArguments): string | undefined {
-  const given = text(parsed, 'advertise');
+  const given = stringOption(parsed, 'advertise');
   if (given === undefined) return undefined;
   if (/^[^:]*:\d+$/.test(given)) {
     throw new UsageError(`--advertise needs a host without a port, not "${given}": the ports follow from --port`);

@@ -3,7 +3,7 @@ import { faultKindNames } from '../../main/core/fault-kinds.ts';
 import type { Fault } from '../../main/core/faults.ts';
 import { commands } from './command-table.ts';
 import { buildFaultFromOptions, parseFaultKind } from './fault-options.ts';
-import { helpFor } from './help.ts';
+import { formatHelp } from './help.ts';
 import { parseArguments } from './parse-options.ts';
 
 function faultFrom(command: string): Fault | string {
@@ -77,6 +77,6 @@ test.each([
 });
 
 test('the help lists every fault kind', () => {
-  const help = helpFor('fault');
+  const help = formatHelp('fault');
   for (const kind of faultKindNames) expect(help).toMatch(new RegExp(`^  ${kind} `, 'm'));
 });

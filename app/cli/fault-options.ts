@@ -11,8 +11,8 @@ import {
 } from '../../main/core/fault-kinds.ts';
 import type { Fault, FaultDirection, FaultKind, FaultPeer } from '../../main/core/faults.ts';
 import { closestName } from '../../main/core/closest-name.ts';
-import { text } from './options.ts';
-import { flagOption, valueOption, type Options, type ParsedArguments } from './parse-options.ts';
+import { stringOption } from './options.ts';
+import { flagOption, valueOption, type OptionDefinitions, type ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /**
@@ -31,7 +31,7 @@ const placeOptions = {
 } as const;
 
 /** The options that only some kinds of faults take. `faultKindsHelp` explains them kind by kind. */
-export const faultKindOptions: Options = {
+export const faultKindOptions: OptionDefinitions = {
   peer: valueOption('PEER', `add: for ${kindsWith('peer')}`),
   direction: valueOption('both|in|out', `add: for ${kindsWith('direction')}`),
   ...Object.fromEntries(
@@ -92,9 +92,9 @@ export function parseFaultKind(name: string, parsed: ParsedArguments): Given {
 export function buildFaultFromOptions(kind: FaultKind, brokerId: number, parsed: ParsedArguments): Fault {
   const { amounts, needsOne } = faultKindDefinition(kind);
   const own = Object.entries(amounts);
-  if (needsOne === true && own.every(([, { option }]) => text(parsed, option) === undefined))
+  if (needsOne === true && own.every(([, { option }]) => stringOption(parsed, option) === undefined))
     throw new UsageError(`fault ${kind} needs ${own.map(([, { option }]) => `--${option}`).join(' or ')}`);
-  const values = own.map(([name, amount]) => [name, valueOf(kind, amount, text(parsed, amount.option))]);
+  const values = own.map(([name, amount]) => [name, valueOf(kind, amount, stringOption(parsed, amount.option))]);
   const place = { brokerId, peer: peerOf(kind, parsed), direction: directionOf(parsed) };
   return makeFault(kind, place, Object.fromEntries(values));
 }
@@ -150,7 +150,7 @@ function numberOf({ option, unit }: NumberParameter, given: string): number {
 }
 
 function peerOf(kind: FaultKind, parsed: ParsedArguments): FaultPeer {
-  const given = text(parsed, 'peer');
+  const given = stringOption(parsed, 'peer');
   if (given === undefined) return defaultPeer(kind);
   if (given === 'brokers' || given === 'clients' || given === 'everyone') return given;
   if (/^\d+$/.test(given)) return Number(given);
@@ -158,7 +158,7 @@ function peerOf(kind: FaultKind, parsed: ParsedArguments): FaultPeer {
 }
 
 function directionOf(parsed: ParsedArguments): FaultDirection {
-  const given = text(parsed, 'direction') ?? 'both';
+  const given = stringOption(parsed, 'direction') ?? 'both';
   if (given === 'both' || given === 'in' || given === 'out') return given;
   throw new UsageError(`--direction must be both, in or out (as the broker sees it), not "${given}"`);
 }

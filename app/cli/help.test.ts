@@ -1,22 +1,22 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { commands, type Command } from './command-table.ts';
-import { completion, helpFor, usageErrorText } from './help.ts';
+import { commands, type CommandDefinition } from './command-table.ts';
+import { generateCompletionScript, formatHelp, usageErrorText } from './help.ts';
 import { parseArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
-test('helpFor shows only the named command, or all commands for an unknown name', () => {
-  const broker = helpFor('broker');
+test('formatHelp shows only the named command, or all commands for an unknown name', () => {
+  const broker = formatHelp('broker');
   expect(broker).toContain('highwater broker add');
   expect(broker).toContain('highwater broker start|stop');
   expect(broker).not.toContain('highwater up');
-  expect(helpFor('brokr')).toContain('highwater up');
+  expect(formatHelp('brokr')).toContain('highwater up');
 });
 
-test.each<[string, Command]>(Object.entries(commands))(
+test.each<[string, CommandDefinition]>(Object.entries(commands))(
   'the help of %s names exactly the options it accepts',
   (name, command) => {
-    const named = new Set(helpFor(name).match(/(?<=--)[a-z][a-z-]*/g));
+    const named = new Set(formatHelp(name).match(/(?<=--)[a-z][a-z-]*/g));
     expect(named).toEqual(new Set(Object.keys(command.options)));
   },
 );
@@ -45,7 +45,7 @@ test('a usage error is two lines even if it quotes a value with a line break', (
 
 test('bash completion offers commands, subcommands and options', () => {
   const complete = (...words: string[]) => {
-    const script = `${completion('bash')}
+    const script = `${generateCompletionScript('bash')}
       COMP_WORDS=(${words.map((each) => `'${each}'`).join(' ')}); COMP_CWORD=${words.length - 1}; _highwater; echo "\${COMPREPLY[@]}"`;
     return execFileSync('bash', ['-c', script], { encoding: 'utf8' }).trim().split(' ');
   };

@@ -1,7 +1,7 @@
 // Formats the command table as help and as shell completion.
 
-import { commands, isCommandName, type Command } from './command-table.ts';
-import type { Option } from './parse-options.ts';
+import { commands, isCommandName, type CommandDefinition } from './command-table.ts';
+import type { OptionDefinition } from './parse-options.ts';
 import { unknownSubcommandError, type UsageError } from './usage.ts';
 
 const title = 'highwater: a real multi-broker, Kafka-compatible cluster on this machine';
@@ -9,14 +9,14 @@ const lineWidth = 120;
 const descriptionColumn = 6;
 const optionHelpColumn = 32;
 
-const table: readonly (readonly [string, Command])[] = Object.entries(commands);
+const table: readonly (readonly [string, CommandDefinition])[] = Object.entries(commands);
 
 /** The help of one command, or the list of all commands if `name` is not one. */
-export function helpFor(name: string | undefined): string {
+export function formatHelp(name: string | undefined): string {
   if (!isCommandName(name)) {
     return [title, '', ...table.flatMap(([each, command]) => formLines(each, command))].join('\n');
   }
-  const command: Command = commands[name];
+  const command: CommandDefinition = commands[name];
   const options = Object.entries(command.options).flatMap(([each, option]) => optionLines(each, option));
   return [
     title,
@@ -36,14 +36,14 @@ export function usageErrorText({ message }: UsageError, name: string | undefined
   return `highwater: ${message.replaceAll(/\s*\n\s*/g, ' ')}\n  Run ${help}.`;
 }
 
-function formLines(name: string, { forms }: Command): string[] {
+function formLines(name: string, { forms }: CommandDefinition): string[] {
   return forms.flatMap(([synopsis, description]) => [
     `  highwater ${name} ${synopsis}`.trimEnd(),
     ...wrap(description, descriptionColumn),
   ]);
 }
 
-function optionLines(name: string, option: Option): string[] {
+function optionLines(name: string, option: OptionDefinition): string[] {
   const head = `  --${name}${option.type === 'boolean' ? '' : ` ${option.placeholder}${option.multiple ? '…' : ''}`}  `;
   const [first = '', ...rest] = wrap(option.help, optionHelpColumn);
   return head.length > optionHelpColumn ? [head.trimEnd(), first, ...rest] : [head + first.slice(head.length), ...rest];
@@ -55,7 +55,7 @@ function wrap(text: string, indent: number): string[] {
 }
 
 /** The subcommands and options of a command. Subcommands are the lower-case words of its synopses. */
-function wordsOf({ forms, options }: Command): string {
+function wordsOf({ forms, options }: CommandDefinition): string {
   const subcommands = forms.flatMap(([synopsis]) => synopsis.split(/[ |]/)).filter((word) => /^[a-z]/.test(word));
   return [...subcommands, ...Object.keys(options).map((name) => `--${name}`)].join(' ');
 }
@@ -64,7 +64,7 @@ function wordsOf({ forms, options }: Command): string {
  * Returns the completion script for bash, zsh or fish. Load it with `eval "$(highwater completion bash)"`, or in fish
  * with `| source`.
  */
-export function completion(shell: string | undefined): string {
+export function generateCompletionScript(shell: string | undefined): string {
   const names = Object.keys(commands).join(' ');
   if (shell === 'fish') {
     const first = `complete -c highwater -f -n __fish_use_subcommand -a '${names}'`;

@@ -4,7 +4,7 @@
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { escapeConsoleOutput } from './output/terminal.ts';
 import { commands, isCommandName, type CommandName } from './command-table.ts';
-import { completion, helpFor, usageErrorText } from './help.ts';
+import { generateCompletionScript, formatHelp, usageErrorText } from './help.ts';
 import { didYouMean, isClusterError, UsageError } from './usage.ts';
 
 type Load = () => Promise<{ run(args: string[]): Promise<number> }>;
@@ -45,13 +45,13 @@ async function runCommand(argv: string[]): Promise<number> {
   // Arguments after `--` belong to another program.
   const own = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
   if (name === undefined || own.includes('--help') || own.includes('-h')) {
-    console.log(helpFor(name === 'help' ? args[0] : name));
+    console.log(formatHelp(name === 'help' ? args[0] : name));
     return name === undefined ? 2 : 0;
   }
   if (!isCommandName(name)) throw unknownCommand(name);
   if (name === 'help' && args[0] !== undefined && !isCommandName(args[0])) throw unknownCommand(args[0]);
-  if (name === 'help') console.log(helpFor(args[0]));
-  else if (name === 'completion') console.log(completion(args[0]));
+  if (name === 'help') console.log(formatHelp(args[0]));
+  else if (name === 'completion') console.log(generateCompletionScript(args[0]));
   else if (name === 'version') console.log(__HIGHWATER_VERSION__);
   else return (await modules[name]()).run(args);
   return 0;

@@ -12,12 +12,12 @@ import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { connectionOptions } from './command-table.ts';
 import { parseConnectionSettings } from './commands/doctor.ts';
 import { connectInProcess } from './in-process.ts';
-import { dataDir, text } from './options.ts';
+import { resolveDataDir, stringOption } from './options.ts';
 import type { ParsedArguments } from './parse-options.ts';
-import { runningClusterView } from './running.ts';
+import { fetchRunningClusterView } from './running.ts';
 import { UsageError } from './usage.ts';
 
-export type OpenedCluster = {
+export type CliClusterConnection = {
   readonly cluster: Pick<ExternalCluster, 'look' | 'stop'>;
   readonly client: Bridge;
   readonly bootstrap: string;
@@ -32,10 +32,11 @@ export type OpenedCluster = {
 export async function openCluster(
   parsed: ParsedArguments,
   { readOnly, registryUrl }: { readonly readOnly: boolean; readonly registryUrl?: string | undefined },
-): Promise<OpenedCluster> {
+): Promise<CliClusterConnection> {
   requireBootstrapFor(parsed);
-  const directory = dataDir(parsed);
-  const given = text(parsed, 'bootstrap') === undefined ? await localSettings(directory) : externalSettings(parsed);
+  const directory = resolveDataDir(parsed);
+  const given =
+    stringOption(parsed, 'bootstrap') === undefined ? await localSettings(directory) : externalSettings(parsed);
   const url = registryUrl ?? given.registryUrl;
   const cluster = await ExternalCluster.open({
     runtime: nodeRuntime({ privateSockets: given.privateSockets }),
@@ -44,7 +45,7 @@ export async function openCluster(
     // Persist nothing: the reassignment state in a data directory belongs to the process that runs that cluster.
     path: null,
   }).catch((error: unknown) => {
-    throw forTerminal(error, text(parsed, 'bootstrap'));
+    throw forTerminal(error, stringOption(parsed, 'bootstrap'));
   });
   return { cluster, client: connectInProcess(cluster.api()), bootstrap: given.settings.bootstrap, registryUrl: url };
 }
@@ -64,8 +65,8 @@ function forTerminal(error: unknown, bootstrap: string | undefined): unknown {
  * silently.
  */
 function requireBootstrapFor(parsed: ParsedArguments): void {
-  if (text(parsed, 'bootstrap') !== undefined) return;
-  const other = Object.keys(connectionOptions).find((name) => text(parsed, name) !== undefined);
+  if (stringOption(parsed, 'bootstrap') !== undefined) return;
+  const other = Object.keys(connectionOptions).find((name) => stringOption(parsed, name) !== undefined);
   if (other !== undefined) throw new UsageError(`--${other} needs --bootstrap HOST:PORT`);
 }
 
@@ -90,7 +91,7 @@ const plain = {
 const noSecrets = { password: null, privateKey: null };
 
 async function localSettings(directory: string): Promise<Given> {
-  const { brokers, schemaRegistryUrl } = await runningClusterView(directory);
+  const { brokers, schemaRegistryUrl } = await fetchRunningClusterView(directory);
   // Use the plaintext ports rather than the view's bootstrap address, which may require a login.
   const bootstrap = brokers.map(({ host, port }) => `${host}:${port}`).join(',');
   const sockets = new ClusterDirectory(directory, nodeRuntime().disk).readRunning()?.socketDirectory;
@@ -107,7 +108,7 @@ function externalSettings(parsed: ParsedArguments): Given {
   return {
     settings: {
       ...plain,
-      bootstrap: text(parsed, 'bootstrap') ?? '',
+      bootstrap: stringOption(parsed, 'bootstrap') ?? '',
       protocol,
       mechanism: credentials?.mechanism ?? plain.mechanism,
       user: credentials?.user ?? '',

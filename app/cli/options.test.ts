@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { commands } from './command-table.ts';
-import { dataDir, parseSecurityOptions, workspacesDir } from './options.ts';
+import { resolveDataDir, parseSecurityOptions, resolveWorkspacesDir } from './options.ts';
 import { parseArguments } from './parse-options.ts';
 
 let folder = '';
@@ -52,12 +52,12 @@ it('ignores empty directory variables and rejects an empty --data', () => {
   const none = parseArguments([], commands.up);
   vi.stubEnv('HIGHWATER_DATA', '');
   vi.stubEnv('HIGHWATER_HOME', '');
-  expect(dataDir(none)).toMatch(/\.highwater.default$/);
-  expect(workspacesDir()).toMatch(/\.highwater$/);
-  expect(() => dataDir(parseArguments(['--data', ''], commands.up))).toThrow('--data needs a directory');
+  expect(resolveDataDir(none)).toMatch(/\.highwater.default$/);
+  expect(resolveWorkspacesDir()).toMatch(/\.highwater$/);
+  expect(() => resolveDataDir(parseArguments(['--data', ''], commands.up))).toThrow('--data needs a directory');
   // A relative path is resolved to an absolute one.
   vi.stubEnv('HIGHWATER_DATA', 'kafka-data');
-  expect(dataDir(none)).toBe(resolve('kafka-data'));
+  expect(resolveDataDir(none)).toBe(resolve('kafka-data'));
 });
 
 it('warns about likely mistakes in a users file without printing passwords', () => {

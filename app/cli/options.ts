@@ -12,28 +12,28 @@ import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 import { isUserLine, usersFileWarnings } from './users-file.ts';
 
-export function text(parsed: ParsedArguments, name: string): string | undefined {
+export function stringOption(parsed: ParsedArguments, name: string): string | undefined {
   const value = parsed.values[name];
   return typeof value === 'string' ? value : undefined;
 }
 
 export function integerOption(parsed: ParsedArguments, name: string): number | undefined {
-  const value = text(parsed, name);
+  const value = stringOption(parsed, name);
   if (value === undefined) return undefined;
   if (!/^\d+$/.test(value)) throw new UsageError(`--${name} must be a whole number, not "${value}"`);
   return Number(value);
 }
 
 /** Returns the absolute data directory from --data, $HIGHWATER_DATA or the default. */
-export function dataDir(parsed: ParsedArguments, otherwise = join(homedir(), '.highwater', 'default')): string {
-  const given = text(parsed, 'data');
+export function resolveDataDir(parsed: ParsedArguments, otherwise = join(homedir(), '.highwater', 'default')): string {
+  const given = stringOption(parsed, 'data');
   // `--data "$DIR"` with an unset DIR would otherwise put the cluster in the current directory.
   if (given === '') throw new UsageError('--data needs a directory, but the value is empty');
   return resolve(given ?? fromEnvironment('HIGHWATER_DATA') ?? otherwise);
 }
 
 /** Returns the directory of the app's workspaces. */
-export function workspacesDir(otherwise = join(homedir(), '.highwater')): string {
+export function resolveWorkspacesDir(otherwise = join(homedir(), '.highwater')): string {
   return resolve(fromEnvironment('HIGHWATER_HOME') ?? otherwise);
 }
 
@@ -44,13 +44,13 @@ function fromEnvironment(name: 'HIGHWATER_DATA' | 'HIGHWATER_HOME'): string | un
 }
 
 export function profileOption(parsed: ParsedArguments): 'laptop' | 'kafka' | undefined {
-  const value = text(parsed, 'profile');
+  const value = stringOption(parsed, 'profile');
   if (value === undefined || value === 'laptop' || value === 'kafka') return value;
   throw new UsageError(`--profile must be laptop or kafka, not "${value}"`);
 }
 
 /** Parses the `--config name=value` pairs. */
-export function configOptions(parsed: ParsedArguments): Record<string, string> {
+export function parseConfigOptions(parsed: ParsedArguments): Record<string, string> {
   const result: Record<string, string> = {};
   for (const pair of repeatedOptionValues(parsed, 'config')) {
     const equals = pair.indexOf('=');
@@ -73,7 +73,7 @@ export function parseSecurityOptions(parsed: ParsedArguments): SecuredAccess | u
     if (colon < 1 || colon === pair.length - 1) throw new UsageError(`${where} needs name:password`);
     users[pair.slice(0, colon)] = pair.slice(colon + 1);
   };
-  const file = text(parsed, 'users-file');
+  const file = stringOption(parsed, 'users-file');
   if (file !== undefined) {
     const lines = linesOf(file);
     for (const [index, line] of lines.entries()) if (isUserLine(line)) add(line, `line ${index + 1} of ${file}`);
@@ -84,7 +84,7 @@ export function parseSecurityOptions(parsed: ParsedArguments): SecuredAccess | u
   }
   for (const pair of repeatedOptionValues(parsed, 'user')) add(pair, '--user');
   const hasUsers = parsed.values['sasl'] === true || Object.keys(users).length > 0;
-  const value = text(parsed, 'client-auth');
+  const value = stringOption(parsed, 'client-auth');
   const clientAuth = clientAuths.find((each) => each === value);
   if (value !== undefined && clientAuth === undefined) {
     throw new UsageError(`--client-auth must be none, requested or required, not "${value}"`);
@@ -92,7 +92,7 @@ export function parseSecurityOptions(parsed: ParsedArguments): SecuredAccess | u
   const hasTls =
     parsed.values['tls'] === true || value !== undefined || repeatedOptionValues(parsed, 'tls-host').length > 0;
   const isInternal = parsed.values['secure-internal'] === true;
-  const plaintext = text(parsed, 'plaintext');
+  const plaintext = stringOption(parsed, 'plaintext');
   if (plaintext !== undefined && plaintext !== 'open' && plaintext !== 'closed') {
     throw new UsageError(`--plaintext must be open or closed, not "${plaintext}"`);
   }

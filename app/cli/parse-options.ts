@@ -3,23 +3,23 @@
 import { parseArgs } from 'node:util';
 import { didYouMean, UsageError } from './usage.ts';
 
-export type Option =
+export type OptionDefinition =
   | { readonly type: 'boolean'; readonly help: string }
   | { readonly type: 'string'; readonly placeholder: string; readonly multiple: boolean; readonly help: string };
-export type Options = Readonly<Record<string, Option>>;
+export type OptionDefinitions = Readonly<Record<string, OptionDefinition>>;
 
 export type ParsedArguments = {
   readonly values: Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
   readonly positionals: string[];
 };
 
-export const flagOption = (help: string): Option => ({ type: 'boolean', help });
+export const flagOption = (help: string): OptionDefinition => ({ type: 'boolean', help });
 
-export function valueOption(placeholder: string, help: string): Option {
+export function valueOption(placeholder: string, help: string): OptionDefinition {
   return { type: 'string', placeholder, multiple: false, help };
 }
 
-export function repeatableOption(placeholder: string, help: string): Option {
+export function repeatableOption(placeholder: string, help: string): OptionDefinition {
   return { type: 'string', placeholder, multiple: true, help };
 }
 
@@ -29,7 +29,7 @@ export function repeatableOption(placeholder: string, help: string): Option {
  */
 export function parseArguments(
   args: string[],
-  { options, takesArguments = false }: { readonly options: Options; readonly takesArguments?: boolean },
+  { options, takesArguments = false }: { readonly options: OptionDefinitions; readonly takesArguments?: boolean },
 ): ParsedArguments {
   const { values, positionals, tokens } = parseArgs({ args, options, strict: false, tokens: true });
   for (const token of tokens) {

@@ -35,6 +35,6 @@ export async function requestRunningCluster<Name extends ClusterEndpoint>(
   return connection.request(endpoint, input).finally(connection.close);
 }
 
-export async function runningClusterView(dataDir: string): Promise<ClusterView> {
+export async function fetchRunningClusterView(dataDir: string): Promise<ClusterView> {
   return (await requestRunningCluster(dataDir, 'cluster.snapshot', {})).view;
 }

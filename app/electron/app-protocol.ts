@@ -2,7 +2,7 @@
 // loading or calling anything else.
 
 import { protocol } from 'electron';
-import { pageHeaders, rendererFile } from '../renderer-files.ts';
+import { buildSecurityHeaders, readRendererFile } from '../renderer-files.ts';
 
 export const pageOrigin = 'app://highwater';
 
@@ -18,13 +18,13 @@ export function isAppUrl(url: string): boolean {
   return url === pageOrigin || url.startsWith(`${pageOrigin}/`);
 }
 
-export function serveApp(rendererDir: string): void {
-  const headers = pageHeaders([]);
+export function serveRendererFiles(rendererDir: string): void {
+  const headers = buildSecurityHeaders([]);
   protocol.handle('app', async (request) => {
     const textResponse = (status: number, text: string) => new Response(text, { status, headers });
     if (!isAppUrl(request.url)) return textResponse(404, 'Not found.');
     if (request.method !== 'GET' && request.method !== 'HEAD') return textResponse(405, 'GET only.');
-    const file = await rendererFile(rendererDir, request.url);
+    const file = await readRendererFile(rendererDir, request.url);
     if (file === null) return textResponse(404, 'Not found.');
     return new Response(request.method === 'HEAD' ? null : file.body, {
       headers: { ...headers, 'content-type': file.contentType },

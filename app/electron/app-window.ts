@@ -4,7 +4,7 @@
 import { BrowserWindow, dialog, screen } from 'electron';
 import { pageOrigin } from './app-protocol.ts';
 import {
-  placementOnClose,
+  windowPlacementToSave,
   defaultWindowSize,
   restoredBounds,
   minWindowSize,
@@ -65,7 +65,7 @@ export class AppWindow {
     });
     // The window title shows the cluster's status. Do not let the page's title overwrite it.
     window.on('page-title-updated', (event) => event.preventDefault());
-    window.on('close', () => onClose(placementOnClose(window, bounds)));
+    window.on('close', () => onClose(windowPlacementToSave(window, bounds)));
     window.on('closed', onClosed);
     // Do not block a Windows shutdown or logout, because Windows would ask the user whether to wait. Acknowledged
     // records are safe even if the brokers are killed.

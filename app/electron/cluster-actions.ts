@@ -11,7 +11,7 @@ type ClusterActions = Pick<MenuActions, 'copyBootstrap' | 'openDataDirectory' | 
  * Builds the menu and tray actions. `shown` returns the cluster that they currently apply to, and its last known
  * bootstrap address.
  */
-export function clusterActions(
+export function createClusterMenuActions(
   shown: () => { readonly workspace: WorkspaceView | null; readonly lastBootstrap: string | null },
 ): ClusterActions {
   const open = (folder: string): void => {

@@ -2,7 +2,13 @@ import { expect, test } from 'vitest';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { BrokerView, ClusterView, JournalEntry, JournalEvent } from '../../main/contract/views.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { alertsForEvent, countRunningBrokers, ClusterStatusTracker, drillAlert, statusText } from './cluster-watch.ts';
+import {
+  alertsForEvent,
+  countRunningBrokers,
+  ClusterStatusTracker,
+  alertForFinishedDrill,
+  statusText,
+} from './cluster-watch.ts';
 
 const broker = (id: number, process: BrokerView['process']) => ({ id, process }) as BrokerView;
 const event = (entry: JournalEntry) => ({ entry }) as JournalEvent;
@@ -30,8 +36,8 @@ test('raises an alert for a broker that exits unexpectedly, but not for one that
 
 test('raises an alert with the verdict when a drill ends, but not while it runs', () => {
   const progress = { runId: 'r-1', title: 'A leader crashes', state: 'running', isOver: false } as DrillProgress;
-  expect(drillAlert(progress)).toBeNull();
-  expect(drillAlert({ ...progress, state: 'failed', isOver: true })).toEqual({
+  expect(alertForFinishedDrill(progress)).toBeNull();
+  expect(alertForFinishedDrill({ ...progress, state: 'failed', isOver: true })).toEqual({
     title: 'Drill finished: A leader crashes',
     body: 'An expectation was not met.',
     hash: '#/drills/runs/r-1',

@@ -13,7 +13,7 @@ export type ClusterStatus = {
 };
 
 /** The content of a desktop notification. `hash` is the page to open when the notification is clicked. */
-export type Alert = { readonly title: string; readonly body: string; readonly hash: string };
+export type DesktopAlert = { readonly title: string; readonly body: string; readonly hash: string };
 
 export class ClusterStatusTracker {
   readonly #brokerUp = new Map<number, boolean>();
@@ -45,7 +45,7 @@ export function countRunningBrokers({ workspaces }: Pick<WorkspaceList, 'workspa
 }
 
 /** Returns the alerts for a journal event. A broker exit that was requested raises none. */
-export function alertsForEvent({ entry }: JournalEvent): Alert[] {
+export function alertsForEvent({ entry }: JournalEvent): DesktopAlert[] {
   if (entry.kind === 'process.exited' && !entry.wanted) {
     const how = entry.signal === null ? `exited with code ${entry.code}` : `was terminated by ${entry.signal}`;
     return [{ title: `Broker ${entry.brokerId} died`, body: `Its process ${how}.`, hash: '#/events' }];
@@ -57,7 +57,7 @@ export function alertsForEvent({ entry }: JournalEvent): Alert[] {
 }
 
 /** Returns the alert for a drill that has ended, or null while it is running. */
-export function drillAlert({ isOver, state, title, runId }: DrillProgress): Alert | null {
+export function alertForFinishedDrill({ isOver, state, title, runId }: DrillProgress): DesktopAlert | null {
   if (!isOver) return null;
   const verdicts: Partial<Record<DrillProgress['state'], string>> = {
     passed: 'All expectations were met.',

@@ -18,7 +18,7 @@ export type LockdownOptions = {
  * Installs the restrictions on every page. It must be called after Electron's app is ready and before the first window
  * opens.
  */
-export function lockDown(options: LockdownOptions): void {
+export function restrictWebContents(options: LockdownOptions): void {
   lockDownSession(session.defaultSession);
   app.on('web-contents-created', (_event, contents) => lockDownContents(contents, options));
 }

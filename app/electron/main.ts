@@ -7,15 +7,15 @@ import { join } from 'node:path';
 import { app, BrowserWindow, dialog } from 'electron';
 import type { Engine } from '../../main/host/engine.ts';
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
-import { workspacesDir } from '../cli/options.ts';
+import { resolveWorkspacesDir } from '../cli/options.ts';
 import { silenceLibraryWarnings } from '../library-warnings.ts';
-import { isAppUrl, registerAppScheme, serveApp } from './app-protocol.ts';
+import { isAppUrl, registerAppScheme, serveRendererFiles } from './app-protocol.ts';
 import { findDeepLink, deepLinkScheme } from './deep-links.ts';
 import { serveApiOverIpc } from './ipc-host.ts';
 import { prepareLocalDataDir } from './local-data-dir.ts';
 import { prepareAppWithPortPrompt } from './port-prompt.ts';
 import { DesktopShell } from './shell.ts';
-import { startOptions } from './start-options.ts';
+import { parseStartOptions } from './start-options.ts';
 import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
 
 const distDir = join(__dirname, '..');
@@ -53,11 +53,11 @@ async function start(): Promise<void> {
   if (app.isPackaged) app.setAsDefaultProtocolClient(deepLinkScheme);
   await app.whenReady();
   const args = process.argv.slice(app.isPackaged ? 1 : 2);
-  const options = startOptions(args, join(localData, 'clusters', 'default'));
+  const options = parseStartOptions(args, join(localData, 'clusters', 'default'));
   const isRootEphemeral = options.engine.ephemeral === true;
   const root = isRootEphemeral
     ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`)
-    : workspacesDir(join(localData, 'clusters'));
+    : resolveWorkspacesDir(join(localData, 'clusters'));
   const prepared = await prepareAppWithPortPrompt({
     engine: { ...options.engine, brokerScript },
     root,
@@ -65,7 +65,7 @@ async function start(): Promise<void> {
   });
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
-  serveApp(join(distDir, 'renderer'));
+  serveRendererFiles(join(distDir, 'renderer'));
   // Load the login shell's variables only after the data directories are chosen, so that the choice never depends on
   // how fast the shell responds.
   serveApiOverIpc(withUserEnvironment(workspaces, loadUserEnvironment()), isAppUrl);

@@ -24,7 +24,7 @@ export type MenuCheckboxStates = {
   readonly updates: boolean | null;
 };
 
-export function menuTemplate(
+export function buildAppMenuTemplate(
   platform: NodeJS.Platform,
   actions: MenuActions,
   workspaces: readonly { readonly id: string; readonly name: string }[],
@@ -149,7 +149,7 @@ function macAppMenu(settings: MenuItemConstructorOptions): MenuItemConstructorOp
 }
 
 /** The tray's menu. Its first item shows the cluster's status. */
-export function trayTemplate(status: string, actions: MenuActions): MenuItemConstructorOptions[] {
+export function buildTrayMenuTemplate(status: string, actions: MenuActions): MenuItemConstructorOptions[] {
   return [
     { id: 'status', label: `Cluster ${status}`, enabled: false },
     { type: 'separator' },

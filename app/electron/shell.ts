@@ -10,11 +10,11 @@ import { textOfFile } from '../../main/serde/file-text.ts';
 import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
 import { AppWindows } from './app-windows.ts';
-import { clusterActions } from './cluster-actions.ts';
+import { createClusterMenuActions } from './cluster-actions.ts';
 import { countRunningBrokers, ClusterStatusTracker, statusText } from './cluster-watch.ts';
 import { findDeepLink, drillFileRoute, type DeepLink } from './deep-links.ts';
-import { lockDown } from './lockdown.ts';
-import { menuTemplate, type MenuActions } from './menu.ts';
+import { restrictWebContents } from './lockdown.ts';
+import { buildAppMenuTemplate, type MenuActions } from './menu.ts';
 import { QuitGuard } from './quit-guard.ts';
 import { ShellSettings } from './shell-settings.ts';
 import { ClusterTray } from './tray.ts';
@@ -64,7 +64,7 @@ export class DesktopShell {
       onKept: () => this.#windows.closeAll(),
       onCancelled: () => this.#windows.showCurrent(),
     });
-    lockDown({ onFileDropped: (url) => this.openDrill(fileURLToPath(url)) });
+    restrictWebContents({ onFileDropped: (url) => this.openDrill(fileURLToPath(url)) });
     this.#setMenu(actions);
     this.#listen(actions);
     if (settings.updates) void this.#updates.check(false);
@@ -96,8 +96,8 @@ export class DesktopShell {
     return workspaces.find(({ id }) => id === name) ?? workspaces.find(isNamed) ?? null;
   }
 
-  #clusterActions(shownId: () => string): ReturnType<typeof clusterActions> {
-    return clusterActions(() => {
+  #clusterActions(shownId: () => string): ReturnType<typeof createClusterMenuActions> {
+    return createClusterMenuActions(() => {
       const workspace = this.#workspaces.list().workspaces.find(({ id }) => id === shownId()) ?? null;
       return { workspace, lastBootstrap: workspace?.isHome === true ? this.#watch.status().bootstrap : null };
     });
@@ -112,7 +112,9 @@ export class DesktopShell {
     this.#menuNames = names;
     const { notifies, updates } = this.#settings;
     const choices = { notifies, updates: this.#updates.hasSource ? updates : null };
-    Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(process.platform, actions, workspaces, choices)));
+    Menu.setApplicationMenu(
+      Menu.buildFromTemplate(buildAppMenuTemplate(process.platform, actions, workspaces, choices)),
+    );
   }
 
   #listen(actions: MenuActions): void {

@@ -3,14 +3,14 @@
 
 import { parseArgs } from 'node:util';
 import { commands } from '../cli/command-table.ts';
-import { engineOptions } from '../cli/engine-options.ts';
-import { dataDir } from '../cli/options.ts';
+import { parseEngineOptions } from '../cli/engine-options.ts';
+import { resolveDataDir } from '../cli/options.ts';
 import type { ParsedArguments } from '../cli/parse-options.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
 
 export type StartOptions = { readonly engine: Omit<EngineOptions, 'brokerScript'>; readonly demo: boolean };
 
-export function startOptions(args: readonly string[], defaultDataDir: string): StartOptions {
+export function parseStartOptions(args: readonly string[], defaultDataDir: string): StartOptions {
   const { values, positionals } = parseArgs({
     args: [...args],
     options: commands.app.options,
@@ -19,7 +19,7 @@ export function startOptions(args: readonly string[], defaultDataDir: string): S
   });
   const parsed = { values: { ...values, port: values['cluster-port'] } as ParsedArguments['values'], positionals };
   return {
-    engine: engineOptions(parsed, dataDir(parsed, defaultDataDir)),
+    engine: parseEngineOptions(parsed, resolveDataDir(parsed, defaultDataDir)),
     demo: values['no-demo'] !== true,
   };
 }

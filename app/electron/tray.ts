@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { Menu, nativeImage, Tray } from 'electron';
 import { statusText, type ClusterStatus } from './cluster-watch.ts';
-import { trayTemplate, type MenuActions } from './menu.ts';
+import { buildTrayMenuTemplate, type MenuActions } from './menu.ts';
 
 const iconNames: Readonly<Record<ClusterStatus['state'], string>> = {
   starting: 'busy',
@@ -36,7 +36,7 @@ export class ClusterTray {
     this.#shown = text;
     this.#tray.setImage(this.#image(status.state));
     this.#tray.setToolTip(`Highwater: cluster ${text}`);
-    this.#tray.setContextMenu(Menu.buildFromTemplate(trayTemplate(text, this.#actions)));
+    this.#tray.setContextMenu(Menu.buildFromTemplate(buildTrayMenuTemplate(text, this.#actions)));
   }
 
   remove(): void {

@@ -54,7 +54,7 @@ function shrinkToFit(span: Span, screens: readonly Span[]): Span {
  * Returns the bounds to save for a closing window. X11 may report the maximized size as the normal size too. In that
  * case, the bounds that the window was opened with are saved.
  */
-export function placementOnClose(
+export function windowPlacementToSave(
   window: { isMaximized(): boolean; getBounds(): Rectangle; getNormalBounds(): Rectangle },
   opened: Rectangle | null,
 ): WindowPlacement {

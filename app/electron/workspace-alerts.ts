@@ -3,9 +3,9 @@
 
 import type { Channel, PushPayloads } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { type Alert, alertsForEvent, drillAlert } from './cluster-watch.ts';
+import { type DesktopAlert, alertsForEvent, alertForFinishedDrill } from './cluster-watch.ts';
 
-export type WorkspaceAlert = Alert & { readonly workspaceId: string };
+export type WorkspaceAlert = DesktopAlert & { readonly workspaceId: string };
 
 type Source = {
   list(): { readonly workspaces: readonly WorkspaceView[] };
@@ -59,7 +59,7 @@ export class WorkspaceAlerts {
     const ends = [
       this.#source.subscribe('cluster.delta', id, ({ events = [] }) => this.#raise(id, events.flatMap(alertsForEvent))),
       this.#source.subscribe('drill.progress', id, (progress) => {
-        const alert = drillAlert(progress);
+        const alert = alertForFinishedDrill(progress);
         if (alert !== null) this.#raise(id, [alert]);
       }),
     ];
@@ -69,7 +69,7 @@ export class WorkspaceAlerts {
   }
 
   /** Prefixes each alert's title with the cluster name if there are several clusters. */
-  #raise(workspaceId: string, alerts: readonly Alert[]): void {
+  #raise(workspaceId: string, alerts: readonly DesktopAlert[]): void {
     if (alerts.length === 0) return;
     const { workspaces } = this.#source.list();
     const name = workspaces.length > 1 ? workspaces.find(({ id }) => id === workspaceId)?.name : undefined;

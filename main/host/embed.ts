@@ -13,7 +13,7 @@ import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.t
 import { externalBootstrapServers } from '../cluster/supervisor/topology.ts';
 import type { FirstTopic } from '../cluster/topics/first-topic.ts';
 import { Engine } from './engine.ts';
-import { programPlan } from '../rehearsal/program/program-plan.ts';
+import { createProgramPlan } from '../rehearsal/program/program-plan.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
 import { runProbeOnFreshCluster, runProbeOnExistingCluster } from './run-probe.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
@@ -168,7 +168,7 @@ export function probe(options: ProbeOptions): Promise<ProbeReport> {
 
 function probeSettings({ in: from, out, ...options }: ProbeOptions) {
   const { expect: promise = 'at-least-once', only = null, partitions = 2, forMs = 300_000 } = options;
-  return { plan: programPlan('program', { ...options, from, to: out }), promise, only, partitions, forMs };
+  return { plan: createProgramPlan('program', { ...options, from, to: out }), promise, only, partitions, forMs };
 }
 
 function securedAccess({ users, tls, secureInternal }: StartClusterOptions): SecuredAccess {

@@ -22,7 +22,11 @@ import { plaintextBootstrapServers } from '../cluster/supervisor/topology.ts';
 import { schemaRegistryOptions } from './schema-registry-options.ts';
 import { DrillHost } from '../rehearsal/drills/drill-host.ts';
 import type { DrillEnvironment } from '../rehearsal/drill-environment.ts';
-import type { ClusterRequirements, FreshCluster, OpenFreshCluster } from '../rehearsal/drills/fresh-cluster.ts';
+import type {
+  ClusterRequirements,
+  TemporaryCluster,
+  StartTemporaryCluster,
+} from '../rehearsal/drills/fresh-cluster.ts';
 import { faultHandlers } from '../cluster/supervisor/fault-handlers.ts';
 import { ProbeHost } from '../rehearsal/probe/probe-host.ts';
 import { KeyLab } from '../rehearsal/labs/key-lab.ts';
@@ -126,7 +130,7 @@ export class Engine implements HostedCluster {
         push: (to, payload) => this.#pushes.push(`requests.${to}`, payload),
       },
     });
-    const openCluster: OpenFreshCluster = (needs) =>
+    const openCluster: StartTemporaryCluster = (needs) =>
       Engine.openFresh(needs, { dataDir: makeTemporaryDirectory('highwater-drill-'), brokerScript });
     this.#drills = new DrillHost({
       runtime,
@@ -173,7 +177,7 @@ export class Engine implements HostedCluster {
   static async openFresh(
     { brokers, profile, configs, schemaRegistry }: ClusterRequirements,
     place: Pick<EngineOptions, 'dataDir' | 'brokerScript'>,
-  ): Promise<FreshCluster> {
+  ): Promise<TemporaryCluster> {
     const needs = { brokers, profile, configs, schemaRegistry };
     const engine = await Engine.prepare({ ...place, ...needs, ephemeral: true, port: 0 });
     try {

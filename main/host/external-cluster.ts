@@ -28,7 +28,7 @@ import { encryptedNetwork } from '../cluster/external/tls-handshake.ts';
 import { delegatingSchemaHandlers } from '../registry/schema-handlers.ts';
 import type { SchemaHandlers } from '../registry/schema-handlers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
-import { presetViews } from '../rehearsal/presets/preset-measurements.ts';
+import { listPresetViews } from '../rehearsal/presets/preset-measurements.ts';
 import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 
 export type ExternalClusterOptions = {
@@ -209,7 +209,7 @@ export class ExternalCluster implements HostedCluster {
           (producers) => ({ replicas: [], producers, producersProblem: null }),
           (error: unknown) => ({ replicas: [], producers: [], producersProblem: errorMessage(error) }),
         ),
-      'producers.presets': () => presetViews(),
+      'producers.presets': () => listPresetViews(),
       'producers.measurements': () => ({
         isRunning: false,
         current: null,

@@ -4,7 +4,7 @@ import type { ProbeReport } from '../contract/probe-views.ts';
 import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts';
 import { createProbeTopics, probeClusterRequirements } from '../rehearsal/probe/probe-topics.ts';
 import type { DrillEnvironment } from '../rehearsal/drill-environment.ts';
-import { RunChanges } from '../rehearsal/drills/run-changes.ts';
+import { RunChangeTracker } from '../rehearsal/drills/run-changes.ts';
 import { Engine } from './engine.ts';
 
 type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {
@@ -42,7 +42,7 @@ export async function runProbeOnExistingCluster(
   world: DrillEnvironment,
   settings: ProbeSettings,
 ): Promise<ProbeReport> {
-  const own = new RunChanges(world);
+  const own = new RunChangeTracker(world);
   try {
     return await runProbe({ ...world, control: own.control }, settings);
   } finally {

@@ -11,7 +11,7 @@ import type { Programs } from '../runtime/programs.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
 /** Client requests, which the brokers report while there is a subscriber. */
-export type RequestSource = {
+export type ClientRequestFeed = {
   follow(receive: (push: RequestsPush) => void): () => void;
   details(id: number): RequestDetails;
 };
@@ -22,7 +22,7 @@ export type DrillEnvironment = {
   readonly bootstrap: readonly NodeEndpoint[];
   /** Starts the user's programs. */
   readonly programs: Programs;
-  readonly requests: RequestSource;
+  readonly requests: ClientRequestFeed;
   /** Prepended to the drill's topic and group names to avoid collisions. */
   readonly prefix: string;
   view(): ClusterView;

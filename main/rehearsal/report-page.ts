@@ -20,7 +20,7 @@ export type ReportPage = {
   readonly body: string;
 };
 
-export function reportPage(page: ReportPage): string {
+export function renderReportPage(page: ReportPage): string {
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">

@@ -3,7 +3,7 @@
 // unknown.
 
 import { afterEach, expect, test } from 'vitest';
-import { requestRunningCluster, runningClusterView } from '../../app/cli/running.ts';
+import { requestRunningCluster, fetchRunningClusterView } from '../../app/cli/running.ts';
 import { TopicAdminWorkload, type RoundRobinSend } from '../../main/broker/simulated/administrator.test-kit.ts';
 import type { ActiveFault, MessageHold } from '../../main/core/faults.ts';
 import { latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
@@ -38,7 +38,7 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
     message: 'answer',
     forMs: 700,
   };
-  const faults = async (): Promise<readonly ActiveFault[]> => (await runningClusterView(dataDir)).faults;
+  const faults = async (): Promise<readonly ActiveFault[]> => (await fetchRunningClusterView(dataDir)).faults;
   while (!isDone()) {
     const { id } = await requestRunningCluster(dataDir, 'fault.add', { fault });
     let isLost = false;

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../main/contract/drill-views.ts';
-import { rebalanceDrill, rebalanceEvents } from '../../main/rehearsal/labs/models/rebalance-lab.ts';
+import { generateRebalanceLabDrill, rebalanceEvents } from '../../main/rehearsal/labs/models/rebalance-lab.ts';
 import { rebalancesOfRun } from '../../main/rehearsal/timeline/rebalance-comparison.ts';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Engine } from '../../main/host/engine.ts';
@@ -92,7 +92,7 @@ test('the rebalance lab and the drill verdict agree on how long partitions were 
   const death = rebalanceEvents.find(({ name }) => name === 'dies');
   if (death === undefined) throw new Error('the lab knows how a member dies');
   const file = join(directory(), 'death.yaml');
-  writeFileSync(file, rebalanceDrill(death));
+  writeFileSync(file, generateRebalanceLabDrill(death));
   const run = await engine.runDrill(file, 1);
   expect(run.state).toBe('passed');
   const turns = rebalancesOfRun(run);

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import { clusterStatusJson } from '../../app/cli/commands/status.ts';
-import { runningClusterView } from '../../app/cli/running.ts';
+import { fetchRunningClusterView } from '../../app/cli/running.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { cliPath, eventually, runHighwaterCli, createTemporaryDirectory } from '../support/cluster.ts';
@@ -96,7 +96,7 @@ test('drill incident reads commands from stdin and reveals the cause at the end'
   await eventually('the clients are running', () => output.includes('clients are running'), 60_000);
   const dataDir = /--data (\S+)/.exec(output)?.[1] ?? '';
   const gone = async (): Promise<number | undefined> => {
-    const view = await runningClusterView(dataDir);
+    const view = await fetchRunningClusterView(dataDir);
     return clusterStatusJson(view).brokers.find(({ alive }) => !alive)?.id;
   };
   await eventually('a broker is missing', async () => (await gone()) !== undefined, 60_000);

@@ -3,7 +3,7 @@
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { runningClusterView } from '../../app/cli/running.ts';
+import { fetchRunningClusterView } from '../../app/cli/running.ts';
 import { cliPath, createTemporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createKafkaJsClient } from '../support/kafkajs.ts';
 
@@ -56,7 +56,7 @@ test('the default MCP tools explain lag, read records and run a drill, but canno
   });
   expect(await call('run_drill', { name: 'leader-crash' })).toMatchObject({ state: 'passed', measures: { lost: 0 } });
   await expect(call('explain_lag', { group: 'nobody' })).rejects.toThrow('there is no group nobody');
-  const view = await runningClusterView(cluster.ready.dataDir);
+  const view = await fetchRunningClusterView(cluster.ready.dataDir);
   expect(view.events.map(({ entry }) => entry)).toContainEqual({
     kind: 'assistant.called',
     tool: 'read_messages',

@@ -9,7 +9,7 @@ import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { runProbeOnExistingCluster } from '../../main/host/run-probe.ts';
 import type { ProbeRun } from '../../main/rehearsal/probe/probe-run.ts';
-import { programPlan } from '../../main/rehearsal/program/program-plan.ts';
+import { createProgramPlan } from '../../main/rehearsal/program/program-plan.ts';
 import { runHighwaterCli } from '../support/cluster.ts';
 
 const service = fileURLToPath(new URL('./probed-service.mjs', import.meta.url));
@@ -88,7 +88,7 @@ test('an aborted probe leaves no fault on the running cluster', async () => {
   let tried = 0;
   const command = ['node', service, '{bootstrap}', 'writes-first'];
   await runProbeOnExistingCluster(engine.drillWorld(''), {
-    plan: programPlan('program', { command, from: 'orders', to: 'invoices' }),
+    plan: createProgramPlan('program', { command, from: 'orders', to: 'invoices' }),
     promise: 'at-least-once',
     forMs: 60_000,
     only: 'commits its offsets',

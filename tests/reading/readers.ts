@@ -14,7 +14,7 @@ import type { EndpointHandlers } from '../../main/contract/host.ts';
 import { LogBackedRegistry } from '../../main/registry/server/log-backed-registry.ts';
 import { schemaHandlers } from '../../main/registry/server/schema-screens.ts';
 import { addConfluentFraming } from '../../main/serde/schemas/framing.ts';
-import { messageWriter, writeJson } from '../../main/serde/schemas/message-writer.ts';
+import { createMessageWriter, writeJson } from '../../main/serde/schemas/message-writer.ts';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
 import { exportEncoder } from '../../renderer/features/messages/export-messages.ts';
@@ -64,7 +64,7 @@ export async function startMessageSearchHarness() {
   async function register(subject: string, kind: 'AVRO' | 'PROTOBUF', text: string) {
     await request('schemas.setLevel', { subject, level: 'NONE' });
     const { id } = await request('schemas.register', { subject, kind, text, references: [] });
-    const writer = messageWriter({ kind, text }).writing(null);
+    const writer = createMessageWriter({ kind, text }).writing(null);
     return (value: unknown): Uint8Array =>
       addConfluentFraming(id, writer.places, writeJson(writer, JSON.stringify(value)));
   }

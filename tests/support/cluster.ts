@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { clusterStatusJson } from '../../app/cli/commands/status.ts';
-import { requestRunningCluster, runningClusterView } from '../../app/cli/running.ts';
+import { requestRunningCluster, fetchRunningClusterView } from '../../app/cli/running.ts';
 import { present } from '../../main/core/assert.ts';
 import { isRunning } from '../../main/runtime/node/process-table.ts';
 import { parsePrometheusText } from './prometheus-text.ts';
@@ -101,7 +101,7 @@ export class TestCluster {
   }
 
   async status(): Promise<ClusterStatusJson> {
-    return clusterStatusJson(await runningClusterView(this.ready.dataDir));
+    return clusterStatusJson(await fetchRunningClusterView(this.ready.dataDir));
   }
 
   /** Polls the status until it satisfies the condition. */

@@ -2,7 +2,7 @@
 // only the app, for use with external clusters. With --json it prints the same single line as `up`.
 
 import { openInBrowser } from '../../browser/open-page.ts';
-import { serveUi } from '../../browser/server.ts';
+import { startUiServer } from '../../browser/server.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
@@ -15,7 +15,7 @@ import {
   readyLineProcessFields,
   formatReadyJson,
   formatReadyText,
-  shutdownSignal,
+  createShutdownSignal,
   withJsonErrorLine,
 } from './up.ts';
 
@@ -28,12 +28,12 @@ export function run(args: string[]): Promise<number> {
 async function runApp(parsed: ParsedArguments): Promise<number> {
   const asJson = parsed.values['json'] === true;
   const port = integerOption(parsed, 'port') ?? 0;
-  const end = shutdownSignal(parsed);
+  const end = createShutdownSignal(parsed);
   // For this command, --port is the UI's port and --cluster-port is the brokers'.
   const { port: _uiPort, ...values } = parsed.values;
   const given = { ...parsed, values: { ...values, port: parsed.values['cluster-port'] } };
   const { engine, workspaces } = await prepareClusters(given, '--cluster-port');
-  const ui = await serveUi(workspaces, { port, rendererDir }).catch(async (error: unknown) => {
+  const ui = await startUiServer(workspaces, { port, rendererDir }).catch(async (error: unknown) => {
     await workspaces.close();
     const message = `the page can't be served on port ${port}: ${errorMessage(error)}`;
     throw new ClusterError(

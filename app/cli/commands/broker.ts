@@ -3,7 +3,7 @@
 
 import { requestRunningCluster } from '../running.ts';
 import { commands } from '../command-table.ts';
-import { dataDir, text } from '../options.ts';
+import { resolveDataDir, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
 
@@ -31,8 +31,8 @@ export async function run(args: string[]): Promise<number> {
   }
   const brokerId = Number(idText);
   if (verb === 'remove')
-    await requestRunningCluster(dataDir(parsed), 'broker.remove', { brokerId, waitsForMoves: true });
-  else await requestRunningCluster(dataDir(parsed), `broker.${verb}`, { brokerId });
+    await requestRunningCluster(resolveDataDir(parsed), 'broker.remove', { brokerId, waitsForMoves: true });
+  else await requestRunningCluster(resolveDataDir(parsed), `broker.${verb}`, { brokerId });
   console.log(
     parsed.values['json'] === true
       ? JSON.stringify({ broker: brokerId, done: verb })
@@ -43,8 +43,8 @@ export async function run(args: string[]): Promise<number> {
 
 async function add(parsed: ParsedArguments): Promise<number> {
   const takesShare = parsed.values['empty'] !== true;
-  const input = { rack: text(parsed, 'rack') ?? null, takesShare, waitsForMoves: true };
-  const { brokerId } = await requestRunningCluster(dataDir(parsed), 'broker.add', input);
+  const input = { rack: stringOption(parsed, 'rack') ?? null, takesShare, waitsForMoves: true };
+  const { brokerId } = await requestRunningCluster(resolveDataDir(parsed), 'broker.add', input);
   const share = takesShare ? 'was added; replicas were moved to it' : 'was added without replicas';
   console.log(parsed.values['json'] === true ? JSON.stringify({ broker: brokerId }) : `broker ${brokerId} ${share}`);
   return 0;

@@ -18,16 +18,16 @@ import {
 } from '../../../main/cluster/security/tls-material.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
-import { dataDir, validateHostNames, ownHostName, text, repeatedOptionValues } from '../options.ts';
+import { resolveDataDir, validateHostNames, ownHostName, stringOption, repeatedOptionValues } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.certs);
   const { disk, clock } = nodeRuntime();
-  const out = text(parsed, 'out');
+  const out = stringOption(parsed, 'out');
   const directory =
-    out === undefined ? new ClusterDirectory(dataDir(parsed), disk).tls : new TlsDirectory(resolve(out));
+    out === undefined ? new ClusterDirectory(resolveDataDir(parsed), disk).tls : new TlsDirectory(resolve(out));
   const clients = clientNames(repeatedOptionValues(parsed, 'client'));
   const hosts = [...validateHostNames(repeatedOptionValues(parsed, 'host'), '--host'), ...ownHostName()];
   const options = { disk, clock, directory, hosts, clients };

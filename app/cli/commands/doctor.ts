@@ -18,7 +18,7 @@ import { textOfFile } from '../../../main/serde/file-text.ts';
 import type { PasswordCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
-import { integerOption, text } from '../options.ts';
+import { integerOption, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
@@ -43,12 +43,12 @@ export async function run(args: string[]): Promise<number> {
 export function parseConnectionSettings(
   parsed: ParsedArguments,
 ): ConnectionSettings & { readonly credentials: PasswordCredentials | null } {
-  const bootstrap = text(parsed, 'bootstrap');
+  const bootstrap = stringOption(parsed, 'bootstrap');
   if (bootstrap === undefined) throw new UsageError('doctor needs --bootstrap host:port');
-  const user = text(parsed, 'user');
-  const files = ['ca', 'cert', 'key'].filter((name) => text(parsed, name) !== undefined);
+  const user = stringOption(parsed, 'user');
+  const files = ['ca', 'cert', 'key'].filter((name) => stringOption(parsed, name) !== undefined);
   const meant = `${user === undefined ? '' : 'SASL_'}${files.length > 0 ? 'SSL' : 'PLAINTEXT'}`;
-  const given = text(parsed, 'protocol') ?? meant;
+  const given = stringOption(parsed, 'protocol') ?? meant;
   const protocol = securityProtocols.find((each) => each === given);
   if (protocol === undefined) throw new UsageError(`--protocol must be one of ${securityProtocols.join(', ')}`);
   if (!usesTls(protocol) && files.length > 0)
@@ -56,7 +56,7 @@ export function parseConnectionSettings(
   if (usesSasl(protocol) !== (user !== undefined)) {
     throw new UsageError(user === undefined ? `${protocol} needs --user` : '--user needs SASL_PLAINTEXT or SASL_SSL');
   }
-  if ((text(parsed, 'cert') === undefined) !== (text(parsed, 'key') === undefined)) {
+  if ((stringOption(parsed, 'cert') === undefined) !== (stringOption(parsed, 'key') === undefined)) {
     throw new UsageError('--cert and --key must be given together');
   }
   return {
@@ -75,7 +75,7 @@ export function parseConnectionSettings(
 
 /** The password comes from a file or the environment, because other accounts can read the command line. */
 function credentialsOf(parsed: ParsedArguments, user: string): PasswordCredentials {
-  const given = text(parsed, 'mechanism') ?? 'SCRAM-SHA-512';
+  const given = stringOption(parsed, 'mechanism') ?? 'SCRAM-SHA-512';
   const mechanism = passwordMechanisms.find((each) => each === given);
   if (mechanism === undefined) throw new UsageError(`--mechanism must be one of ${passwordMechanisms.join(', ')}`);
   const password =
@@ -89,7 +89,7 @@ function fromFile(
   name: string,
   read: (bytes: Uint8Array, file: string) => string,
 ): string | null {
-  const file = text(parsed, name);
+  const file = stringOption(parsed, name);
   if (file === undefined) return null;
   let bytes: Uint8Array;
   try {

@@ -9,8 +9,8 @@ import { textOfFile } from '../../../main/serde/file-text.ts';
 import { DrillLibrary, difficultyLevels } from '../../../main/rehearsal/drills/drill-library.ts';
 import type { DrillPlan } from '../../../main/rehearsal/drills/drill-plan.ts';
 import { chooseIncident } from '../../../main/rehearsal/drills/choose-incident.ts';
-import { htmlReport } from '../../../main/rehearsal/drills/report/html-report.ts';
-import { junitReport } from '../../../main/rehearsal/drills/report/junit-report.ts';
+import { renderHtmlReport } from '../../../main/rehearsal/drills/report/html-report.ts';
+import { renderJunitReport } from '../../../main/rehearsal/drills/report/junit-report.ts';
 import { parseRunFile, serializeRun } from '../../../main/rehearsal/drills/run-file.ts';
 import { runLogText, verdictText } from '../../../main/rehearsal/drills/report/verdict-text.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
@@ -18,7 +18,7 @@ import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { OnCallPrompt } from '../on-call-prompt.ts';
 import { commands } from '../command-table.ts';
-import { brokerScript, drillDirectory, integerOption, text } from '../options.ts';
+import { brokerScript, drillDirectory, integerOption, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { formatTable } from '../output/table.ts';
 import { writeFile } from '../output/write-file.ts';
@@ -95,7 +95,7 @@ function reportResult(record: DrillRunRecord, parsed: ParsedArguments): number {
 /** Runs an incident interactively: the user finds the hidden cause with any tools they like. */
 async function incident(subject: string | undefined, parsed: ParsedArguments): Promise<number> {
   const seed = integerOption(parsed, 'seed') ?? nodeRuntime().random.below(1_000_000);
-  const level = text(parsed, 'level') ?? null;
+  const level = stringOption(parsed, 'level') ?? null;
   if (level !== null && !difficultyLevels.includes(level))
     throw new UsageError(`--level must be one of ${difficultyLevels.join(', ')}`);
   const plan = subject === undefined ? chooseIncident(library().plans(), level, seed) : library().find(subject);
@@ -148,12 +148,12 @@ function summaryOf(record: DrillRunRecord) {
 
 function writeReports(record: DrillRunRecord, parsed: ParsedArguments): void {
   const files: [string, () => string][] = [
-    ['report', () => htmlReport(record)],
-    ['junit', () => junitReport([record])],
+    ['report', () => renderHtmlReport(record)],
+    ['junit', () => renderJunitReport([record])],
     ['journal', () => serializeRun(record)],
   ];
   for (const [option, content] of files) {
-    const path = text(parsed, option);
+    const path = stringOption(parsed, option);
     if (path === undefined) continue;
     writeFile(path, content());
   }

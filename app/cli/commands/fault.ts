@@ -4,9 +4,9 @@ import { describeActiveFault, describeFault } from '../../../main/core/fault-tex
 import type { ActiveFault } from '../../../main/contract/views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { buildFaultFromOptions, parseFaultKind } from '../fault-options.ts';
-import { requestRunningCluster, runningClusterView } from '../running.ts';
+import { requestRunningCluster, fetchRunningClusterView } from '../running.ts';
 import { commands } from '../command-table.ts';
-import { dataDir, text } from '../options.ts';
+import { resolveDataDir, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { formatTable } from '../output/table.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
@@ -38,18 +38,20 @@ async function add(parsed: ParsedArguments, rest: readonly string[], asJson: boo
   const kind = parseFaultKind(name, parsed);
   if (kind === 'power-loss') return losePower(parsed, asJson);
   const fault = buildFaultFromOptions(kind, brokerOf(parsed), parsed);
-  const active = await requestRunningCluster(dataDir(parsed), 'fault.add', { fault });
+  const active = await requestRunningCluster(resolveDataDir(parsed), 'fault.add', { fault });
   console.log(asJson ? JSON.stringify(active) : `${active.id}  ${describeFault(fault)}`);
   return 0;
 }
 
 async function losePower(parsed: ParsedArguments, asJson: boolean): Promise<number> {
-  const given = text(parsed, 'broker');
-  const directory = dataDir(parsed);
+  const given = stringOption(parsed, 'broker');
+  const directory = resolveDataDir(parsed);
   const torn = parsed.values['torn'] === true;
   const ids =
     given === 'all'
-      ? (await runningClusterView(directory)).brokers.filter((broker) => broker.pid !== null).map((broker) => broker.id)
+      ? (await fetchRunningClusterView(directory)).brokers
+          .filter((broker) => broker.pid !== null)
+          .map((broker) => broker.id)
       : (given ?? '').split(',').map((each) => wholeNumber(each));
   if (ids.length === 0) throw new ClusterError('BROKER_NOT_RUNNING', 'no broker is running', 'start one first');
   await Promise.all(ids.map((brokerId) => requestRunningCluster(directory, 'broker.powerLoss', { brokerId, torn })));
@@ -63,8 +65,8 @@ async function losePower(parsed: ParsedArguments, asJson: boolean): Promise<numb
 
 async function list(parsed: ParsedArguments, rest: readonly string[], asJson: boolean): Promise<number> {
   if (rest.length > 0) throw new UsageError(`fault list takes options only, not "${rest.join(' ')}"`);
-  const { faults } = await runningClusterView(dataDir(parsed));
-  console.log(asJson ? JSON.stringify(faults) : faults.length === 0 ? 'no fault is active' : faultTable(faults));
+  const { faults } = await fetchRunningClusterView(resolveDataDir(parsed));
+  console.log(asJson ? JSON.stringify(faults) : faults.length === 0 ? 'no fault is active' : formatFaultTable(faults));
   return 0;
 }
 
@@ -77,7 +79,7 @@ async function heal(
 ): Promise<number> {
   const all = parsed.values['all'] === true || (ids.length === 1 && ids[0] === 'all');
   if (!all && ids.length === 0) throw new UsageError('which fault? Give its id, or --all');
-  const directory = dataDir(parsed);
+  const directory = resolveDataDir(parsed);
   const done = `${verb}ed`;
   let count = ids.length;
   if (all) ({ cleared: count } = await requestRunningCluster(directory, 'fault.clearAll', {}));
@@ -90,12 +92,12 @@ async function heal(
 async function drop(parsed: ParsedArguments, ids: readonly string[], asJson: boolean): Promise<number> {
   const [faultId, ...more] = ids;
   if (faultId === undefined || more.length > 0) throw new UsageError('which fault? Give the id of one');
-  await requestRunningCluster(dataDir(parsed), 'fault.drop', { faultId });
+  await requestRunningCluster(resolveDataDir(parsed), 'fault.drop', { faultId });
   console.log(asJson ? JSON.stringify({ dropped: faultId }) : 'message dropped; its connection was closed');
   return 0;
 }
 
-export function faultTable(faults: readonly ActiveFault[]): string {
+export function formatFaultTable(faults: readonly ActiveFault[]): string {
   return formatTable(
     ['fault', 'what', 'since'],
     faults.map((active) => [active.id, describeActiveFault(active), new Date(active.sinceWallMs).toISOString()]),
@@ -103,7 +105,7 @@ export function faultTable(faults: readonly ActiveFault[]): string {
 }
 
 function brokerOf(parsed: ParsedArguments): number {
-  const given = text(parsed, 'broker');
+  const given = stringOption(parsed, 'broker');
   if (given === undefined) throw new UsageError('fault add needs --broker ID');
   return wholeNumber(given);
 }

@@ -8,12 +8,16 @@ import { textOfFile } from '../../../main/serde/file-text.ts';
 import { runGeneration } from '../../../main/serde/generator/generation-run.ts';
 import { keySkews } from '../../../main/serde/generator/key-skews.ts';
 import { templateExample } from '../../../main/serde/generator/text-template.ts';
-import { detectSchemaLanguage, schemaFileBytesMax, schemaFileLimit } from '../../../main/serde/schemas/schema-files.ts';
+import {
+  detectSchemaLanguage,
+  schemaFileBytesMax,
+  schemaFileLimitMessage,
+} from '../../../main/serde/schemas/schema-files.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
-import { openCluster, type OpenedCluster } from '../open-cluster.ts';
+import { openCluster, type CliClusterConnection } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
-import { integerOption, text } from '../options.ts';
+import { integerOption, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
@@ -31,7 +35,7 @@ export async function run(args: string[]): Promise<number> {
   const rest = keysOf(parsed);
   const fromFile = filePart(parsed);
   const end = listenForShutdownSignals();
-  const opened = await openCluster(parsed, { readOnly: false, registryUrl: text(parsed, 'registry') });
+  const opened = await openCluster(parsed, { readOnly: false, registryUrl: stringOption(parsed, 'registry') });
   try {
     const value = fromFile ?? (await registryPart(parsed, topic, opened));
     const result = await write(opened.client, { topic, plan: { ...rest, value } }, pace, end.whenRequested);
@@ -49,37 +53,37 @@ function atLeastOne(parsed: ParsedArguments, name: string): number | undefined {
 }
 
 function keysOf(parsed: ParsedArguments): Omit<Plan, 'value'> {
-  const field = text(parsed, 'key-field');
-  const given = text(parsed, 'skew') ?? 'even';
+  const field = stringOption(parsed, 'key-field');
+  const given = stringOption(parsed, 'skew') ?? 'even';
   const skew = keySkews.find((each) => each === given);
   if (skew === undefined) throw new UsageError(`--skew must be ${keySkews.join(', ')}, not "${given}"`);
   return {
     key: field === undefined ? { kind: 'number' } : { kind: 'field', field },
     keyCount: atLeastOne(parsed, 'keys') ?? 1000,
     skew,
-    seed: text(parsed, 'seed') ?? '1',
+    seed: stringOption(parsed, 'seed') ?? '1',
   };
 }
 
 /** Returns how to generate record values according to --template or --schema, or null if neither was given. */
 function filePart(parsed: ParsedArguments): Plan['value'] | null {
-  const given = ['subject', 'schema', 'template'].filter((name) => text(parsed, name) !== undefined);
+  const given = ['subject', 'schema', 'template'].filter((name) => stringOption(parsed, name) !== undefined);
   if (given.length > 1) throw new UsageError(`--${given.join(' and --')} exclude each other`);
   const template = contentOf(parsed, 'template');
   if (template !== null) return { kind: 'template', template };
   const schema = contentOf(parsed, 'schema');
   if (schema === null) return null;
   const kinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
-  const kind = kinds[detectSchemaLanguage(text(parsed, 'schema') ?? '', schema)];
+  const kind = kinds[detectSchemaLanguage(stringOption(parsed, 'schema') ?? '', schema)];
   return {
     kind: 'schema',
     schema: { id: null, kind, text: schema, isMainFirst: false },
-    message: text(parsed, 'message') ?? null,
+    message: stringOption(parsed, 'message') ?? null,
   };
 }
 
 function contentOf(parsed: ParsedArguments, name: string): string | null {
-  const file = text(parsed, name);
+  const file = stringOption(parsed, name);
   if (file === undefined) return null;
   try {
     return textOfFile(readWithinLimit(file));
@@ -101,7 +105,7 @@ function readWithinLimit(file: string): Uint8Array {
   } finally {
     closeSync(descriptor);
   }
-  throw new Error(`${file} is too large: ${schemaFileLimit}`);
+  throw new Error(`${file} is too large: ${schemaFileLimitMessage}`);
 }
 
 /**
@@ -111,9 +115,9 @@ function readWithinLimit(file: string): Uint8Array {
 async function registryPart(
   parsed: ParsedArguments,
   topic: string,
-  { client, registryUrl }: OpenedCluster,
+  { client, registryUrl }: CliClusterConnection,
 ): Promise<Plan['value']> {
-  const named = text(parsed, 'subject');
+  const named = stringOption(parsed, 'subject');
   if (registryUrl === null) {
     if (named !== undefined)
       throw new UsageError('--subject needs a cluster with a schema registry, or --registry URL');
@@ -125,7 +129,7 @@ async function registryPart(
     return { kind: 'template', template: templateExample };
   }
   const { id, kind, text: schema } = await client.request('schemas.forWriting', { subject });
-  return { kind: 'schema', schema: { id, kind, text: schema }, message: text(parsed, 'message') ?? null };
+  return { kind: 'schema', schema: { id, kind, text: schema }, message: stringOption(parsed, 'message') ?? null };
 }
 
 async function write(

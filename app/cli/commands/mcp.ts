@@ -3,11 +3,11 @@
 
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { listenForShutdownSignals } from '../end-signal.ts';
-import { assistantServer, type OpenCluster } from '../mcp/assistant-server.ts';
+import { createMcpServer, type McpClusterConnection } from '../mcp/assistant-server.ts';
 import { ReconnectingCluster } from '../mcp/reconnecting-cluster.ts';
 import { openCluster } from '../open-cluster.ts';
 import { commands } from '../command-table.ts';
-import { dataDir, text } from '../options.ts';
+import { resolveDataDir, stringOption } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { requestRunningCluster } from '../running.ts';
 
@@ -17,7 +17,7 @@ export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.mcp);
   const mayChange = parsed.values['allow-changes'] === true;
   const cluster = new ReconnectingCluster(() => open(parsed, !mayChange));
-  const server = assistantServer({
+  const server = createMcpServer({
     version: __HIGHWATER_VERSION__,
     mayChange,
     mayRunPrograms: parsed.values['allow-programs'] === true,
@@ -38,10 +38,13 @@ export async function run(args: string[]): Promise<number> {
 }
 
 /** Opens the cluster at `--bootstrap`, or the local one that runs in the data directory. */
-async function open(parsed: ParsedArguments, readOnly: boolean): Promise<OpenCluster> {
-  const isExternal = text(parsed, 'bootstrap') !== undefined;
-  const directory = dataDir(parsed);
-  const { cluster, client, bootstrap } = await openCluster(parsed, { readOnly, registryUrl: text(parsed, 'registry') });
+async function open(parsed: ParsedArguments, readOnly: boolean): Promise<McpClusterConnection> {
+  const isExternal = stringOption(parsed, 'bootstrap') !== undefined;
+  const directory = resolveDataDir(parsed);
+  const { cluster, client, bootstrap } = await openCluster(parsed, {
+    readOnly,
+    registryUrl: stringOption(parsed, 'registry'),
+  });
   return {
     bootstrap,
     request: client.request,

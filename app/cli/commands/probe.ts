@@ -6,13 +6,13 @@ import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import { compileValue } from '../../../main/cluster/messages/filter-expression.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
-import { firstFindingDrill } from '../../../main/rehearsal/probe/found-drill.ts';
-import { programPlan, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
-import { probeHtml } from '../../../main/rehearsal/probe/report-html.ts';
-import { probeReportText, momentResultLine } from '../../../main/rehearsal/probe/report-text.ts';
+import { generateDrillForFirstFinding } from '../../../main/rehearsal/probe/found-drill.ts';
+import { createProgramPlan, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
+import { renderProbeReportHtml } from '../../../main/rehearsal/probe/report-html.ts';
+import { probeReportText, formatTrialResultLine } from '../../../main/rehearsal/probe/report-text.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
 import { commands } from '../command-table.ts';
-import { brokerScript, integerOption, text, repeatedOptionValues } from '../options.ts';
+import { brokerScript, integerOption, stringOption, repeatedOptionValues } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { writeFile } from '../output/write-file.ts';
 import { UsageError } from '../usage.ts';
@@ -24,7 +24,7 @@ export async function run(args: string[]): Promise<number> {
   const border = args.indexOf('--');
   const parsed = parseArguments(border < 0 ? args : args.slice(0, border), commands.probe);
   const plan = planOf(parsed, border < 0 ? [] : args.slice(border + 1));
-  const promise = deliveryGuarantees.find((each) => each === (text(parsed, 'expect') ?? 'at-least-once'));
+  const promise = deliveryGuarantees.find((each) => each === (stringOption(parsed, 'expect') ?? 'at-least-once'));
   if (promise === undefined) throw new UsageError(`--expect must be one of ${deliveryGuarantees.join(', ')}`);
   const partitions = integerOption(parsed, 'partitions') ?? partitionsDefault;
   const isJson = parsed.values['json'] === true;
@@ -32,46 +32,46 @@ export async function run(args: string[]): Promise<number> {
   const report = await runProbeOnFreshCluster({
     plan,
     promise,
-    forMs: durationMs(text(parsed, 'for') ?? forDefault),
-    only: text(parsed, 'only') ?? null,
+    forMs: durationMs(stringOption(parsed, 'for') ?? forDefault),
+    only: stringOption(parsed, 'only') ?? null,
     partitions,
     dataDir: makeTemporaryDirectory('highwater-probe-'),
     brokerScript,
     onStart: (probe) => void end.whenRequested.then(() => probe.abort()),
-    ...(isJson ? {} : { onResult: (result) => console.log(momentResultLine(result)) }),
+    ...(isJson ? {} : { onResult: (result) => console.log(formatTrialResultLine(result)) }),
     ...(parsed.values['output'] === true
       ? { onOutput: (instance, line) => console.error(`${instance}: ${line}`) }
       : {}),
   });
   end.release();
-  const found = firstFindingDrill(report, plan, partitions);
+  const found = generateDrillForFirstFinding(report, plan, partitions);
   // Print the report before writing files, so that an unwritable path cannot lose minutes of work.
   console.log(isJson ? JSON.stringify(report, null, 1) : `\n${probeReportText(report)}`);
-  const [save, html] = [text(parsed, 'save'), text(parsed, 'report')];
+  const [save, html] = [stringOption(parsed, 'save'), stringOption(parsed, 'report')];
   if (save !== undefined && found !== null) writeFile(save, found);
-  if (html !== undefined) writeFile(html, probeHtml(report));
+  if (html !== undefined) writeFile(html, renderProbeReportHtml(report));
   return report.passed ? 0 : 1;
 }
 
 function planOf(parsed: ParsedArguments, command: readonly string[]): ProgramPlan {
-  const from = text(parsed, 'in');
-  const to = text(parsed, 'out');
-  const check = text(parsed, 'check');
+  const from = stringOption(parsed, 'in');
+  const to = stringOption(parsed, 'out');
+  const check = stringOption(parsed, 'check');
   if (from === undefined) throw new UsageError('probe needs --in TOPIC: the topic that the program reads');
   if (to === undefined && check === undefined) throw new UsageError('probe needs --out TOPIC, or --check COMMAND');
   if (from === to) throw new UsageError('--in and --out must be different topics');
   if (command.length === 0) throw new UsageError('probe needs the command of the program after "--"');
-  const match = text(parsed, 'match');
+  const match = stringOption(parsed, 'match');
   if (match !== undefined) requireExpression(match);
-  return programPlan('program', {
+  return createProgramPlan('program', {
     command,
     env: environment(repeatedOptionValues(parsed, 'env')),
     from,
-    to: text(parsed, 'out'),
+    to: stringOption(parsed, 'out'),
     match,
     check: check === undefined ? undefined : shell(check),
-    record: text(parsed, 'record'),
-    ready: text(parsed, 'ready'),
+    record: stringOption(parsed, 'record'),
+    ready: stringOption(parsed, 'ready'),
   });
 }
 

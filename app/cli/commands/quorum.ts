@@ -4,7 +4,7 @@
 import type { QuorumDescription } from '../../../main/contract/quorum-views.ts';
 import { isDynamicQuorum } from '../../../main/cluster/quorum/quorum-admin.ts';
 import { commands } from '../command-table.ts';
-import { dataDir } from '../options.ts';
+import { resolveDataDir } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
 import { formatTable } from '../output/table.ts';
 import { requestRunningCluster } from '../running.ts';
@@ -23,14 +23,17 @@ export async function run(args: string[]): Promise<number> {
   }
   const isJson = parsed.values['json'] === true;
   if (verb === 'status') {
-    const quorum = await requestRunningCluster(dataDir(parsed), 'quorum.describe', {});
+    const quorum = await requestRunningCluster(resolveDataDir(parsed), 'quorum.describe', {});
     console.log(isJson ? JSON.stringify(statusOf(quorum)) : statusText(quorum, Date.now()));
     return 0;
   }
   const id = Number(idText);
   if (takesId)
-    await requestRunningCluster(dataDir(parsed), 'quorum.setVoter', { nodeId: id, isVoter: verb === 'add-controller' });
-  else await requestRunningCluster(dataDir(parsed), 'quorum.upgrade', {});
+    await requestRunningCluster(resolveDataDir(parsed), 'quorum.setVoter', {
+      nodeId: id,
+      isVoter: verb === 'add-controller',
+    });
+  else await requestRunningCluster(resolveDataDir(parsed), 'quorum.upgrade', {});
   if (isJson) console.log(JSON.stringify({ done: verb, ...(takesId ? { controller: id } : {}) }));
   else if (verb === 'upgrade') console.log('kraft.version is 1: voters can be added and removed');
   else console.log(verb === 'add-controller' ? `node ${id} is a voter` : `node ${id} is no longer a voter`);

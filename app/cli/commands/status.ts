@@ -2,18 +2,18 @@
 
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
-import { runningClusterView } from '../running.ts';
+import { fetchRunningClusterView } from '../running.ts';
 import { commands } from '../command-table.ts';
-import { dataDir } from '../options.ts';
+import { resolveDataDir } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
-import { faultTable } from './fault.ts';
+import { formatFaultTable } from './fault.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
 import { securedListenerLines } from '../output/secured.ts';
 import { formatTable } from '../output/table.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.status);
-  const view = await runningClusterView(dataDir(parsed));
+  const view = await fetchRunningClusterView(resolveDataDir(parsed));
   console.log(parsed.values['json'] === true ? JSON.stringify(clusterStatusJson(view)) : statusText(view));
   return 0;
 }
@@ -103,6 +103,6 @@ function statusText(view: ClusterView): string {
         known(each.highWatermark),
       ]),
     ),
-    ...(status.faults.length === 0 ? [] : ['', faultTable(status.faults)]),
+    ...(status.faults.length === 0 ? [] : ['', formatFaultTable(status.faults)]),
   ].join('\n');
 }

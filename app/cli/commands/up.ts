@@ -16,10 +16,10 @@ import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import type { Workspaces } from '../../../main/host/workspaces/workspaces.ts';
 import { releaseMemoryWhenIdle, supervisorIdleGcThresholdBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';
-import { engineOptions } from '../engine-options.ts';
+import { parseEngineOptions } from '../engine-options.ts';
 import { watchStdinClose, watchParentExit } from '../parent-watch.ts';
 import { commands } from '../command-table.ts';
-import { brokerScript, dataDir, rendererDir, workspacesDir } from '../options.ts';
+import { brokerScript, resolveDataDir, rendererDir, resolveWorkspacesDir } from '../options.ts';
 import { parseArguments, type ParsedArguments } from '../parse-options.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
 import { plaintextWarningLines, securedListenerLines } from '../output/secured.ts';
@@ -47,7 +47,7 @@ export async function withJsonErrorLine(args: string[], action: () => Promise<nu
  * Returns the shutdown signal. It fires on Ctrl-C, when the parent exits (--with-parent) or when stdin closes
  * (--with-stdin).
  */
-export function shutdownSignal(parsed: ParsedArguments): ReturnType<typeof listenForShutdownSignals> {
+export function createShutdownSignal(parsed: ParsedArguments): ReturnType<typeof listenForShutdownSignals> {
   const end = listenForShutdownSignals();
   if (parsed.values['with-parent'] === true) watchParentExit(() => end.now());
   if (parsed.values['with-stdin'] === true) watchStdinClose(() => end.now());
@@ -56,7 +56,7 @@ export function shutdownSignal(parsed: ParsedArguments): ReturnType<typeof liste
 
 async function runCluster(parsed: ParsedArguments): Promise<number> {
   const asJson = parsed.values['json'] === true;
-  const end = shutdownSignal(parsed);
+  const end = createShutdownSignal(parsed);
   const { engine, workspaces } = await prepareClusters(parsed);
   let ui: UiServer | null = null;
   try {
@@ -64,8 +64,8 @@ async function runCluster(parsed: ParsedArguments): Promise<number> {
     const { readyMs } = await Promise.race([workspaces.startHome(), end.whenRequested.then(() => ({ readyMs: -1 }))]);
     if (readyMs >= 0) {
       if (parsed.values['ui'] === true) {
-        const { serveUi } = await import('../../browser/server.ts');
-        ui = await serveUi(workspaces, { port: 0, rendererDir });
+        const { startUiServer } = await import('../../browser/server.ts');
+        ui = await startUiServer(workspaces, { port: 0, rendererDir });
         workspaces.setUiUrl(ui.url);
       }
       const uiUrl = ui?.url ?? null;
@@ -91,7 +91,7 @@ export async function prepareClusters(
   parsed: ParsedArguments,
   portOption = '--port',
 ): Promise<{ workspaces: Workspaces; engine: Engine }> {
-  const engine = { ...engineOptions(parsed, dataDir(parsed)), brokerScript };
+  const engine = { ...parseEngineOptions(parsed, resolveDataDir(parsed)), brokerScript };
   for (const { message, severity } of checkBrokerConfigs(engine.configs ?? {})) {
     // Print only warnings here. Errors are reported when they fail the start.
     if (severity === 'warning') console.error(`highwater: ${message}`);
@@ -99,7 +99,7 @@ export async function prepareClusters(
   const isRootEphemeral = engine.ephemeral === true;
   // Only compute the path here. The directory is created with the first workspace, so that a killed cluster leaves no
   // empty directory behind.
-  const root = isRootEphemeral ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`) : workspacesDir();
+  const root = isRootEphemeral ? join(tmpdir(), `highwater-workspaces-${randomUUID()}`) : resolveWorkspacesDir();
   try {
     return await prepareApp({ engine, root, isRootEphemeral });
   } catch (error) {

@@ -3,7 +3,7 @@ import { InMemoryTransport } from '@modelcontextprotocol/sdk/inMemory.js';
 import { expect, test } from 'vitest';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
 import { connectInProcess } from '../in-process.ts';
-import { assistantServer, type AssistantOptions } from './assistant-server.ts';
+import { createMcpServer, type McpServerOptions } from './assistant-server.ts';
 
 const group = {
   groupId: 'billing',
@@ -33,9 +33,9 @@ const handlers = {
   'messages.produce': () => ({ partition: 0, baseOffset: 8, tookMs: 1 }),
 } as unknown as EndpointHandlers;
 
-async function assistant(change: Partial<AssistantOptions> = {}) {
+async function assistant(change: Partial<McpServerOptions> = {}) {
   const noted: string[] = [];
-  const server = assistantServer({
+  const server = createMcpServer({
     version: '1',
     mayChange: false,
     mayRunPrograms: false,

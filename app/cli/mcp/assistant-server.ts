@@ -11,14 +11,14 @@ import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemer
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
 import { DrillLibrary } from '../../../main/rehearsal/drills/drill-library.ts';
-import { programPlan } from '../../../main/rehearsal/program/program-plan.ts';
+import { createProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { brokerScript, drillDirectory } from '../options.ts';
 import { encodeRecord } from './encode-record.ts';
 import { explainLag } from './explain-lag.ts';
 import { readMessages } from './find-records.ts';
 
-export type OpenCluster = {
+export type McpClusterConnection = {
   readonly bootstrap: string;
   readonly request: Bridge['request'];
   /** Refreshes the view of the cluster. False if no broker responds, or if a different cluster does. */
@@ -28,13 +28,13 @@ export type OpenCluster = {
   stop(): Promise<void>;
 };
 
-export type AssistantOptions = {
+export type McpServerOptions = {
   readonly version: string;
   readonly mayChange: boolean;
   readonly mayRunPrograms: boolean;
   /** The time between the two polls of `explain_lag`. */
   readonly lagPollIntervalMs?: number;
-  cluster(): Promise<OpenCluster>;
+  cluster(): Promise<McpClusterConnection>;
   log(line: string): void;
 };
 
@@ -46,7 +46,7 @@ const instructions =
 
 const reads = { readOnlyHint: true, openWorldHint: false } as const;
 
-export function assistantServer(options: AssistantOptions): McpServer {
+export function createMcpServer(options: McpServerOptions): McpServer {
   const server = new McpServer({ name: 'highwater', version: options.version }, { instructions });
   addReading(server, options);
   addDrills(server, options);
@@ -60,18 +60,22 @@ function answer(result: unknown) {
 }
 
 /** Logs and journals a tool call, and returns the cluster. */
-async function clusterFor({ cluster, log }: AssistantOptions, tool: string, subject: string): Promise<OpenCluster> {
+async function clusterFor(
+  { cluster, log }: McpServerOptions,
+  tool: string,
+  subject: string,
+): Promise<McpClusterConnection> {
   log(`highwater mcp: ${tool} ${subject}`.trimEnd());
   const opened = await cluster();
   await opened.note(tool, subject);
   return opened;
 }
 
-async function viewOf({ request }: OpenCluster): Promise<ClusterView> {
+async function viewOf({ request }: McpClusterConnection): Promise<ClusterView> {
   return (await request('cluster.snapshot', {})).view;
 }
 
-function addReading(server: McpServer, options: AssistantOptions): void {
+function addReading(server: McpServer, options: McpServerOptions): void {
   const { lagPollIntervalMs = lagPollIntervalMsDefault } = options;
   const { registerTool } = boundTo(server);
   registerTool(
@@ -172,7 +176,7 @@ function addReading(server: McpServer, options: AssistantOptions): void {
 }
 
 /** Drills run on temporary clusters and never touch the connected one. */
-function addDrills(server: McpServer, { log }: AssistantOptions): void {
+function addDrills(server: McpServer, { log }: McpServerOptions): void {
   const { registerTool } = boundTo(server);
   const library = new DrillLibrary(nodeRuntime().disk, drillDirectory);
   registerTool(
@@ -204,7 +208,7 @@ function addDrills(server: McpServer, { log }: AssistantOptions): void {
   );
 }
 
-function addChanges(server: McpServer, options: AssistantOptions): void {
+function addChanges(server: McpServer, options: McpServerOptions): void {
   boundTo(server).registerTool(
     'send_message',
     {
@@ -242,7 +246,7 @@ function addChanges(server: McpServer, options: AssistantOptions): void {
   );
 }
 
-function addProbe(server: McpServer, { log }: AssistantOptions): void {
+function addProbe(server: McpServer, { log }: McpServerOptions): void {
   boundTo(server).registerTool(
     'probe_program',
     {
@@ -262,7 +266,7 @@ function addProbe(server: McpServer, { log }: AssistantOptions): void {
     async ({ command, in: from, out: to, expect: promise, match, record, seconds }) => {
       log(`highwater mcp: probe_program ${command.join(' ')}`);
       const { conversation, moments, findings, passed, failure } = await runProbeOnFreshCluster({
-        plan: programPlan('program', { command, from, to, match, record }),
+        plan: createProgramPlan('program', { command, from, to, match, record }),
         promise,
         only: null,
         forMs: seconds * 1000,

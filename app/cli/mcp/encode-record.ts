@@ -4,7 +4,7 @@ import type { Bridge } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { isJson } from '../../../main/serde/json/exact-json.ts';
 import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
-import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
+import { createMessageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
 
 type TextRecord = {
   readonly topic: string;
@@ -27,7 +27,7 @@ export async function encodeRecord(request: Bridge['request'], record: TextRecor
     if (!known.includes(subject)) return Buffer.from(text).toString('base64');
     try {
       const schema = await request('schemas.forWriting', { subject });
-      const writer = messageWriter(schema).writing(type);
+      const writer = createMessageWriter(schema).writing(type);
       // Text that does not look like JSON, such as the key order-1, is encoded as a JSON string.
       const payload = writeJson(writer, isJson(text) || /^\s*[[{]/.test(text) ? text : JSON.stringify(text));
       subjects.push(subject);

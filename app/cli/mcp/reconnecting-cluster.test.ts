@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { OpenCluster } from './assistant-server.ts';
+import type { McpClusterConnection } from './assistant-server.ts';
 import { ReconnectingCluster } from './reconnecting-cluster.ts';
 
 /** Simulates an address at which one cluster replaces another. */
 function address() {
   const at = { clusterId: 'first' as string | null };
   const events: string[] = [];
-  const open = (): Promise<OpenCluster> => {
+  const open = (): Promise<McpClusterConnection> => {
     const { clusterId } = at;
     if (clusterId === null) return Promise.reject(new Error('nobody answers'));
     events.push(`open ${clusterId}`);
@@ -14,7 +14,7 @@ function address() {
       bootstrap: clusterId,
       look: () => Promise.resolve(at.clusterId === clusterId),
       stop: () => Promise.resolve(void events.push(`stop ${clusterId}`)),
-    } as unknown as OpenCluster);
+    } as unknown as McpClusterConnection);
   };
   return { at, events, kept: new ReconnectingCluster(open) };
 }

@@ -1,19 +1,19 @@
 // Keeps the MCP server's cluster connection. It opens on first use, because the cluster may start after the assistant,
 // and reopens if the cluster has stopped or been replaced, because an MCP server gets no signal to reconnect.
 
-import type { OpenCluster } from './assistant-server.ts';
+import type { McpClusterConnection } from './assistant-server.ts';
 
 export class ReconnectingCluster {
-  readonly #open: () => Promise<OpenCluster>;
-  #opened: OpenCluster | null = null;
+  readonly #open: () => Promise<McpClusterConnection>;
+  #opened: McpClusterConnection | null = null;
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(open: () => Promise<OpenCluster>) {
+  constructor(open: () => Promise<McpClusterConnection>) {
     this.#open = open;
   }
 
   /** Returns the cluster with a freshly refreshed view. Throws ClusterError if it is unreachable. */
-  get(): Promise<OpenCluster> {
+  get(): Promise<McpClusterConnection> {
     // Run the calls one after another, because assistants use several tools concurrently.
     const got = this.#last.then(() => this.#current());
     this.#last = got.catch(() => undefined);
@@ -25,7 +25,7 @@ export class ReconnectingCluster {
     this.#opened = null;
   }
 
-  async #current(): Promise<OpenCluster> {
+  async #current(): Promise<McpClusterConnection> {
     if (this.#opened !== null && !(await this.#opened.look())) {
       await this.#opened.stop();
       this.#opened = null;

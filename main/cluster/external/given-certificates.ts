@@ -2,7 +2,7 @@
 // file is not reported as a broker problem.
 
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { pemOfFile, pemOfText } from '../../serde/client-config/pem.ts';
+import { fileToPem, normalizePemText } from '../../serde/client-config/pem.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 const certificate = /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[\s\S]*?-----END [A-Z0-9 ]+-----\n/g;
@@ -10,7 +10,7 @@ const certificate = /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[\s\S]*?-----
 /** Pasted text, or the bytes of a file. */
 type CertificateInput = string | Uint8Array;
 const pemOf = (given: CertificateInput): string | null =>
-  typeof given === 'string' ? pemOfText(given) : pemOfFile(given);
+  typeof given === 'string' ? normalizePemText(given) : fileToPem(given);
 
 /** Returns the certificates as PEM, or throws ClusterError. `what` names the field or file in the error message. */
 export function certificatesToPem(given: CertificateInput, what: string): string {

@@ -2,7 +2,7 @@
 // and its private key.
 
 import { createPrivateKey } from 'node:crypto';
-import { pemOfFile } from '../../serde/client-config/pem.ts';
+import { fileToPem } from '../../serde/client-config/pem.ts';
 import { openKeyStore, encodePem, trustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError } from '../../wire/net/tls/key-stores/stored.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -23,8 +23,8 @@ export type StorePasswords = { readonly password: string | null; readonly keyPas
  * key. Throws ClusterError.
  */
 export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwords: StorePasswords): KeyStorePem {
-  const pem = pemOfFile(bytes);
-  if (pem !== null) return openPem(pem + (key === null ? '' : (pemOfFile(key) ?? '')), passwords);
+  const pem = fileToPem(bytes);
+  if (pem !== null) return openPem(pem + (key === null ? '' : (fileToPem(key) ?? '')), passwords);
   const { password, keyPassword } = passwords;
   try {
     const store = openKeyStore(bytes, password);

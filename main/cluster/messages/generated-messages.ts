@@ -3,7 +3,7 @@
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageOutputs } from '../../contract/endpoints/messages.ts';
-import { messageGenerator, type GeneratedMessage } from '../../serde/generator/message-generator.ts';
+import { createMessageGenerator, type GeneratedMessage } from '../../serde/generator/message-generator.ts';
 import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 import { ValueProblem } from '../../serde/schemas/value-problem.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -71,7 +71,7 @@ export class GeneratedMessages {
   #generator({ plan }: GenerateInput): (index: number) => GeneratedMessage {
     const key = JSON.stringify(plan);
     if (this.#last?.plan === key) return this.#last.make;
-    const make = withSchemaErrors(() => messageGenerator(plan, seededRandom));
+    const make = withSchemaErrors(() => createMessageGenerator(plan, seededRandom));
     this.#last = { plan: key, make: (index) => withSchemaErrors(() => make(index)) };
     return this.#last.make;
   }

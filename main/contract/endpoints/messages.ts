@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { batchSizeMax } from '../../serde/generator/generation-run.ts';
 import { keySkews } from '../../serde/generator/key-skews.ts';
-import { schemaFileBytesMax, schemaFileLimit } from '../../serde/schemas/schema-files.ts';
+import { schemaFileBytesMax, schemaFileLimitMessage } from '../../serde/schemas/schema-files.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 import type { UndecodedCount } from '../undecoded.ts';
 
@@ -57,7 +57,7 @@ function isTimeZone(name: string): boolean {
   }
 }
 
-const schemaFileText = v.pipe(v.string(), v.maxLength(schemaFileBytesMax, schemaFileLimit));
+const schemaFileText = v.pipe(v.string(), v.maxLength(schemaFileBytesMax, schemaFileLimitMessage));
 const partPlan = [
   v.object({
     kind: v.literal('schema'),

@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
 import { hexOf } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { valueGenerator } from '../../serde/generator/value-generator.ts';
+import { createValueGenerator } from '../../serde/generator/value-generator.ts';
 import { printJson } from '../../serde/json/json-tree.ts';
-import { valueForm } from '../../serde/schemas/forms/value-form.ts';
-import { messageWriter, writeJson, type WriterSchema } from '../../serde/schemas/message-writer.ts';
+import { buildFormForSchema } from '../../serde/schemas/forms/value-form.ts';
+import { createMessageWriter, writeJson, type WriterSchema } from '../../serde/schemas/message-writer.ts';
 import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
 import { listSchemaFields } from '../formats/outline.ts';
 import { serveHttp } from './http/http-server.ts';
@@ -51,8 +51,8 @@ function latest(subject: string) {
   return {
     schema,
     fields: () => listSchemaFields(parsed),
-    write: (json: string) => hexOf(writeJson(messageWriter(schema).writing(null), json)),
-    example: () => printJson(valueGenerator(schema, null)(seededRandom(subject))),
+    write: (json: string) => hexOf(writeJson(createMessageWriter(schema).writing(null), json)),
+    example: () => printJson(createValueGenerator(schema, null)(seededRandom(subject))),
   };
 }
 
@@ -62,7 +62,7 @@ test('a JSON Schema with a reference can be used to encode, generate and build a
   const { schema, write, example } = latest('order');
   expect(example()).toMatch(/^\{"customer":\{"name":"\w+ \w+"\}\}$/);
   expect(() => write('{"customer":{"name":1}}')).toThrow('customer.name: "string" is needed');
-  const form = valueForm(schema, null);
+  const form = buildFormForSchema(schema, null);
   expect(form.kind === 'record' && form.fields().map(({ type }) => type.kind)).toEqual(['record']);
 });
 

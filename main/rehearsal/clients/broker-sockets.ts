@@ -7,7 +7,7 @@
 import type { NetConnectOpts, Socket } from 'node:net';
 import type { ISocketFactory } from 'kafkajs';
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
-import { CheckedSocket } from './checked-socket.ts';
+import { ResponseValidatingSocket } from './checked-socket.ts';
 
 /** Maps a broker's advertised host and port to the socket address to connect to. */
 export type AddressResolver = (broker: { readonly host: string; readonly port: number }) => NetConnectOpts;
@@ -26,7 +26,7 @@ export class BrokerSockets {
 
   readonly connect: ISocketFactory = ({ host, port, onConnect }) => {
     const broker = `${host}:${port}`;
-    const socket = new CheckedSocket();
+    const socket = new ResponseValidatingSocket();
     const isAvoided = this.#clock.monotonicMs() < (this.#avoidedUntilMs.get(broker) ?? -Infinity);
     if (isAvoided) return socket.destroy(unresponsive(broker));
     this.#open.set(socket, broker);

@@ -2,7 +2,7 @@
 
 import { createServer, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { CheckedSocket } from './checked-socket.ts';
+import { ResponseValidatingSocket } from './checked-socket.ts';
 
 let server: Server | null = null;
 
@@ -17,7 +17,7 @@ async function received(bytes: Buffer): Promise<{ data: string; error: string | 
   const port = typeof address === 'object' && address !== null ? address.port : 0;
   return new Promise((resolve) => {
     const seen: { data: string; error: string | null } = { data: '', error: null };
-    const socket = new CheckedSocket().connect({ host: '127.0.0.1', port });
+    const socket = new ResponseValidatingSocket().connect({ host: '127.0.0.1', port });
     socket.on('data', (chunk: Buffer) => (seen.data += chunk.toString('hex')));
     socket.on('error', (error) => (seen.error = error.message));
     socket.on('close', () => resolve(seen));

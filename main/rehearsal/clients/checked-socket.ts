@@ -10,7 +10,7 @@ import { NetworkError } from '../../runtime/runtime.ts';
 const responseBytesMax = 64 * 1024 * 1024;
 const correlationIdBytes = 4;
 
-export class CheckedSocket extends Socket {
+export class ResponseValidatingSocket extends Socket {
   readonly #splitter = new FrameSplitter({ frameBytesMax: responseBytesMax });
 
   constructor() {

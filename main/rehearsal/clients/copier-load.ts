@@ -9,10 +9,14 @@ import type { FinalLog } from '../delivery-checks/history.ts';
 import type { CopierPlan } from './client-plans.ts';
 import { Copier, parseCopyOrigin, type CopierOptions } from './copier.ts';
 
-export type CopyCount = { readonly copies: number; readonly lost: number; readonly duplicated: number };
+export type CopierOutputCounts = { readonly copies: number; readonly lost: number; readonly duplicated: number };
 
 /** An input record and the offsets of its copies in the output. */
-export type CopyOutcome = { readonly partition: number; readonly offset: number; readonly copies: readonly number[] };
+export type InputRecordCopies = {
+  readonly partition: number;
+  readonly offset: number;
+  readonly copies: readonly number[];
+};
 
 const readLimit = 1000;
 const scanMax = 100_000;
@@ -28,9 +32,9 @@ export class CopierLoad {
   readonly #worked = new Set<string>();
   #workedAgain = 0;
   /** Null until `countCopies` has run. */
-  count: CopyCount | null = null;
+  count: CopierOutputCounts | null = null;
   /** One entry per input record, filled by `countCopies`. */
-  fates: readonly CopyOutcome[] = [];
+  fates: readonly InputRecordCopies[] = [];
 
   constructor(options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>) {
     this.#options = options;

@@ -9,7 +9,7 @@ import { CounterRates } from '../../cluster/view/counter-rates.ts';
 import { BrokerSockets, type AddressResolver } from './broker-sockets.ts';
 import { defaultDemoNames, type DemoNames, type DemoOrder } from './demo-names.ts';
 import { LatencyWindow } from './latency-window.ts';
-import { loadKafka, type LoadedKafka } from './kafkajs.ts';
+import { createKafkaJsClient, type KafkaJsClient } from './kafkajs.ts';
 
 export type DemoWorkloadOptions = {
   readonly clock: Clock;
@@ -78,7 +78,7 @@ export class DemoWorkload {
     this.#running = true;
     const stops = this.#stops;
     try {
-      const client = await loadKafka({
+      const client = await createKafkaJsClient({
         clientId: 'highwater-demo',
         bootstrap: this.#options.bootstrap,
         socketFactory: this.#sockets.connect,
@@ -130,7 +130,7 @@ export class DemoWorkload {
     (timer as Timer | null)?.cancel();
   }
 
-  async #connectProducer({ kafka, defaultPartitioner }: LoadedKafka): Promise<void> {
+  async #connectProducer({ kafka, defaultPartitioner }: KafkaJsClient): Promise<void> {
     // The "durable" preset in kafkajs terms: acks=all, sequence numbers and unlimited retries.
     const producer = kafka.producer({
       idempotent: true,
@@ -174,7 +174,7 @@ export class DemoWorkload {
     });
   }
 
-  #sendBatch(client: LoadedKafka): void {
+  #sendBatch(client: KafkaJsClient): void {
     if (this.#isSending) return;
     const { clock } = this.#options;
     const dueMs = Math.min(clock.monotonicMs() - this.#lastBatchMs, backlogMsMax);
@@ -202,7 +202,7 @@ export class DemoWorkload {
    * When kafkajs retries a send, it skips the brokers that have already responded, even if one of them has since become
    * the leader of a failed partition. It then reports success, so messages without a result are sent again here.
    */
-  async #send(client: LoadedKafka, batch: Message[]): Promise<void> {
+  async #send(client: KafkaJsClient, batch: Message[]): Promise<void> {
     for (let messages = batch; messages.length > 0;) {
       const producer = this.#producer;
       if (producer === null) throw new Error('the workload was stopped before the batch was acknowledged');

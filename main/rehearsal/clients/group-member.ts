@@ -4,14 +4,14 @@
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { pause } from '../../runtime/pause.ts';
-import { Assignment } from './consumer/assignment.ts';
+import { AssignmentState } from './consumer/assignment.ts';
 import { ClassicMembership } from './consumer/classic-membership.ts';
 import { ConsumerMembership } from './consumer/consumer-membership.ts';
 import type { GroupMemberOptions } from './consumer/group-member-options.ts';
 import { GroupSession, RejoinRequired } from './consumer/group-session.ts';
 import { errorReason, type AddTimelineMark } from './consumer/member-marks.ts';
-import type { Membership } from './consumer/membership.ts';
-import { RecordReader } from './consumer/record-reader.ts';
+import type { GroupMembership } from './consumer/membership.ts';
+import { ConsumerPollLoop } from './consumer/record-reader.ts';
 
 const stepMs = 25;
 const retryMs = 60;
@@ -21,9 +21,9 @@ export class GroupMember {
   readonly #control: ClusterClient;
   readonly #fetcher: ClusterClient;
   readonly #session: GroupSession;
-  readonly #assignment: Assignment;
-  readonly #membership: Membership;
-  readonly #reader: RecordReader;
+  readonly #assignment: AssignmentState;
+  readonly #membership: GroupMembership;
+  readonly #reader: ConsumerPollLoop;
   #state: 'running' | 'leaving' | 'ended' = 'running';
   /** The time of the application's last poll. */
   #polledMs = 0;
@@ -42,11 +42,11 @@ export class GroupMember {
     const addMark = this.#addMark;
     this.#session = new GroupSession(addMark, () => this.#assignment.drop());
     const ofGroup = { ...options, client: this.#control, session: this.#session, addMark };
-    this.#assignment = new Assignment(ofGroup);
+    this.#assignment = new AssignmentState(ofGroup);
     const ofMembership = { ...ofGroup, assignment: this.#assignment };
     this.#membership =
       plan.protocol === 'consumer' ? new ConsumerMembership(ofMembership) : new ClassicMembership(ofMembership);
-    this.#reader = new RecordReader({
+    this.#reader = new ConsumerPollLoop({
       ...options,
       client: this.#fetcher,
       control: this.#control,

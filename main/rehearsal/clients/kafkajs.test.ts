@@ -3,7 +3,7 @@
 import { createRequire } from 'node:module';
 import { Socket } from 'node:net';
 import { expect, test, vi } from 'vitest';
-import { loadKafka } from './kafkajs.ts';
+import { createKafkaJsClient } from './kafkajs.ts';
 
 type Runner = { start(): Promise<void>; stop(): Promise<void> };
 const Runner: new (options: object) => Runner = createRequire(import.meta.url)('kafkajs/src/consumer/runner.js');
@@ -12,7 +12,7 @@ const Runner: new (options: object) => Runner = createRequire(import.meta.url)('
 const pollsMax = 1000;
 
 test('a consumer that is stopped while its brokers change does not block the event loop', async () => {
-  const { kafka } = await loadKafka({
+  const { kafka } = await createKafkaJsClient({
     clientId: 'test',
     bootstrap: 'unused:1',
     socketFactory: () => new Socket(),

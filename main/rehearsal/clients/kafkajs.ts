@@ -15,7 +15,7 @@ export function socketAddressResolver(socketDirectory: string): AddressResolver 
   };
 }
 
-export type KafkaOptions = {
+export type KafkaJsClientOptions = {
   readonly clientId: string;
   /** Comma-separated `host:port` list. */
   readonly bootstrap: string;
@@ -24,14 +24,14 @@ export type KafkaOptions = {
   readonly onRetriedError: (message: string) => void;
 };
 
-export type LoadedKafka = {
+export type KafkaJsClient = {
   readonly kafka: Kafka;
   readonly defaultPartitioner: ReturnType<ICustomPartitioner>;
 };
 
 const retryingNamespaces: ReadonlySet<string> = new Set(['Producer', 'BrokerPool']);
 
-export async function loadKafka(options: KafkaOptions): Promise<LoadedKafka> {
+export async function createKafkaJsClient(options: KafkaJsClientOptions): Promise<KafkaJsClient> {
   const { default: kafkajs } = await import('kafkajs');
   const kafka = new kafkajs.Kafka({
     clientId: options.clientId,

@@ -4,9 +4,9 @@
 import type { Random } from '../../runtime/runtime.ts';
 import type { KeysSetting } from './client-plans.ts';
 
-export type KeySource = () => Buffer | null;
+export type KeyGenerator = () => Buffer | null;
 
-export function keySource(keys: KeysSetting, random: Random): KeySource {
+export function createKeyGenerator(keys: KeysSetting, random: Random): KeyGenerator {
   if (keys === 'none') return () => null;
   const { count, hot = [], suffixes } = typeof keys === 'number' ? { count: keys } : keys;
   return () => {

@@ -7,7 +7,7 @@ import type { Random, Runtime, Timer } from '../../runtime/runtime.ts';
 import { ClientProducer, type ProducerEvent } from './client-producer.ts';
 import { formatRecordName, type HistoryEvent } from '../delivery-checks/history.ts';
 import type { KeysSetting, ProducerPlan } from './client-plans.ts';
-import { keySource, type KeySource, keyWithoutSuffix } from './keys.ts';
+import { createKeyGenerator, type KeyGenerator, keyWithoutSuffix } from './keys.ts';
 
 /** A sent record and its outcome. Times are on the monotonic clock. */
 export type SentRecord = {
@@ -25,7 +25,7 @@ export type SentRecord = {
   isRefused: boolean;
 };
 
-export type NewClientMark = Omit<ClientTimelineEvent, 'count' | 'untilMs'>;
+export type NewClientTimelineEvent = Omit<ClientTimelineEvent, 'count' | 'untilMs'>;
 
 export type PacedProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
@@ -34,7 +34,7 @@ export type PacedProducerOptions = {
   readonly plan: ProducerPlan;
   readonly topic: string;
   readonly history: HistoryEvent[];
-  addMark(mark: NewClientMark): void;
+  addMark(mark: NewClientTimelineEvent): void;
 };
 
 const tickMs = 10;
@@ -53,7 +53,7 @@ export class PacedProducer {
   #producer: ClientProducer;
   /** Producers replaced by a restart that are still delivering their last records. */
   readonly #closing: Promise<void>[] = [];
-  #nextKey: KeySource;
+  #nextKey: KeyGenerator;
   #rate: number;
   #timer: Timer | null = null;
   #recordsDue = 0;
@@ -72,7 +72,7 @@ export class PacedProducer {
     this.#options = options;
     this.plan = options.plan;
     this.#rate = options.plan.rate;
-    this.#nextKey = keySource(options.plan.keys, options.random);
+    this.#nextKey = createKeyGenerator(options.plan.keys, options.random);
     this.#producer = this.#newProcess();
   }
 
@@ -119,7 +119,7 @@ export class PacedProducer {
   }
 
   setKeys(keys: KeysSetting): void {
-    this.#nextKey = keySource(keys, this.#options.random);
+    this.#nextKey = createKeyGenerator(keys, this.#options.random);
   }
 
   /** Stops sending new records. Records in flight are still delivered. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { explainSetting, findProducerPreset, presets, type SettingName } from './producer-presets.ts';
+import { explainSetting, findProducerPreset, presets, type ProducerSettingName } from './producer-presets.ts';
 
-function sentence(preset: string, setting: SettingName): string {
+function sentence(preset: string, setting: ProducerSettingName): string {
   const settings = findProducerPreset(preset)?.settings;
   return settings === undefined ? '' : explainSetting(setting, settings);
 }
@@ -10,7 +10,7 @@ test('the setting explanations for a preset with retries=0 do not warn about dup
   for (const { name, settings } of presets.filter((preset) => preset.settings.retries === 0)) {
     expect(sentence(name, 'enableIdempotence')).toBe('Nothing is sent twice: there are no retries.');
     expect(sentence(name, 'maxInFlightRequestsPerConnection')).toContain('Without retries they stay in order');
-    for (const setting of Object.keys(settings) as SettingName[]) {
+    for (const setting of Object.keys(settings) as ProducerSettingName[]) {
       expect(sentence(name, setting), setting).not.toMatch(/retried|retry comes|between two retries/);
     }
   }

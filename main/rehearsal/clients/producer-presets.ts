@@ -19,7 +19,7 @@ export type ProducerSettings = {
   readonly retryBackoffMaxMs: number;
 };
 
-export type SettingName = keyof ProducerSettings;
+export type ProducerSettingName = keyof ProducerSettings;
 
 export type PresetName =
   | 'durable'
@@ -129,7 +129,7 @@ export function findProducerPreset(name: string): ProducerPreset | null {
 }
 
 /** The name of each setting in producer.properties. */
-export const propertyNames: Readonly<Record<SettingName, string>> = {
+export const propertyNames: Readonly<Record<ProducerSettingName, string>> = {
   acks: 'acks',
   enableIdempotence: 'enable.idempotence',
   retries: 'retries',
@@ -145,7 +145,7 @@ export const propertyNames: Readonly<Record<SettingName, string>> = {
 };
 
 /** Explains the effect of a setting's value in `settings`. */
-export function explainSetting(name: SettingName, settings: ProducerSettings): string {
+export function explainSetting(name: ProducerSettingName, settings: ProducerSettings): string {
   switch (name) {
     case 'acks':
       return explainAcks(settings.acks);

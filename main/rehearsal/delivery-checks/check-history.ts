@@ -5,7 +5,7 @@
 
 import { groupBy } from '../../core/group-by.ts';
 import type {
-  EventOf,
+  HistoryEventOfType,
   FinalLog,
   ClientHistory,
   HistoryCounts,
@@ -16,9 +16,9 @@ import type {
   RecordName,
   StoredRecord,
 } from './history.ts';
-import { checkTopics } from './check-topics.ts';
+import { checkDeletionCompactionAndOwnership } from './check-topics.ts';
 import { checkTransactions } from './check-transactions.ts';
-import { isLossExcused, classifyLoss, type LossVerdict } from './loss-excuse.ts';
+import { isLossExcused, classifyLoss, type LossClassification } from './loss-excuse.ts';
 
 export const violationCountMax = 100;
 
@@ -82,7 +82,7 @@ class HistoryCheck {
     const report = (rule: HistoryRule, place: Partition, message: string): void =>
       this.#violation(rule, place, message);
     checkTransactions(this.#history, report);
-    checkTopics(this.#history, report);
+    checkDeletionCompactionAndOwnership(this.#history, report);
     return { counts: this.#counts, violations: this.#violations, violationCount: this.#violationCount };
   }
 
@@ -139,7 +139,7 @@ class HistoryCheck {
     for (const [key, events] of groupBy(answered, keyOf)) {
       const log = this.#logs.get(key) ?? null;
       const byName = groupBy(log?.records ?? [], nameOf);
-      const acknowledged: EventOf<'acknowledged'>[] = [];
+      const acknowledged: HistoryEventOfType<'acknowledged'>[] = [];
       for (const event of events) {
         if (event.type === 'acknowledged') acknowledged.push(event);
         if (event.type === 'acknowledged') this.#counts.acknowledged++;
@@ -156,7 +156,7 @@ class HistoryCheck {
     }
   }
 
-  #checkAcknowledged(event: EventOf<'acknowledged'>, log: FinalLog, copies: readonly StoredRecord[]): void {
+  #checkAcknowledged(event: HistoryEventOfType<'acknowledged'>, log: FinalLog, copies: readonly StoredRecord[]): void {
     const acks = this.#producers.get(event.producer)?.acks ?? 'all';
     if (acks === 'none') return;
     if (copies.length > 0) {
@@ -186,18 +186,18 @@ class HistoryCheck {
    * other copies must be from epochs before that of the acknowledging leader. That leader did not have those copies,
    * and they survive only on a disk whose truncation was undone by a power loss.
    */
-  #mayBeWrittenTwice(event: EventOf<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
+  #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
     const key = keyOf(event);
     const then = this.#history.inSync.findLast((fact) => keyOf(fact) === key && fact.atMs <= event.atMs);
     return copies.every((copy) => (copy.leaderEpoch ?? Infinity) < (then?.leaderEpoch ?? -1));
   }
 
-  #verdictOn(event: EventOf<'acknowledged'>): LossVerdict {
+  #verdictOn(event: HistoryEventOfType<'acknowledged'>): LossClassification {
     return classifyLoss({ ...partitionOf(event), atMs: event.startMs ?? event.atMs }, this.#history);
   }
 
-  #countIfExcused(event: EventOf<'acknowledged'>): boolean {
+  #countIfExcused(event: HistoryEventOfType<'acknowledged'>): boolean {
     const verdict = this.#verdictOn(event);
     if (verdict === 'no-disk-left') this.#counts.lostExcused++;
     if (verdict === 'given-up') this.#counts.lostGivenUp++;
@@ -206,7 +206,7 @@ class HistoryCheck {
   }
 
   /** Checks that a single leader sent all acknowledgements of a leader epoch, using the epochs stored in the log. */
-  #checkLeaders(log: FinalLog, acknowledged: readonly EventOf<'acknowledged'>[]): void {
+  #checkLeaders(log: FinalLog, acknowledged: readonly HistoryEventOfType<'acknowledged'>[]): void {
     const epochs = new Map(log.records.map((record) => [record.offset, record]));
     const leaders = new Map<number, number>();
     for (const event of acknowledged) {
@@ -255,7 +255,7 @@ class HistoryCheck {
   }
 
   /** A record that was read below the high watermark has the same guarantee as an acknowledged one. */
-  #checkRead(event: EventOf<'read'>, seen: Map<number, Seen>): void {
+  #checkRead(event: HistoryEventOfType<'read'>, seen: Map<number, Seen>): void {
     let previous = -1;
     for (const record of event.records) {
       this.#counts.read++;
@@ -291,7 +291,7 @@ class HistoryCheck {
    * reader is checked separately, because only its own responses are ordered.
    */
   #checkNeverDecreases(
-    event: EventOf<'read'>,
+    event: HistoryEventOfType<'read'>,
     rule: HistoryRule,
     told: number | null,
     known: Map<string, number>,
@@ -316,7 +316,7 @@ class HistoryCheck {
     const readsByGroup = groupBy(reads, (event) => `${event.group ?? ''} ${keyOf(event)}`);
     for (const [key, events] of groupBy(commits, (event) => `${event.group} ${keyOf(event)}`)) {
       // A request is constrained only by commits that were acknowledged before it started.
-      const acknowledged: EventOf<'committed'>[] = [];
+      const acknowledged: HistoryEventOfType<'committed'>[] = [];
       for (const event of events) {
         if (event.type === 'committed') this.#counts.commits++;
         const bound = acknowledged.findLast((each) => each.atMs < event.startMs);
@@ -336,7 +336,7 @@ class HistoryCheck {
   }
 
   /** Checks that a group received every record below its committed offset. */
-  #checkGroupReads(commit: EventOf<'committed'>, reads: readonly EventOf<'read'>[]): void {
+  #checkGroupReads(commit: HistoryEventOfType<'committed'>, reads: readonly HistoryEventOfType<'read'>[]): void {
     const log = this.#logs.get(keyOf(commit));
     if (log === undefined) return;
     const given = new Set<number>();

@@ -2,7 +2,7 @@
 // keeps the latest record of each key, and a partition is never assigned to two members in one epoch or while another
 // member holds it (KIP-848).
 
-import type { EventOf, FinalLog, ClientHistory, ReportViolation } from './history.ts';
+import type { HistoryEventOfType, FinalLog, ClientHistory, ReportViolation } from './history.ts';
 import { isLossExcused } from './loss-excuse.ts';
 
 type Place = { readonly topic: string; readonly partition: number };
@@ -10,7 +10,7 @@ type Place = { readonly topic: string; readonly partition: number };
 const offsetsTopic = '__consumer_offsets';
 const placeOf = ({ topic, partition }: Place): string => `${topic}-${partition}`;
 
-export function checkTopics(history: ClientHistory, report: ReportViolation): void {
+export function checkDeletionCompactionAndOwnership(history: ClientHistory, report: ReportViolation): void {
   checkLogStarts(history, report);
   for (const log of history.logs) if (log.isCompacted) checkKeys(log, history, report);
   checkOwners(history, report);
@@ -19,7 +19,7 @@ export function checkTopics(history: ClientHistory, report: ReportViolation): vo
 
 /** A fetch is constrained only by deletions that were acknowledged before it started. */
 function checkLogStarts(history: ClientHistory, report: ReportViolation): void {
-  const deleted = new Map<string, EventOf<'recordsDeleted'>[]>();
+  const deleted = new Map<string, HistoryEventOfType<'recordsDeleted'>[]>();
   for (const event of history.events) {
     if (event.type !== 'recordsDeleted') continue;
     deleted.set(placeOf(event), [...(deleted.get(placeOf(event)) ?? []), event]);
@@ -43,8 +43,8 @@ function checkLogStarts(history: ClientHistory, report: ReportViolation): void {
  * eligible leader replicas (KIP-966).
  */
 function tookPartInDeletion(
-  { leader }: EventOf<'read'>,
-  deleted: EventOf<'recordsDeleted'>,
+  { leader }: HistoryEventOfType<'read'>,
+  deleted: HistoryEventOfType<'recordsDeleted'>,
   { inSync }: ClientHistory,
 ): boolean {
   const then = inSync.findLast((fact) => placeOf(fact) === placeOf(deleted) && fact.atMs <= deleted.startMs);
@@ -58,7 +58,7 @@ function checkKeys(log: FinalLog, history: ClientHistory, report: ReportViolatio
   for (const { key, offset } of log.records) {
     if (key !== undefined) newest.set(key, Math.max(offset, newest.get(key) ?? -1));
   }
-  const promised = new Map<string, EventOf<'acknowledged'>>();
+  const promised = new Map<string, HistoryEventOfType<'acknowledged'>>();
   const acks = new Map(history.producers.map((each) => [each.producer, each.acks]));
   for (const event of history.events) {
     if (event.type !== 'acknowledged' || event.key === undefined || placeOf(event) !== placeOf(log)) continue;
@@ -76,7 +76,7 @@ function checkKeys(log: FinalLog, history: ClientHistory, report: ReportViolatio
 }
 
 function checkOwners(history: ClientHistory, report: ReportViolation): void {
-  const owners = new Map<string, EventOf<'owned'>>();
+  const owners = new Map<string, HistoryEventOfType<'owned'>>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;
     const key = `${event.group} ${placeOf(event)} ${event.epoch}`;
@@ -101,7 +101,7 @@ function checkOwners(history: ClientHistory, report: ReportViolation): void {
  * Whether the group may have been recreated. An empty group without offsets is deleted by the next expiration check,
  * which resets its epochs.
  */
-function mayBeRecreated({ group, atMs }: EventOf<'owned'>, { events }: ClientHistory): boolean {
+function mayBeRecreated({ group, atMs }: HistoryEventOfType<'owned'>, { events }: ClientHistory): boolean {
   return !events.some((event) => event.type === 'committed' && event.group === group && event.atMs < atMs);
 }
 
@@ -111,7 +111,7 @@ function mayBeRecreated({ group, atMs }: EventOf<'owned'>, { events }: ClientHis
  * compared.
  */
 function checkHolders(history: ClientHistory, report: ReportViolation): void {
-  const owners = new Map<string, EventOf<'owned'>[]>();
+  const owners = new Map<string, HistoryEventOfType<'owned'>[]>();
   for (const event of history.events) {
     if (event.type !== 'owned') continue;
     const key = `${event.group} ${placeOf(event)}`;

@@ -253,7 +253,7 @@ export type HistoryCounts = {
   readonly transactions: { readonly committed: number; readonly aborted: number; readonly unknown: number };
 };
 
-export type EventOf<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
+export type HistoryEventOfType<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
 
 /** Reports a violated guarantee. */
 export type ReportViolation = (

@@ -15,7 +15,7 @@ type GuaranteedWrite = {
   readonly leaderEpoch?: number | null;
 };
 
-export type LossVerdict =
+export type LossClassification =
   /** At least one trusted in-sync replica still had the record. */
   | 'broken-promise'
   /** No in-sync replica's disk survived. */
@@ -32,7 +32,7 @@ export function isLossExcused(promise: GuaranteedWrite, facts: Facts): boolean {
   return classifyLoss(promise, facts) !== 'broken-promise';
 }
 
-export function classifyLoss(promise: GuaranteedWrite, facts: Facts): LossVerdict {
+export function classifyLoss(promise: GuaranteedWrite, facts: Facts): LossClassification {
   const { diskLosses, uncleanEnds = [], uncleanTopics = [] } = facts;
   if (diskLosses.length === 0 && uncleanEnds.length === 0 && uncleanTopics.length === 0) return 'broken-promise';
   const ofTopic = facts.inSync.filter((fact) => fact.topic === promise.topic);

@@ -213,7 +213,7 @@ export async function createDrillTopics(
   return ids;
 }
 
-export async function startLoad(plan: DrillPlan, clients: DrillClients): Promise<void> {
+export async function startDrillClients(plan: DrillPlan, clients: DrillClients): Promise<void> {
   for (const { name, atStart } of plan.producers) if (atStart) await clients.startProducer(name);
   for (const { name } of plan.groups) clients.startGroup(name);
   for (const { name, atStart } of plan.copiers) if (atStart) clients.startCopier(name);

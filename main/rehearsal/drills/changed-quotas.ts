@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { fetchProducerQuota, setQuota } from './drill-admin.ts';
-import { ListFile, type ListFileLocation } from './list-file.ts';
+import { PersistedList, type PersistedListLocation } from './list-file.ts';
 
 /** Bytes per second, or null if the client id has no quota of its own. */
 const quotaSchema = v.nullable(v.number());
@@ -14,14 +14,14 @@ const changeSchema = v.object({ clientId: v.string(), before: quotaSchema, given
 type Change = v.InferOutput<typeof changeSchema>;
 
 export class ChangedQuotas {
-  readonly #changes: ListFile<Change>;
+  readonly #changes: PersistedList<Change>;
 
   /**
    * `place` is the location of the file that records the changes. Pass null for a temporary cluster, which needs no
    * file.
    */
-  constructor(place: ListFileLocation | null = null) {
-    this.#changes = new ListFile(place, 'changed-quotas.json', changeSchema);
+  constructor(place: PersistedListLocation | null = null) {
+    this.#changes = new PersistedList(place, 'changed-quotas.json', changeSchema);
   }
 
   get isEmpty(): boolean {

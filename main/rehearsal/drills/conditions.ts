@@ -31,14 +31,14 @@ export type RunObservations = {
   copier(name: string): CopierCounts | null;
   registrar(name: string): SchemaRegistrationCounts | null;
   /** The time of the last fault or repair, and the cluster's state just before it. */
-  readonly lastFault: FaultSnapshot;
+  readonly lastFault: PreFaultSnapshot;
   /** Counts at the moment when the wait began. */
   readonly baseline: WaitBaseline;
   /** Journal events since the last fault or repair, oldest first. */
   readonly events: readonly JournalEvent[];
 };
 
-export type FaultSnapshot = {
+export type PreFaultSnapshot = {
   readonly atMs: number;
   /** Leaders by `topic-partition`. */
   readonly leaders: ReadonlyMap<string, number>;
@@ -56,13 +56,13 @@ export type WaitBaseline = {
 
 export type ConditionResult = { readonly isMet: boolean; readonly seen: string };
 
-export function takeFaultSnapshot(view: ClusterView, atMs: number): FaultSnapshot {
+export function takeFaultSnapshot(view: ClusterView, atMs: number): PreFaultSnapshot {
   const leaders = new Map(view.partitions.map((each) => [`${each.topic}-${each.partition}`, each.leader]));
   return { atMs, leaders, quorumEpoch: view.quorum.epoch };
 }
 
 /** The baseline for conditions that are checked continuously, which count from the start of the run. */
-export const noBaseline: WaitBaseline = {
+export const emptyWaitBaseline: WaitBaseline = {
   acknowledged: 0,
   failed: 0,
   refused: 0,
@@ -75,7 +75,7 @@ export function captureWaitBaseline(
   wait: WaitCondition,
   facts: Pick<RunObservations, 'producer' | 'group' | 'copier' | 'registrar'>,
 ): WaitBaseline {
-  if (!('by' in wait)) return noBaseline;
+  if (!('by' in wait)) return emptyWaitBaseline;
   const producer = facts.producer(wait.by);
   const group = facts.group(wait.by);
   return {

@@ -2,13 +2,13 @@
 // after a restart. Unlike names, ids can never match a user's topic.
 
 import * as v from 'valibot';
-import { ListFile, type ListFileLocation } from './list-file.ts';
+import { PersistedList, type PersistedListLocation } from './list-file.ts';
 
 export class CreatedTopics {
-  readonly #ids: ListFile<string>;
+  readonly #ids: PersistedList<string>;
 
-  constructor(place: ListFileLocation) {
-    this.#ids = new ListFile(place, 'made-topics.json', v.string());
+  constructor(place: PersistedListLocation) {
+    this.#ids = new PersistedList(place, 'made-topics.json', v.string());
   }
 
   has(topicId: string): boolean {

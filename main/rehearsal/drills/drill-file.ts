@@ -4,7 +4,13 @@
 import * as v from 'valibot';
 import { closestName } from '../../core/closest-name.ts';
 import { drillCharactersMax } from '../../contract/drill-source.ts';
-import { count, durationSchema, name, role, valueOrSettings } from './drill-values.ts';
+import {
+  positiveIntegerSchema,
+  durationSchema,
+  nameSchema,
+  brokerRoleSchema,
+  valueOrSettingsSchema,
+} from './drill-values.ts';
 import { faultSteps, legacyFaultSteps } from './fault-steps.ts';
 import { disturbSchema, programSchema } from './program-schema.ts';
 import { causeKinds } from '../../contract/incident-views.ts';
@@ -20,24 +26,24 @@ const setting = v.union([v.string(), v.number(), v.boolean()]);
 
 const keys = v.union([
   v.literal('none'),
-  count,
+  positiveIntegerSchema,
   v.strictObject({
-    count,
+    count: positiveIntegerSchema,
     hot: v.optional(
       v.array(v.strictObject({ key: v.string(), share: v.pipe(v.number(), v.minValue(0), v.maxValue(1)) })),
     ),
     /** Spreads each hot key over this many composite keys. */
-    suffixes: v.optional(count),
+    suffixes: v.optional(positiveIntegerSchema),
   }),
 ]);
 
 const topic = v.strictObject({
-  partitions: v.optional(count, 1),
-  replicationFactor: v.optional(count, 3),
+  partitions: v.optional(positiveIntegerSchema, 1),
+  replicationFactor: v.optional(positiveIntegerSchema, 3),
   /** The initial leader of all partitions: `active controller`, `other voter` or `broker N`. */
-  leadBy: v.optional(role),
+  leadBy: v.optional(brokerRoleSchema),
   /** A broker that gets no replica of the topic. */
-  without: v.optional(role),
+  without: v.optional(brokerRoleSchema),
   configs: v.optional(v.record(v.string(), setting), {}),
 });
 
@@ -54,7 +60,7 @@ const producer = v.strictObject({
 
 const group = v.strictObject({
   topic: topicName,
-  members: v.optional(count, 1),
+  members: v.optional(positiveIntegerSchema, 1),
   /** `consumer` is KIP-848, where the coordinator computes the assignment and its configs set the session timeout. */
   protocol: v.optional(v.picklist(['classic', 'consumer']), 'classic'),
   assignor: v.optional(v.picklist(['range', 'cooperative-sticky']), 'range'),
@@ -78,7 +84,7 @@ const copier = v.strictObject({
   from: topicName,
   to: topicName,
   mode: v.picklist(['at-most-once', 'at-least-once', 'exactly-once']),
-  batch: v.optional(v.pipe(count, v.maxValue(500)), 50),
+  batch: v.optional(v.pipe(positiveIntegerSchema, v.maxValue(500)), 50),
   /** `transaction.timeout.ms`: the coordinator aborts a transaction that is open for longer. */
   transactionTimeout: v.optional(durationSchema, '60s'),
   /** If false, the copier is started by a `startCopier` step. */
@@ -93,36 +99,38 @@ const registrar = v.strictObject({
 });
 
 const byPartition = v.strictObject({ of: v.string(), size: v.pipe(v.number(), v.integer(), v.minValue(0)) });
-const more = v.strictObject({ by: name, more: count });
+const more = v.strictObject({ by: nameSchema, more: positiveIntegerSchema });
 
 const wait = v.strictObject({
   acknowledged: v.optional(more),
   consumed: v.optional(more),
   copied: v.optional(more),
-  copierFenced: v.optional(name),
+  copierFenced: v.optional(nameSchema),
   registered: v.optional(more),
-  refused: v.optional(v.strictObject({ by: name, error: v.optional(v.string()), more: v.optional(count, 1) })),
+  refused: v.optional(
+    v.strictObject({ by: nameSchema, error: v.optional(v.string()), more: v.optional(positiveIntegerSchema, 1) }),
+  ),
   failed: v.optional(more),
   /** Met when every record that the producer sent in the last second was acknowledged within this time. */
-  answered: v.optional(v.strictObject({ by: name, within: durationSchema })),
-  writesResume: v.optional(name),
-  writesStall: v.optional(v.strictObject({ by: name, for: durationSchema })),
+  answered: v.optional(v.strictObject({ by: nameSchema, within: durationSchema })),
+  writesResume: v.optional(nameSchema),
+  writesStall: v.optional(v.strictObject({ by: nameSchema, for: durationSchema })),
   newLeader: v.optional(partition),
-  leader: v.optional(v.strictObject({ of: partition, is: role })),
+  leader: v.optional(v.strictObject({ of: partition, is: brokerRoleSchema })),
   offline: v.optional(partition),
   newController: v.optional(v.boolean()),
   inSync: v.optional(byPartition),
-  fenced: v.optional(role),
-  unfenced: v.optional(role),
-  ended: v.optional(role),
+  fenced: v.optional(brokerRoleSchema),
+  unfenced: v.optional(brokerRoleSchema),
+  ended: v.optional(brokerRoleSchema),
   lag: v.optional(
     v.strictObject({
-      of: name,
+      of: nameSchema,
       atLeast: v.optional(v.number()),
       atMost: v.optional(v.number()),
     }),
   ),
-  groupStable: v.optional(v.strictObject({ of: name, members: count })),
+  groupStable: v.optional(v.strictObject({ of: nameSchema, members: positiveIntegerSchema })),
   /** Met when a journal event with these fields has occurred since the last fault. */
   event: v.optional(v.looseObject({ kind: v.string() })),
   within: v.optional(durationSchema),
@@ -131,47 +139,47 @@ const wait = v.strictObject({
 /** The actions of a step. Each step has exactly one, and may also have `as` and `note`. */
 const actions = {
   /** Waits for a condition or a duration. */
-  wait: valueOrSettings(durationSchema, wait),
-  kill: role,
-  stop: role,
-  start: role,
-  restart: role,
-  pause: role,
-  resume: role,
+  wait: valueOrSettingsSchema(durationSchema, wait),
+  kill: brokerRoleSchema,
+  stop: brokerRoleSchema,
+  start: brokerRoleSchema,
+  restart: brokerRoleSchema,
+  pause: brokerRoleSchema,
+  resume: brokerRoleSchema,
   rollingRestart: v.strictObject({ between: v.optional(wait) }),
   ...faultSteps,
   /** Holds a message. In older files, `hold: 10s` means `wait: 10s`. */
-  hold: valueOrSettings(durationSchema, faultSteps.hold),
+  hold: valueOrSettingsSchema(durationSchema, faultSteps.hold),
   /** Drops the messages that `hold` has caught. */
   dropMessages: v.literal(true),
-  powerLoss: role,
-  heal: v.optional(v.nullable(role)),
-  startProducer: name,
-  stopProducer: name,
-  rate: v.strictObject({ of: name, perSecond: v.pipe(v.number(), v.minValue(1), v.maxValue(20_000)) }),
-  keys: v.strictObject({ of: name, keys }),
-  addMember: name,
-  stopMember: name,
-  crashMember: name,
-  hangMember: name,
+  powerLoss: brokerRoleSchema,
+  heal: v.optional(v.nullable(brokerRoleSchema)),
+  startProducer: nameSchema,
+  stopProducer: nameSchema,
+  rate: v.strictObject({ of: nameSchema, perSecond: v.pipe(v.number(), v.minValue(1), v.maxValue(20_000)) }),
+  keys: v.strictObject({ of: nameSchema, keys }),
+  addMember: nameSchema,
+  stopMember: nameSchema,
+  crashMember: nameSchema,
+  hangMember: nameSchema,
   /** Makes the group's next record unprocessable, so that every member that receives it crashes. */
-  poison: name,
-  sendDeadLetters: name,
-  work: v.strictObject({ of: name, perRecord: durationSchema }),
-  restartClient: name,
-  rollBackClient: name,
-  startCopier: name,
-  crashCopier: name,
-  freezeCopier: name,
-  thawCopier: name,
+  poison: nameSchema,
+  sendDeadLetters: nameSchema,
+  work: v.strictObject({ of: nameSchema, perRecord: durationSchema }),
+  restartClient: nameSchema,
+  rollBackClient: nameSchema,
+  startCopier: nameSchema,
+  crashCopier: nameSchema,
+  freezeCopier: nameSchema,
+  thawCopier: nameSchema,
   /** Disturbs a program at one of its requests, and waits until the program works again. */
   disturb: disturbSchema,
-  killProgram: name,
+  killProgram: nameSchema,
   /** Waits until the program processes new records from every partition. */
-  programWorks: name,
+  programWorks: nameSchema,
   config: v.strictObject({ topic: topicName, set: v.record(v.string(), setting) }),
   /** A null `bytesPerSecond` removes the quota. */
-  quota: v.strictObject({ of: name, bytesPerSecond: v.nullable(count) }),
+  quota: v.strictObject({ of: nameSchema, bytesPerSecond: v.nullable(positiveIntegerSchema) }),
   electPreferred: partition,
   electUnclean: partition,
 } as const;
@@ -181,7 +189,7 @@ const optionalActions = Object.fromEntries(
   Object.entries(allActions).map(([key, schema]) => [key, v.optional(schema as v.GenericSchema)]),
 ) as { [Key in keyof typeof allActions]: v.OptionalSchema<(typeof allActions)[Key], undefined> };
 
-const step = v.strictObject({ ...optionalActions, as: v.optional(name), note: v.optional(v.string()) });
+const step = v.strictObject({ ...optionalActions, as: v.optional(nameSchema), note: v.optional(v.string()) });
 
 /** Makes the drill an incident: its steps are hidden, and the person on call has to find the cause. */
 const incident = v.strictObject({
@@ -232,7 +240,7 @@ const question = v.strictObject({
 
 export const drillSchema = v.pipe(
   v.strictObject({
-    name,
+    name: nameSchema,
     title: v.string(),
     teaches: v.string(),
     story: v.string(),
@@ -240,7 +248,7 @@ export const drillSchema = v.pipe(
     tags: v.optional(v.array(v.string()), []),
     cluster: v.optional(
       v.strictObject({
-        brokers: v.optional(v.pipe(count, v.maxValue(9)), 3),
+        brokers: v.optional(v.pipe(positiveIntegerSchema, v.maxValue(9)), 3),
         profile: v.optional(v.picklist(['laptop', 'kafka']), 'laptop'),
         configs: v.optional(v.record(v.string(), setting), {}),
         /** Starts a schema registry for the user's programs. A drill with `registrars` always has one. */
@@ -249,11 +257,11 @@ export const drillSchema = v.pipe(
       {},
     ),
     topics: v.record(topicName, topic),
-    producers: v.optional(v.record(name, producer), {}),
-    groups: v.optional(v.record(name, group), {}),
-    copiers: v.optional(v.record(name, copier), {}),
-    programs: v.optional(v.record(name, programSchema), {}),
-    registrars: v.optional(v.record(name, registrar), {}),
+    producers: v.optional(v.record(nameSchema, producer), {}),
+    groups: v.optional(v.record(nameSchema, group), {}),
+    copiers: v.optional(v.record(nameSchema, copier), {}),
+    programs: v.optional(v.record(nameSchema, programSchema), {}),
+    registrars: v.optional(v.record(nameSchema, registrar), {}),
     predict: v.optional(v.array(question), []),
     steps: v.pipe(v.array(step), v.minLength(1), v.maxLength(200)),
     incident: v.optional(incident),

@@ -8,19 +8,19 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { ChangedQuotas } from './changed-quotas.ts';
-import { DrillLibrary, summaryOfPlan } from './drill-library.ts';
+import { DrillLibrary, summarizeDrillPlan } from './drill-library.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { DrillRun, type DrillRunOptions } from './drill-run.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import type { EarlierRuns } from './earlier-run.ts';
-import type { FreshCluster, OpenFreshCluster } from './fresh-cluster.ts';
+import type { TemporaryCluster, StartTemporaryCluster } from './fresh-cluster.ts';
 import { RunStore } from './run-store.ts';
 import { CreatedTopics } from './created-topics.ts';
 import { planDrill } from './plan-drill.ts';
 import { chooseIncident } from './choose-incident.ts';
 import type { OnCallSession } from '../incidents/on-call.ts';
-import { htmlReport } from './report/html-report.ts';
-import { junitReport } from './report/junit-report.ts';
+import { renderHtmlReport } from './report/html-report.ts';
+import { renderJunitReport } from './report/junit-report.ts';
 
 export type DrillHostOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
@@ -31,7 +31,7 @@ export type DrillHostOptions = {
   readonly probesDirectory: string;
   world(): DrillEnvironment;
   /** Opens a temporary cluster for drills that cannot run on the current one. */
-  readonly openCluster: OpenFreshCluster;
+  readonly openCluster: StartTemporaryCluster;
   push(progress: DrillProgress): void;
 };
 
@@ -125,12 +125,12 @@ export class DrillHost {
   }
 
   #list(): readonly DrillSummary[] {
-    return this.#library.drills().map(summaryOfPlan);
+    return this.#library.drills().map(summarizeDrillPlan);
   }
 
   #check(source: string): { readonly problems: readonly string[]; readonly summary: DrillSummary | null } {
     try {
-      return { problems: [], summary: summaryOfPlan(planDrill(source, 'the file')) };
+      return { problems: [], summary: summarizeDrillPlan(planDrill(source, 'the file')) };
     } catch (error) {
       const { problems } = error as { problems?: readonly string[] };
       return { problems: problems ?? [errorMessage(error)], summary: null };
@@ -169,7 +169,12 @@ export class DrillHost {
   }
 
   /** `own` is the run's temporary cluster, or null to use the current cluster. */
-  #begin(plan: DrillPlan, seed: number | null, how: HowToRun, own: FreshCluster | null): { readonly runId: string } {
+  #begin(
+    plan: DrillPlan,
+    seed: number | null,
+    how: HowToRun,
+    own: TemporaryCluster | null,
+  ): { readonly runId: string } {
     const { clock, random } = this.#options.runtime;
     const isSecret = plan.incident !== null && how.isOnCall === true;
     const isOnOwnCluster = own !== null;
@@ -224,11 +229,11 @@ export class DrillHost {
     const run = this.#kept.read(runId);
     switch (form) {
       case 'html':
-        return { fileName: `${runId}.html`, text: htmlReport(run) };
+        return { fileName: `${runId}.html`, text: renderHtmlReport(run) };
       case 'json':
         return { fileName: `${runId}.json`, text: `${JSON.stringify(run, null, 1)}\n` };
       case 'junit':
-        return { fileName: `${runId}.xml`, text: junitReport([run]) };
+        return { fileName: `${runId}.xml`, text: renderJunitReport([run]) };
     }
   }
 }

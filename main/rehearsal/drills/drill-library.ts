@@ -82,7 +82,7 @@ export class DrillLibrary {
   }
 }
 
-export function summaryOfPlan(plan: DrillPlan): DrillSummary {
+export function summarizeDrillPlan(plan: DrillPlan): DrillSummary {
   const { name, title, teaches, story, level, tags, brokers, source, steps, questions, programs } = plan;
   return {
     name,

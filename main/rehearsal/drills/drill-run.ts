@@ -11,7 +11,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { RunNarrator } from '../timeline/run-narrator.ts';
 import type { Random } from '../../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
-import { createDrillTopics, startLoad } from './actions.ts';
+import { createDrillTopics, startDrillClients } from './actions.ts';
 import type { ChangedQuotas } from './changed-quotas.ts';
 import { ClusterRecording } from './cluster-recording.ts';
 import { DrillClients } from './drill-clients.ts';
@@ -22,8 +22,8 @@ import { removeEarlierRunResources, type EarlierRuns } from './earlier-run.ts';
 import { IncidentWatch } from './incident-watch.ts';
 import { OnCallSession } from '../incidents/on-call.ts';
 import { performRepair } from './repairs.ts';
-import { observableMarks } from '../incidents/incident-filter.ts';
-import { RunChanges, type RunEnvironment } from './run-changes.ts';
+import { removeFrozenMarks } from '../incidents/incident-filter.ts';
+import { RunChangeTracker, type RunEnvironment } from './run-changes.ts';
 import { RunClock } from './run-clock.ts';
 import { RunProgress } from './run-progress.ts';
 import { telemetryDelayMs, finishRunAndReadLogs } from './settling.ts';
@@ -86,7 +86,7 @@ export class DrillRun {
 
   constructor(options: DrillRunOptions) {
     const { seed, plan } = options;
-    const own = new RunChanges(options.world, options.quotas);
+    const own = new RunChangeTracker(options.world, options.quotas);
     const world = { ...options.world, control: own.control, own };
     this.#options = { ...options, world };
     this.#startedWallMs = world.runtime.clock.wallMs();
@@ -133,7 +133,7 @@ export class DrillRun {
       if (!(await this.#clock.until(() => areTopicsReady(plan, world.prefix, ids, world.view()), placementMs))) {
         throw new Error('the topics of the drill did not get their leaders');
       }
-      await startLoad(plan, this.#clients);
+      await startDrillClients(plan, this.#clients);
       this.#enterState('running');
       if (this.onCall !== null) await this.#clock.pause(calmMs.least + this.#random.below(calmMs.most - calmMs.least));
       // Skip the steps if the incident was closed before it began.
@@ -306,7 +306,7 @@ export class DrillRun {
       ...this.#progress.takeChanges(),
       ...(onCall === null
         ? { drill: plan.name, title: plan.title, marks, onCall }
-        : { drill: 'incident', title: 'On call', marks: observableMarks(marks), onCall, steps: [] }),
+        : { drill: 'incident', title: 'On call', marks: removeFrozenMarks(marks), onCall, steps: [] }),
     });
   }
 

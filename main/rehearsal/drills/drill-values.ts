@@ -2,12 +2,12 @@
 
 import * as v from 'valibot';
 
-export const name = v.pipe(
+export const nameSchema = v.pipe(
   v.string(),
   v.regex(/^[a-z0-9][a-z0-9-]{0,48}$/, 'a name has lower-case letters, digits and "-", at most 49'),
 );
 
-export const count = v.pipe(v.number(), v.integer(), v.minValue(1));
+export const positiveIntegerSchema = v.pipe(v.number(), v.integer(), v.minValue(1));
 
 const durationForm = 'a duration is like 250ms, 10s or 2m';
 /** `10s`, `250ms`, or milliseconds. */
@@ -23,7 +23,7 @@ export const signedDurationSchema = v.union(
   offsetForm,
 );
 
-export const role = v.pipe(
+export const brokerRoleSchema = v.pipe(
   v.string(),
   v.minLength(1),
   v.description(
@@ -44,7 +44,7 @@ export function durationMs(value: string | number): number {
  * A schema for either a single value or an object of settings. Unlike a plain union, it validates only the form that
  * was written, so errors name the wrong setting instead of listing every alternative.
  */
-export function valueOrSettings<Value extends v.GenericSchema, Settings extends v.GenericSchema>(
+export function valueOrSettingsSchema<Value extends v.GenericSchema, Settings extends v.GenericSchema>(
   value: Value,
   settings: Settings,
 ): v.UnionSchema<[Value, Settings], undefined> {

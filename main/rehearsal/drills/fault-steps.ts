@@ -4,7 +4,13 @@
 import * as v from 'valibot';
 import { type FaultParameter, faultKindNames, faultKindDefinition } from '../../core/fault-kinds.ts';
 import type { FaultDirection, FaultKind } from '../../core/faults.ts';
-import { durationSchema, durationMs, signedDurationSchema, role, valueOrSettings } from './drill-values.ts';
+import {
+  durationSchema,
+  durationMs,
+  signedDurationSchema,
+  brokerRoleSchema,
+  valueOrSettingsSchema,
+} from './drill-values.ts';
 
 /** A fault as written in the file, with roles not yet resolved. */
 export type FaultStep = {
@@ -22,12 +28,12 @@ type StepName<Kind extends string> = Kind extends `${infer First}-${infer Rest}`
   ? `${First}${Capitalize<StepName<Rest>>}`
   : Kind;
 
-const from = v.optional(v.union([role, v.array(role)]));
+const from = v.optional(v.union([brokerRoleSchema, v.array(brokerRoleSchema)]));
 const place = {
-  link: { of: role, from, direction: v.optional(v.picklist(['both', 'in', 'out']), 'both') },
-  message: { to: role, from },
-  disk: { of: role },
-  clock: { of: role },
+  link: { of: brokerRoleSchema, from, direction: v.optional(v.picklist(['both', 'in', 'out']), 'both') },
+  message: { to: brokerRoleSchema, from },
+  disk: { of: brokerRoleSchema },
+  clock: { of: brokerRoleSchema },
 };
 
 export const faultSteps = Object.fromEntries(
@@ -75,10 +81,10 @@ function stepSchema(kind: FaultKind): StepSchema {
   if (!needsNone) return settings;
   // The short form, such as `diskFull: leader of payments-0`.
   const alone = v.pipe(
-    role,
+    brokerRoleSchema,
     v.transform((broker) => toStep(kind, { of: broker })),
   );
-  return valueOrSettings(alone, settings);
+  return valueOrSettingsSchema(alone, settings);
 }
 
 /** Returns the schemas of a fault step's settings, in the file's units. */

@@ -5,10 +5,10 @@ import type { DrillEnvironment } from '../drill-environment.ts';
 
 export type ClusterRequirements = Pick<DrillPlan, 'brokers' | 'profile' | 'configs' | 'schemaRegistry'>;
 
-export type FreshCluster = {
+export type TemporaryCluster = {
   readonly world: DrillEnvironment;
   close(): Promise<void>;
 };
 
 /** Starts a temporary cluster. Throws ClusterError if it cannot be started. */
-export type OpenFreshCluster = (needs: ClusterRequirements) => Promise<FreshCluster>;
+export type StartTemporaryCluster = (needs: ClusterRequirements) => Promise<TemporaryCluster>;

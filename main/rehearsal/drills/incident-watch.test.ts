@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { areClientsHealthy } from '../../contract/incident-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { noBaseline, type RunObservations } from './conditions.ts';
+import { emptyWaitBaseline, type RunObservations } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
 import { IncidentWatch } from './incident-watch.ts';
 import { RunClock } from './run-clock.ts';
@@ -49,7 +49,7 @@ function factsAt(nowMs: number, isAnswered: boolean, lag: number): RunObservatio
     copier: () => null,
     registrar: () => null,
     lastFault: { atMs: 0, leaders: new Map(), quorumEpoch: 0 },
-    baseline: noBaseline,
+    baseline: emptyWaitBaseline,
     events: [],
   };
 }

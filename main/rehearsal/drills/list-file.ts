@@ -3,17 +3,17 @@
 import * as v from 'valibot';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 
-export type ListFileLocation = { readonly disk: Disk; readonly directory: string };
+export type PersistedListLocation = { readonly disk: Disk; readonly directory: string };
 
-export class ListFile<Note> {
-  readonly #place: ListFileLocation | null;
+export class PersistedList<Note> {
+  readonly #place: PersistedListLocation | null;
   readonly #name: string;
   readonly #schema: v.GenericSchema<Note>;
   /** Null until the file was read. */
   #notes: readonly Note[] | null = null;
 
   /** If `place` is null, the list is kept only in memory. */
-  constructor(place: ListFileLocation | null, name: string, schema: v.GenericSchema<Note>) {
+  constructor(place: PersistedListLocation | null, name: string, schema: v.GenericSchema<Note>) {
     this.#place = place;
     this.#name = name;
     this.#schema = schema;

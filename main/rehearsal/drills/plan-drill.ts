@@ -4,7 +4,7 @@
 import { incidentCauses } from '../../contract/incident-views.ts';
 import { DrillFileError, parseDrillFile, type DrillValuePath, type DrillFileWait } from './drill-file.ts';
 import type { DrillPlan, IncidentPlan } from './drill-plan.ts';
-import { DrillNames, type ReportProblem } from './planning/drill-names.ts';
+import { DrillNameValidator, type ReportProblem } from './planning/drill-names.ts';
 import { planCopiers, planGroups, planProducers, planPrograms, planTopics } from './planning/load.ts';
 import { stringifyConfigValues, type PlanningContext } from './planning/planning.ts';
 import { planSteps } from './planning/steps.ts';
@@ -18,7 +18,7 @@ export function planDrill(text: string, where: string): DrillPlan {
   const problems: string[] = [];
   const problem: ReportProblem = (path, message) =>
     void problems.push(`${located.at(path)}: ${path.join('.')}: ${message}`);
-  const names = new DrillNames(file, problem);
+  const names = new DrillNameValidator(file, problem);
   const planning = { file, names, problem };
   const { cluster, predict, name, title, teaches, story, level, tags, registrars } = file;
   const plan: DrillPlan = {
@@ -75,7 +75,11 @@ function planIncident(planning: PlanningContext): IncidentPlan | null {
   };
 }
 
-function causePlace(kind: 'broker' | 'topic' | 'client', at: string, names: DrillNames): BrokerRole | string | null {
+function causePlace(
+  kind: 'broker' | 'topic' | 'client',
+  at: string,
+  names: DrillNameValidator,
+): BrokerRole | string | null {
   const path = ['incident', 'cause', 'at'];
   if (kind === 'broker') return names.role(at, path);
   if (kind === 'topic') names.topic(at, path);

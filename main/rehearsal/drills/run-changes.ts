@@ -12,7 +12,7 @@ import type { DrillEnvironment } from '../drill-environment.ts';
 type Broker = Pick<BrokerView, 'id' | 'process'>;
 type Cluster = { readonly control: ClusterControl; view(): { readonly brokers: readonly Broker[] } };
 
-export class RunChanges {
+export class RunChangeTracker {
   /**
    * A ClusterControl that records changes and rejects them after `heal`. It lists and clears only this run's faults.
    */
@@ -143,7 +143,7 @@ export class RunChanges {
 }
 
 /** The drill's environment, together with the changes that the run has made to it. */
-export type RunEnvironment = DrillEnvironment & { readonly own: RunChanges };
+export type RunEnvironment = DrillEnvironment & { readonly own: RunChangeTracker };
 
 function isDown(process: Broker['process']): boolean {
   return process === 'stopped' || process === 'killed' || process === 'crashed';

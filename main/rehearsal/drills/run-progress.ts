@@ -1,7 +1,7 @@
 // The progress of a run: its steps, samples and current narration. Subscribers receive only the changes.
 
 import type { DrillProgress, DrillSample, DrillStepRecord, RunState } from '../../contract/drill-views.ts';
-import type { Narration } from '../timeline/run-narrator.ts';
+import type { NarratedSentence } from '../timeline/run-narrator.ts';
 
 /** A sentence stays for this long before a less important one may replace it. */
 const readingMs = 1500;
@@ -37,7 +37,7 @@ export class RunProgress {
     this.#narration = narration;
   }
 
-  narrate({ sentence, weight }: Narration, nowMs: number): void {
+  narrate({ sentence, weight }: NarratedSentence, nowMs: number): void {
     if (weight < this.#narrated.weight && nowMs - this.#narrated.atMs < readingMs) return;
     this.#narrated = { weight, atMs: nowMs };
     this.#narration = sentence;

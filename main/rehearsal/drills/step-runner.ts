@@ -9,10 +9,10 @@ import type { ClusterRecording } from './cluster-recording.ts';
 import {
   captureWaitBaseline,
   checkWaitCondition,
-  noBaseline,
+  emptyWaitBaseline,
   takeFaultSnapshot,
   type RunObservations,
-  type FaultSnapshot,
+  type PreFaultSnapshot,
 } from './conditions.ts';
 import type { DrillClients } from './drill-clients.ts';
 import type { DrillAction, TimedWait } from './drill-plan.ts';
@@ -34,7 +34,7 @@ export class StepRunner {
   readonly #options: StepRunnerOptions;
   /** Broker ids by the names defined with `as`. */
   readonly #remembered = new Map<string, number>();
-  #lastFault: FaultSnapshot;
+  #lastFault: PreFaultSnapshot;
 
   constructor(options: StepRunnerOptions) {
     this.#options = options;
@@ -123,7 +123,7 @@ export class StepRunner {
   };
 
   /** Returns the current state, against which conditions are checked. */
-  facts(baseline: RunObservations['baseline'] = noBaseline): RunObservations {
+  facts(baseline: RunObservations['baseline'] = emptyWaitBaseline): RunObservations {
     const { clock, recording } = this.#options;
     const roles = this.#roles();
     return {

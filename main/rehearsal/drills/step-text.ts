@@ -3,7 +3,7 @@
 import { faultKindDefinition, faultDurationText } from '../../core/fault-kinds.ts';
 import { formatCount, plural } from '../timeline/format.ts';
 import type { DrillAction, LinkPeer, TimedWait, WaitCondition } from './drill-plan.ts';
-import { momentText } from '../timeline/probe-words.ts';
+import { describeProbeTrial } from '../timeline/probe-words.ts';
 import { roleText } from './roles.ts';
 
 /** The timeout of a wait without `within`. */
@@ -93,7 +93,7 @@ function loadText(action: Exclude<DrillAction, { kind: 'wait' | 'pause' | 'broke
     case 'thawCopier':
       return `Resume the frozen process of ${action.copier}`;
     case 'disturb':
-      return `${action.program}: ${momentText(action.moment)}`;
+      return `${action.program}: ${describeProbeTrial(action.moment)}`;
     case 'killProgram':
       return `Kill and restart ${action.program}`;
     case 'programWorks':

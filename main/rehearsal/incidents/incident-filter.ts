@@ -143,6 +143,6 @@ const noFigures = {
 };
 
 /** Removes the marks that a real client could not log, such as being frozen. */
-export function observableMarks(marks: readonly ClientTimelineEvent[]): readonly ClientTimelineEvent[] {
+export function removeFrozenMarks(marks: readonly ClientTimelineEvent[]): readonly ClientTimelineEvent[] {
   return marks.filter(({ kind }) => kind !== 'frozen');
 }

@@ -2,8 +2,8 @@
 // of each record.
 
 import type { KeyLabSetup, KeyLabLayout } from '../../contract/lab-views.ts';
-import { sentKeys } from './models/key-load.ts';
-import { keyPicker, expandKeyStream } from './models/key-stream.ts';
+import { expandCompositeKeys } from './models/key-load.ts';
+import { createWeightedKeyPicker, expandKeyStream } from './models/key-stream.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { ClientProducer } from '../clients/client-producer.ts';
@@ -38,7 +38,7 @@ export class StreamProducer {
     const settings = (findProducerPreset('kafka-defaults') ?? presets[0])?.settings;
     if (settings === undefined) throw new Error('there is no preset');
     this.#producer = new ClientProducer({ runtime, bootstrap, clientId: 'lab-shop', settings });
-    const pick = keyPicker(sentKeys(setup, expandKeyStream(setup.stream), layout));
+    const pick = createWeightedKeyPicker(expandCompositeKeys(setup, expandKeyStream(setup.stream), layout));
     this.#nextKey = layout.keying.kind === 'none' ? () => null : () => Buffer.from(pick(runtime.random.next()));
   }
 

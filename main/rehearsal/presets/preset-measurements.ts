@@ -15,7 +15,7 @@ import {
   presets,
   propertyNames,
   type ProducerPreset,
-  type SettingName,
+  type ProducerSettingName,
 } from '../clients/producer-presets.ts';
 
 export type PresetMeasurementsOptions = {
@@ -49,7 +49,7 @@ export class PresetMeasurements {
 
   handlers(): ProducerHandlers {
     return {
-      'producers.presets': presetViews,
+      'producers.presets': listPresetViews,
       'producers.measurements': () => this.#view(),
       'producers.measure': ({ presets: names, withKill, seconds, recordBytes }) => {
         this.#start(names, { withKill, seconds: seconds ?? defaultSeconds, recordBytes });
@@ -165,7 +165,7 @@ export function rotateForRound<T>(all: readonly T[], round: number): readonly T[
   return [...all.slice(from), ...all.slice(0, from)];
 }
 
-export function presetViews(): readonly PresetView[] {
+export function listPresetViews(): readonly PresetView[] {
   return presets.map(presetView);
 }
 
@@ -176,7 +176,7 @@ function presetView(preset: ProducerPreset): PresetView {
     title,
     isSafe,
     summary,
-    settings: (Object.keys(propertyNames) as SettingName[]).map((setting) => ({
+    settings: (Object.keys(propertyNames) as ProducerSettingName[]).map((setting) => ({
       name: propertyNames[setting],
       value: String(settings[setting]),
       sentence: explainSetting(setting, settings),

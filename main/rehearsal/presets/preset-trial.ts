@@ -14,7 +14,7 @@ import type { ProducerPreset } from '../clients/producer-presets.ts';
 import { recordNumberOf, TrialLoad, type TrialLoadOptions } from './trial-load.ts';
 import { createTrialTopic, deleteTrialTopic, minInSyncReplicas, trialPartitions } from './trial-topic.ts';
 
-export type TrialOptions = TrialLoadOptions & {
+export type PresetTrialOptions = TrialLoadOptions & {
   readonly client: ClusterClient;
   readonly control: Pick<ClusterControl, 'kill' | 'start'>;
   readonly seconds: number;
@@ -39,14 +39,14 @@ const summed = ['acknowledged', 'batches', 'requests', 'uncompressedBytes', 'com
 
 /** Measures one preset on its own topic. The work is split into rounds, so that presets can be interleaved. */
 export class PresetTrial {
-  readonly #options: TrialOptions;
+  readonly #options: PresetTrialOptions;
   readonly #topic: string;
   readonly #rounds: TrialRound[] = [];
   readonly #latencies = new LatencySample();
   readonly #sums = { acknowledged: 0, batches: 0, requests: 0, uncompressedBytes: 0, compressedBytes: 0 };
   #kill: TrialResult['kill'] = null;
 
-  constructor(options: TrialOptions) {
+  constructor(options: PresetTrialOptions) {
     this.#options = options;
     this.#topic = `highwater-trial-${options.preset.name}`;
   }
@@ -139,7 +139,7 @@ export function medianOf(values: readonly number[]): number {
 }
 
 /** Kills a leader under load. Uses a fresh topic, so that all its records belong to this run. */
-async function measureKill(options: TrialOptions): Promise<NonNullable<TrialResult['kill']>> {
+async function measureKill(options: PresetTrialOptions): Promise<NonNullable<TrialResult['kill']>> {
   options.onPhase('kill');
   const { client, control, runtime, replicationFactor } = options;
   const { clock } = runtime;

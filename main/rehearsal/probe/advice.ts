@@ -2,7 +2,7 @@
 
 import type { ProbeFinding } from '../../contract/probe-views.ts';
 
-export type CauseName =
+export type ProbeFailureCause =
   | 'commits-first'
   | 'goes-on-after-errors'
   | 'starts-at-end'
@@ -78,7 +78,7 @@ const endOnFailure: ByLibrary = {
   other: 'Let the process end when its consumer or producer fails permanently, so that it is restarted.',
 };
 
-const texts: Readonly<Record<CauseName, (context: Context) => Omit<ProbeFinding, 'cause' | 'moments'>>> = {
+const texts: Readonly<Record<ProbeFailureCause, (context: Context) => Omit<ProbeFinding, 'cause' | 'moments'>>> = {
   'commits-first': ({ when, clients }) => ({
     title: 'It commits before it writes',
     why: `The offset of a record was committed before its result was written. ${sentence(when)}, so the result was never written, and the group does not read the record again.`,
@@ -126,7 +126,7 @@ const texts: Readonly<Record<CauseName, (context: Context) => Omit<ProbeFinding,
   }),
 };
 
-export function explainCause(cause: CauseName, context: Context): Omit<ProbeFinding, 'cause' | 'moments'> {
+export function explainCause(cause: ProbeFailureCause, context: Context): Omit<ProbeFinding, 'cause' | 'moments'> {
   return texts[cause](context);
 }
 

@@ -3,8 +3,8 @@
 
 import type { ProbeFinding, ProbeMoment, ProbeMomentResult, RecordOutcome } from '../../contract/probe-views.ts';
 import type { ObservedCommit } from '../program/request-log.ts';
-import { explainCause, type CauseName } from './advice.ts';
-import { momentText } from '../timeline/probe-words.ts';
+import { explainCause, type ProbeFailureCause } from './advice.ts';
+import { describeProbeTrial } from '../timeline/probe-words.ts';
 import type { InputRecord } from '../program/record-feed.ts';
 import type { ProgramResult } from '../program/results.ts';
 
@@ -63,7 +63,7 @@ type Broken = Pick<ProbeMomentResult, 'moment' | 'stoodStill'> & {
   readonly twice: readonly RecordOutcome[];
 };
 
-export function diagnoseCause({ moment, stoodStill, lost, twice }: Broken, evidence: ProbeEvidence): CauseName {
+export function diagnoseCause({ moment, stoodStill, lost, twice }: Broken, evidence: ProbeEvidence): ProbeFailureCause {
   const { habit } = evidence;
   if (stoodStill) return habit === 'in transactions' && hasDied(moment) ? 'open-transaction' : 'stands-still';
   const [missing] = lost;
@@ -73,7 +73,11 @@ export function diagnoseCause({ moment, stoodStill, lost, twice }: Broken, evide
   return habit === 'in transactions' ? 'not-fenced' : 'two-writes';
 }
 
-function causeOfLoss(moment: ProbeMoment, { partition, offset }: RecordOutcome, evidence: ProbeEvidence): CauseName {
+function causeOfLoss(
+  moment: ProbeMoment,
+  { partition, offset }: RecordOutcome,
+  evidence: ProbeEvidence,
+): ProbeFailureCause {
   const { habit, commits, from, lastMs } = evidence;
   const commit = firstCommitPastOffset(commits, from, partition, offset);
   const before = commits.some((each) => each.topic === from && each.partition === partition && each.atMs <= lastMs);
@@ -95,15 +99,15 @@ export function buildFindings(
   moments: readonly ProbeMomentResult[],
   clients: readonly string[],
 ): readonly ProbeFinding[] {
-  const byCause = new Map<CauseName, number[]>();
+  const byCause = new Map<ProbeFailureCause, number[]>();
   moments.forEach(({ outcome, cause }, index) => {
     if (outcome !== 'broken' || cause === null) return;
-    const name = cause as CauseName;
+    const name = cause as ProbeFailureCause;
     byCause.set(name, [...(byCause.get(name) ?? []), index]);
   });
   const found = [...byCause].map(([cause, indexes]): ProbeFinding => {
     const first = moments[indexes[0] ?? 0];
-    const when = first === undefined ? '' : momentText(first.moment);
+    const when = first === undefined ? '' : describeProbeTrial(first.moment);
     return {
       cause,
       moments: indexes,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { planDrill } from '../drills/plan-drill.ts';
-import { firstFindingDrill } from './found-drill.ts';
+import { generateDrillForFirstFinding } from './found-drill.ts';
 import { defaultRecordTemplate, type ProgramPlan } from '../program/program-plan.ts';
-import { probeHtml } from './report-html.ts';
+import { renderProbeReportHtml } from './report-html.ts';
 import { probeReportText } from './report-text.ts';
 
 const plan: ProgramPlan = {
@@ -73,7 +73,7 @@ const report: ProbeReport = {
 };
 
 test('saves the first finding as a valid drill file that repeats the failed trial', () => {
-  const drill = planDrill(firstFindingDrill(report, plan, 2) ?? '', 'found.yaml');
+  const drill = planDrill(generateDrillForFirstFinding(report, plan, 2) ?? '', 'found.yaml');
   expect(drill.programs).toEqual([plan]);
   expect(drill.steps.map(({ action }) => action)).toEqual([
     {
@@ -84,12 +84,12 @@ test('saves the first finding as a valid drill file that repeats the failed tria
     },
   ]);
   expect(drill.expectations.map(({ measure }) => measure)).toEqual(['recordsLost', 'standstills']);
-  expect(firstFindingDrill({ ...report, findings: [] }, plan, 2)).toBeNull();
+  expect(generateDrillForFirstFinding({ ...report, findings: [] }, plan, 2)).toBeNull();
 });
 
 test('text and HTML reports include the finding, the fix, the losses and the skipped trials', () => {
   const text = probeReportText(report);
-  const html = probeHtml(report);
+  const html = renderProbeReportHtml(report);
   for (const each of [text, html]) {
     expect(each).toContain('It commits before it writes');
     expect(each).toContain('Change it.');

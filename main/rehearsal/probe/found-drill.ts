@@ -2,23 +2,27 @@
 
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
-import { momentText } from '../timeline/probe-words.ts';
+import { describeProbeTrial } from '../timeline/probe-words.ts';
 import { defaultRecordTemplate, type ProgramPlan } from '../program/program-plan.ts';
 
-export const guaranteeBounds: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
+export const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
   'at-least-once': { recordsLost: 0, standstills: 0 },
   'exactly-once': { recordsLost: 0, recordsTwice: 0, standstills: 0 },
   'at-most-once': { recordsTwice: 0, standstills: 0 },
 };
 
 /** Returns the drill for the first trial of the first finding, or null if there are no findings. */
-export function firstFindingDrill(report: ProbeReport, plan: ProgramPlan, partitions: number): string | null {
+export function generateDrillForFirstFinding(
+  report: ProbeReport,
+  plan: ProgramPlan,
+  partitions: number,
+): string | null {
   const first = report.findings[0]?.moments[0];
-  return first === undefined ? null : drillForProbeMoment(report, plan, partitions, first);
+  return first === undefined ? null : generateDrillForProbeTrial(report, plan, partitions, first);
 }
 
 /** Returns the drill for the trial at `index` in the report's `moments`, or null if there is none. */
-export function drillForProbeMoment(
+export function generateDrillForProbeTrial(
   report: ProbeReport,
   plan: ProgramPlan,
   partitions: number,
@@ -33,7 +37,7 @@ export function drillForProbeMoment(
   return stringify(
     {
       name: 'found',
-      title: capitalize(momentText(found.moment)),
+      title: capitalize(describeProbeTrial(found.moment)),
       teaches: finding === undefined ? kept : `${finding.title}.`,
       story: finding === undefined ? kept : `${finding.why} ${finding.advice}`,
       topics: { [from]: topic, ...(to === null ? {} : { [to]: topic }) },
@@ -52,7 +56,7 @@ export function drillForProbeMoment(
         },
       },
       steps: [{ disturb: disturbStep(name, found, report) }],
-      expect: guaranteeBounds[report.promise],
+      expect: expectationsByGuarantee[report.promise],
     },
     { lineWidth: 120, aliasDuplicateObjects: false },
   );

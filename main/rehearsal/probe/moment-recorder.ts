@@ -14,13 +14,13 @@ import type { ClusterView } from '../../contract/views.ts';
 import { ClusterRecording } from '../drills/cluster-recording.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import { findElections } from '../drills/verdict/elections.ts';
-import { momentImpactText, momentText } from '../timeline/probe-words.ts';
-import { guaranteeBounds, capitalize } from './found-drill.ts';
+import { describeTrialImpact, describeProbeTrial } from '../timeline/probe-words.ts';
+import { expectationsByGuarantee, capitalize } from './found-drill.ts';
 import type { ProbeObserver } from './probe-run.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import type { ProgramUnderTest } from '../program/program-under-test.ts';
 
-export type MomentRecorderOptions = {
+export type ProbeTrialRecorderOptions = {
   readonly world: Pick<DrillEnvironment, 'runtime' | 'follow' | 'view'>;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
@@ -42,11 +42,11 @@ const marksMax = 2000;
 /** Records that wait at least this long are shown as a gap. */
 const gapFromMs = 500;
 
-export class MomentRecorder implements ProbeObserver {
-  readonly #options: MomentRecorderOptions;
+export class ProbeTrialRecorder implements ProbeObserver {
+  readonly #options: ProbeTrialRecorderOptions;
   #recording: Recording | null = null;
 
-  constructor(options: MomentRecorderOptions) {
+  constructor(options: ProbeTrialRecorderOptions) {
     this.#options = options;
   }
 
@@ -104,7 +104,7 @@ export class MomentRecorder implements ProbeObserver {
     const verdict = this.#judge(result, { recording, steps, topics });
     keep({
       drill: 'probe',
-      title: capitalize(momentText(result.moment)),
+      title: capitalize(describeProbeTrial(result.moment)),
       seed: 0,
       state: verdict.passed ? 'passed' : 'failed',
       startedWallMs,
@@ -141,7 +141,7 @@ export class MomentRecorder implements ProbeObserver {
       recordsTwice: twice,
       standstills: stoodStill ? 1 : 0,
     };
-    const expectations = Object.entries(guaranteeBounds[promise]).map(([measure, most]): ExpectationResult => {
+    const expectations = Object.entries(expectationsByGuarantee[promise]).map(([measure, most]): ExpectationResult => {
       const actual = measures[measure] ?? null;
       return { measure, expected: String(most), actual, passed: actual === most };
     });
@@ -150,7 +150,7 @@ export class MomentRecorder implements ProbeObserver {
     const topics = new Set(run.topics);
     return {
       passed: outcome !== 'broken',
-      summary: `${outcome === 'broken' ? `Breaks ${promise}` : `Keeps ${promise}`}: ${momentImpactText(result)}.`,
+      summary: `${outcome === 'broken' ? `Breaks ${promise}` : `Keeps ${promise}`}: ${describeTrialImpact(result)}.`,
       failure: outcome === 'not reached' ? 'the program did not send this request' : null,
       expectations,
       measures,
@@ -176,7 +176,7 @@ export class MomentRecorder implements ProbeObserver {
 function stepsOf(result: ProbeMomentResult, struckAtMs: number | null, elapsedMs: number): DrillStepRecord[] {
   const disturbance: DrillStepRecord = {
     index: 0,
-    text: capitalize(momentText(result.moment)),
+    text: capitalize(describeProbeTrial(result.moment)),
     kind: 'fault',
     startMs: struckAtMs ?? elapsedMs,
     endMs: struckAtMs ?? elapsedMs,

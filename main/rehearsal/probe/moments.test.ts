@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
-import { momentText } from '../timeline/probe-words.ts';
-import { listProbeMoments } from './moments.ts';
+import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { listProbeTrials } from './moments.ts';
 
 const step = (api: string, phase: ApiUsageSummary['phase'] = 'work'): ApiUsageSummary => ({
   api,
@@ -18,19 +18,19 @@ test('lists each trial once, starting with kills around commits and writes', () 
     step('Produce'),
     step('OffsetCommit'),
   ];
-  const moments = listProbeMoments(steps, true);
-  expect(moments.slice(0, 4).map(momentText)).toEqual([
+  const moments = listProbeTrials(steps, true);
+  expect(moments.slice(0, 4).map(describeProbeTrial)).toEqual([
     'killed after it committed its offsets',
     'killed after it wrote a result',
     'killed before it commits its offsets',
     'killed before it writes a result',
   ]);
-  const texts = moments.map(momentText);
+  const texts = moments.map(describeProbeTrial);
   expect(new Set(texts).size).toBe(texts.length);
   expect(texts).toContain('killed after it joined its group');
   expect(texts.join()).not.toContain('Metadata');
   expect(texts.filter((text) => text.includes('writes fail'))).toHaveLength(1);
   expect(texts.join()).toContain('frozen past its session');
   // On a platform that cannot freeze processes, the freeze trials must be omitted rather than counted as passed.
-  expect(listProbeMoments(steps, false).map(momentText).join()).not.toContain('frozen');
+  expect(listProbeTrials(steps, false).map(describeProbeTrial).join()).not.toContain('frozen');
 });

@@ -39,7 +39,7 @@ const atStart: readonly Rank[] = [
 ];
 
 /** Returns the trials for the APIs that the program uses. `canFreeze` is whether the platform can freeze a process. */
-export function listProbeMoments(steps: readonly ApiUsageSummary[], canFreeze: boolean): readonly ProbeMoment[] {
+export function listProbeTrials(steps: readonly ApiUsageSummary[], canFreeze: boolean): readonly ProbeMoment[] {
   const ranked = steps
     .filter(({ api }) => !ignored.includes(api))
     .flatMap(({ api, phase }) => {

@@ -8,21 +8,21 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ProbeReport, ProbeView } from '../../contract/probe-views.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import type { OpenFreshCluster } from '../drills/fresh-cluster.ts';
-import { firstFindingDrill, drillForProbeMoment } from './found-drill.ts';
+import type { StartTemporaryCluster } from '../drills/fresh-cluster.ts';
+import { generateDrillForFirstFinding, generateDrillForProbeTrial } from './found-drill.ts';
 import { ProbeStore } from './probe-store.ts';
 import { probeTrialRunId } from '../drills/run-file.ts';
-import { MomentRecorder } from './moment-recorder.ts';
+import { ProbeTrialRecorder } from './moment-recorder.ts';
 import { ProbeRun } from './probe-run.ts';
 import { createProbeTopics, probeClusterRequirements } from './probe-topics.ts';
-import { programPlan, type ProgramPlan } from '../program/program-plan.ts';
-import { probeHtml } from './report-html.ts';
+import { createProgramPlan, type ProgramPlan } from '../program/program-plan.ts';
+import { renderProbeReportHtml } from './report-html.ts';
 
 export type ProbeHostOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'disk'>;
   /** The directory of saved reports and runs. */
   readonly directory: string;
-  readonly openCluster: OpenFreshCluster;
+  readonly openCluster: StartTemporaryCluster;
   push(view: ProbeView): void;
 };
 
@@ -114,7 +114,7 @@ export class ProbeHost {
       throw new ClusterError('NO_DIRECTORY', `there is no folder ${directory}`);
     }
     if (match !== undefined) compileValue(match);
-    return programPlan('program', { command, from, to, match, check, directory, env, record, ready });
+    return createProgramPlan('program', { command, from, to, match, check, directory, env, record, ready });
   }
 
   async #probe(probeId: string, plan: ProgramPlan, { partitions, promise, forMs }: Start): Promise<void> {
@@ -122,7 +122,7 @@ export class ProbeHost {
     try {
       await createProbeTopics(world, plan, partitions);
       let count = 0;
-      const recorder = new MomentRecorder({
+      const recorder = new ProbeTrialRecorder({
         world,
         plan,
         promise,
@@ -174,7 +174,7 @@ export class ProbeHost {
     const { report, plan, partitions } = this.#kept.read(probeId);
     switch (form) {
       case 'html':
-        return { fileName: `probe-${probeId}.html`, text: probeHtml(report) };
+        return { fileName: `probe-${probeId}.html`, text: renderProbeReportHtml(report) };
       case 'json':
         return { fileName: `probe-${probeId}.json`, text: `${JSON.stringify(report, null, 1)}\n` };
       case 'drill':
@@ -185,7 +185,9 @@ export class ProbeHost {
 
 function drillOf(report: ProbeReport, plan: ProgramPlan, partitions: number, index: number | null): string {
   const text =
-    index === null ? firstFindingDrill(report, plan, partitions) : drillForProbeMoment(report, plan, partitions, index);
+    index === null
+      ? generateDrillForFirstFinding(report, plan, partitions)
+      : generateDrillForProbeTrial(report, plan, partitions, index);
   if (text === null) throw new ClusterError('NOTHING_FOUND', 'this probe found nothing that breaks the program');
   return text;
 }

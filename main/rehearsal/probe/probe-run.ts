@@ -11,8 +11,8 @@ import type {
 } from '../../contract/probe-views.ts';
 import { diagnoseCause, buildFindings, detectCommitOrder, type CommitOrder } from './explain.ts';
 import { meetsGuarantee } from '../program/judge.ts';
-import { momentText } from '../timeline/probe-words.ts';
-import { listProbeMoments } from './moments.ts';
+import { describeProbeTrial } from '../timeline/probe-words.ts';
+import { listProbeTrials } from './moments.ts';
 import type { ProgramPlan } from '../program/program-plan.ts';
 import { ProgramUnderTest, type ProbeEnvironment } from '../program/program-under-test.ts';
 import { runTrial } from '../program/trial.ts';
@@ -97,12 +97,12 @@ export class ProbeRun {
       await this.#listen();
       const { only } = this.#options;
       const { canFreeze } = this.#options.world.programs;
-      this.#possibleMoments = listProbeMoments(this.#conversation, canFreeze);
-      left = this.#possibleMoments.filter((moment) => momentText(moment).includes(only ?? ''));
+      this.#possibleMoments = listProbeTrials(this.#conversation, canFreeze);
+      left = this.#possibleMoments.filter((moment) => describeProbeTrial(moment).includes(only ?? ''));
       const planned = left.length;
       for (const moment of left) {
         if (this.#elapsedMs >= this.#options.forMs) break;
-        this.#reportProgress(this.#results.length, planned, momentText(moment));
+        this.#reportProgress(this.#results.length, planned, describeProbeTrial(moment));
         const result = await this.#try(moment);
         this.#results.push(result);
         left = left.slice(1);

@@ -4,14 +4,14 @@ import type { ProbeReport } from '../../contract/probe-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ProbeStore } from './probe-store.ts';
 import { probeTrialRunId } from '../drills/run-file.ts';
-import { programPlan } from '../program/program-plan.ts';
+import { createProgramPlan } from '../program/program-plan.ts';
 
 test('keeps the last ten probes with their runs, and leaves foreign files alone', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   disk.makeDirectory('/probes');
   disk.writeFileAtomic('/probes/notes.txt', Buffer.from('mine'));
   const kept = new ProbeStore(disk, '/probes');
-  const plan = programPlan('program', { command: ['node'], from: 'orders' });
+  const plan = createProgramPlan('program', { command: ['node'], from: 'orders' });
   const report = { command: ['node'], moments: [], notTried: [], failure: null } as unknown as ProbeReport;
   const runOf = (runId: string) =>
     ({ runId, steps: [], samples: [], marks: [], deltas: [], events: [] }) as unknown as DrillRunRecord;
@@ -32,7 +32,7 @@ test('keeps a report in memory until the next probe ends when the disk is full',
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const kept = new ProbeStore(disk, '/probes');
-  const plan = programPlan('program', { command: ['node'], from: 'orders' });
+  const plan = createProgramPlan('program', { command: ['node'], from: 'orders' });
   const reportOf = (failure: string) =>
     ({ command: ['node'], moments: [], notTried: [], failure }) as unknown as ProbeReport;
   const keep = (probeId: string) => kept.keep(probeId, { report: reportOf(`of ${probeId}`), plan, partitions: 2 });

@@ -8,7 +8,7 @@ import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { createProbeTopics } from './probe-topics.ts';
-import { programPlan } from '../program/program-plan.ts';
+import { createProgramPlan } from '../program/program-plan.ts';
 
 const address = { host: '127.0.0.1', port: 9092 };
 
@@ -54,7 +54,7 @@ async function probed(answer: (atMs: number) => { readonly errorCode: number; re
   await world.settle(server.listen());
   const runtime = world.runtimeFor(2);
   const view = () => ({ brokers: [] }) as never;
-  const plan = programPlan('service', { command: ['true'], from: 'orders' });
+  const plan = createProgramPlan('service', { command: ['true'], from: 'orders' });
   return world.settle(createProbeTopics({ runtime, bootstrap: [address], view }, plan, 2));
 }
 

@@ -3,11 +3,11 @@
 
 import type { ApiUsageSummary, ProbeFinding, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
-import { reportPage, formatReportTime } from '../report-page.ts';
+import { renderReportPage, formatReportTime } from '../report-page.ts';
 import { formatDuration, plural } from '../timeline/format.ts';
 import {
-  momentImpactText,
-  momentText,
+  describeTrialImpact,
+  describeProbeTrial,
   requestText,
   disturbanceLabel,
   probeVerdictText,
@@ -23,7 +23,7 @@ code,pre{font:12px/1.5 ui-monospace,monospace;overflow-wrap:anywhere}
 table.list{border-collapse:collapse;width:100%;font-variant-numeric:tabular-nums}.list td,.list th{padding:4px 8px;border-bottom:1px solid var(--line);text-align:left}.list td:last-child{white-space:nowrap}.list th{color:var(--soft);font-weight:500}
 @media(max-width:640px){.talk .wire{width:60px}.talk .who{width:120px}}`;
 
-export function probeHtml(report: ProbeReport): string {
+export function renderProbeReportHtml(report: ProbeReport): string {
   const { command, conversation, findings, from, to, promise, passed, failure, startedWallMs, elapsedMs } = report;
   const title = passed ? `It keeps ${promise}` : failure === null ? `It breaks ${promise}` : 'The probe failed';
   const body = `<p class="soft"><code>${text(command.join(' '))}</code><br>reads ${text(from)}${to === null ? '' : `, writes ${text(to)}`} · ${formatReportTime(startedWallMs)} · ${formatDuration(elapsedMs)} · recorded by Highwater</p>
@@ -32,7 +32,7 @@ ${findings.map((finding) => findingHtml(finding, report)).join('\n')}
 ${report.moments.length === 0 ? '' : `<div class="finding ${passed ? 'sound' : ''}">${text(probeVerdictText(report))}</div>`}
 ${conversation.length === 0 ? '' : talkHtml(report)}
 ${report.moments.length === 0 ? '' : listHtml(report)}`;
-  return reportPage({ title, kind: 'probe report', style, body });
+  return renderReportPage({ title, kind: 'probe report', style, body });
 }
 
 function findingHtml({ title, why, advice, moments }: ProbeFinding, report: ProbeReport): string {
@@ -71,9 +71,9 @@ function stepHtml({ api, count }: ApiUsageSummary, results: readonly ProbeMoment
       .map((result) => {
         const { outcome, moment } = result;
         const kind = outcome === 'broken' ? 'broken' : outcome === 'sound' ? '' : 'none';
-        const cost = outcome === 'broken' ? `: ${momentImpactText(result).split(', slowest')[0] ?? ''}` : '';
+        const cost = outcome === 'broken' ? `: ${describeTrialImpact(result).split(', slowest')[0] ?? ''}` : '';
         const sign = outcome === 'broken' ? '✗' : outcome === 'sound' ? '✓' : '·';
-        return `<span class="mark ${kind}" title="${text(momentText(moment))}">${sign} ${text(disturbanceLabel(moment) + cost)}</span>`;
+        return `<span class="mark ${kind}" title="${text(describeProbeTrial(moment))}">${sign} ${text(disturbanceLabel(moment) + cost)}</span>`;
       })
       .join('');
   return `<tr><td class="who">${text(requestText(api))}<br><span class="soft">${text(api)}, ${plural(count, 'request')}</span></td><td class="wire">${arrows}</td><td class="marks"><div>${marks('before')}</div><div>${marks('after')}</div></td></tr>`;
@@ -82,9 +82,9 @@ function stepHtml({ api, count }: ApiUsageSummary, results: readonly ProbeMoment
 function listHtml({ moments, notTried }: ProbeReport): string {
   const rows = moments.map(
     (result) =>
-      `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(momentText(result.moment))}</td><td>${result.records}</td><td>${text(momentImpactText(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
+      `<tr><td><span class="mark ${result.outcome === 'broken' ? 'broken' : result.outcome === 'sound' ? '' : 'none'}">${result.outcome}</span></td><td>${text(describeProbeTrial(result.moment))}</td><td>${result.records}</td><td>${text(describeTrialImpact(result))}</td><td>${formatDuration(result.elapsedMs)}</td></tr>`,
   );
   const left =
-    notTried.length === 0 ? '' : `<p class="soft">Not tried: ${text(notTried.map(momentText).join('; '))}.</p>`;
+    notTried.length === 0 ? '' : `<p class="soft">Not tried: ${text(notTried.map(describeProbeTrial).join('; '))}.</p>`;
   return `<h2>Moments</h2><table class="list"><tr><th>outcome</th><th>moment</th><th>records</th><th>effect</th><th>took</th></tr>${rows.join('')}</table>${left}`;
 }

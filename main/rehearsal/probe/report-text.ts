@@ -2,7 +2,7 @@
 
 import type { ApiUsageSummary, ProbeMomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from '../timeline/format.ts';
-import { momentImpactText, momentText, probeVerdictText } from '../timeline/probe-words.ts';
+import { describeTrialImpact, describeProbeTrial, probeVerdictText } from '../timeline/probe-words.ts';
 
 const marks = { sound: '✓', broken: '✗', 'not reached': '·' } as const;
 const examplesShown = 3;
@@ -21,9 +21,9 @@ export function probeReportText(report: ProbeReport): string {
   return parts.join('\n\n');
 }
 
-export function momentResultLine(result: ProbeMomentResult): string {
+export function formatTrialResultLine(result: ProbeMomentResult): string {
   const at = formatDuration(result.elapsedMs).padStart(6);
-  return `${marks[result.outcome]} ${at}  ${momentText(result.moment).padEnd(56)} ${momentImpactText(result)}`.trimEnd();
+  return `${marks[result.outcome]} ${at}  ${describeProbeTrial(result.moment).padEnd(56)} ${describeTrialImpact(result)}`.trimEnd();
 }
 
 function conversationText(steps: readonly ApiUsageSummary[]): string {

@@ -1,7 +1,7 @@
 // A probe that never disturbed the program proves nothing and must not count as passed.
 
 import type { ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
-import { momentText } from '../timeline/probe-words.ts';
+import { describeProbeTrial } from '../timeline/probe-words.ts';
 
 export type ProbeCoverage = {
   readonly results: readonly Pick<ProbeMomentResult, 'outcome'>[];
@@ -19,6 +19,6 @@ export function whyNotDisturbed({ results, left, only, isAborted, heard }: Probe
   if (results.length > 0) return 'the program repeated none of its requests, so it was not disturbed';
   if (left.length > 0) return 'time ran out before the program was disturbed: increase --for';
   if (only === null || heard.length === 0) return 'the program sent no request at which it could be disturbed';
-  const known = heard.map((moment) => `  ${momentText(moment)}`).join('\n');
+  const known = heard.map((moment) => `  ${describeProbeTrial(moment)}`).join('\n');
   return `no moment matches "${only}"; there are:\n${known}`;
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Program, ProgramExit } from '../../runtime/programs.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ProgramInstances } from './instances.ts';
-import { programPlan } from './program-plan.ts';
+import { createProgramPlan } from './program-plan.ts';
 
 test('stop leaves no process running when a restart is in progress', async () => {
   const running = new Set<Program>();
@@ -23,7 +23,7 @@ test('stop leaves no process running when a restart is in progress', async () =>
   const instances = new ProgramInstances({
     clock: new SimulatedWorld({ seed: 1 }).runtimeFor(1).clock,
     programs: { canFreeze: true, start },
-    plan: programPlan('program', { command: ['service'], from: 'orders', to: 'receipts' }),
+    plan: createProgramPlan('program', { command: ['service'], from: 'orders', to: 'receipts' }),
     bootstrap: '127.0.0.1:19092',
     onOutput: () => undefined,
     beforeRestart: () => Promise.resolve(),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GroupView } from '../../contract/views.ts';
-import { groupsOfProgram } from './members.ts';
+import { findProgramGroups } from './members.ts';
 
 const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
   groupId,
@@ -20,9 +20,9 @@ const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
   })),
 });
 
-test('groupsOfProgram excludes groups that were active before the program, unless they read its input', () => {
+test('findProgramGroups excludes groups that were active before the program, unless they read its input', () => {
   const groups = [reading('shop', 'payments'), reading('service', 'orders'), reading('service-2', 'steps')];
-  expect(groupsOfProgram(groups, 'orders', new Set(['shop']))).toEqual(['service', 'service-2']);
+  expect(findProgramGroups(groups, 'orders', new Set(['shop']))).toEqual(['service', 'service-2']);
   // The group still had a dead member from an earlier probe.
-  expect(groupsOfProgram(groups, 'orders', new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
+  expect(findProgramGroups(groups, 'orders', new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
 });

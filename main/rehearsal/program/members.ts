@@ -16,7 +16,7 @@ const leaving = -1;
  * Returns the program's groups. A group that had members before the program started is excluded, unless it reads the
  * program's input.
  */
-export function groupsOfProgram(
+export function findProgramGroups(
   groups: readonly GroupView[],
   input: string,
   earlier: ReadonlySet<string>,

@@ -25,10 +25,10 @@ export type ProgramPlan = {
 export const defaultRecordTemplate = '{"id":"{id}","number":{number}}';
 
 /** A program's settings as the user gives them, with the optional ones omitted. */
-export type ProgramInput = Pick<ProgramPlan, 'command' | 'from'> &
+export type ProgramSettings = Pick<ProgramPlan, 'command' | 'from'> &
   Partial<{ readonly [Setting in keyof ProgramPlan]: NonNullable<ProgramPlan[Setting]> | undefined }>;
 
-export function programPlan(name: string, input: ProgramInput): ProgramPlan {
+export function createProgramPlan(name: string, input: ProgramSettings): ProgramPlan {
   const { command, from, env = {}, directory = null, to = null, match = null, check = null } = input;
   const { record = defaultRecordTemplate, ready = null, restarts = true } = input;
   return { name, command, env, directory, from, to, match, check, record, ready, restarts };

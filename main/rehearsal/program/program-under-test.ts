@@ -6,7 +6,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { DrillEnvironment } from '../drill-environment.ts';
 import { RequestLog } from './request-log.ts';
 import { exitText, ProgramInstances } from './instances.ts';
-import { removeGroupMembers, groupsOfProgram } from './members.ts';
+import { removeGroupMembers, findProgramGroups } from './members.ts';
 import { countOutcomes, type OutcomeCounts } from './judge.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { probeClientId, RecordFeed, type InputRecord } from './record-feed.ts';
@@ -150,7 +150,7 @@ export class ProgramUnderTest {
   }
 
   async endSessions(): Promise<void> {
-    const groups = groupsOfProgram(this.world.view().groups, this.plan.from, this.#earlierGroups);
+    const groups = findProgramGroups(this.world.view().groups, this.plan.from, this.#earlierGroups);
     await removeGroupMembers(this.#client, this.world.runtime.clock, groups);
   }
 

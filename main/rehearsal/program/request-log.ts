@@ -2,7 +2,7 @@
 
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
-import type { RequestSource } from '../drill-environment.ts';
+import type { ClientRequestFeed } from '../drill-environment.ts';
 
 export type ObservedCommit = {
   /** The wall-clock time at which the broker received the request. */
@@ -22,10 +22,10 @@ export class RequestLog {
   /** The highest committed offset of each partition. */
   readonly #furthest = new Map<string, number>();
   readonly #software = new Set<string>();
-  readonly #source: RequestSource;
+  readonly #source: ClientRequestFeed;
   readonly #end: () => void;
 
-  constructor(source: RequestSource) {
+  constructor(source: ClientRequestFeed) {
     this.#source = source;
     this.#end = source.follow((push) => this.#note(push));
   }

@@ -4,7 +4,7 @@
 import { describeFault, describeHeldMessage } from '../../core/fault-text.ts';
 import type { JournalEntry, JournalEvent, JournalKind } from '../../contract/views.ts';
 import { partitionsText } from './partitions-text.ts';
-import { transactionSentence } from './transaction-sentences.ts';
+import { describeTransactionEvent } from './transaction-sentences.ts';
 import { formatBytes, formatDuration, isrText, formatList, plural } from './format.ts';
 
 export type EventFamily =
@@ -128,7 +128,7 @@ export function eventFamilyOf(event: JournalEvent): EventFamily {
 }
 
 /** Returns a past-tense clause without a full stop, to follow a phrase such as "412 ms after". */
-export function faultClause(entry: JournalEntry): string {
+export function describeFaultAsClause(entry: JournalEntry): string {
   if (entry.kind === 'process.killed') return `broker ${entry.brokerId} was killed`;
   if (entry.kind === 'process.paused') return `broker ${entry.brokerId} was frozen`;
   if (entry.kind === 'process.stopping') return `broker ${entry.brokerId} was asked to shut down`;
@@ -241,7 +241,7 @@ function otherSentence(entry: JournalEntry): string {
     case 'transaction.prepared':
     case 'transaction.completed':
     case 'transaction.fenced':
-      return transactionSentence(entry);
+      return describeTransactionEvent(entry);
     case 'coordinator.loaded':
       return `Coordinator loaded ${entry.topic}-${entry.partition}: ${plural(entry.records, 'record')} in ${formatDuration(entry.tookMs)}.`;
     default:

@@ -24,7 +24,7 @@ export type LaneMark = {
   readonly text: string;
 };
 
-export type Lane = {
+export type TimelineLane = {
   readonly id: string;
   readonly label: string;
   readonly kind: 'steps' | 'leader' | 'broker' | 'client' | 'transaction';
@@ -34,7 +34,7 @@ export type Lane = {
 
 export type TimedEvent = JournalEvent & { readonly atMs: number };
 
-export type LaneInput = {
+export type TimelineInput = {
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
   readonly marks: readonly ClientTimelineEvent[];

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
-import type { LaneInput } from './lane-types.ts';
-import { leaderLanes } from './leader-lanes.ts';
+import type { TimelineInput } from './lane-types.ts';
+import { buildLeaderLanes } from './leader-lanes.ts';
 
-const at = (atMs: number, source: JournalEvent['source'], entry: JournalEntry): LaneInput['events'][number] => ({
+const at = (atMs: number, source: JournalEvent['source'], entry: JournalEntry): TimelineInput['events'][number] => ({
   id: `${source}:${atMs}`,
   source,
   sequence: atMs,
@@ -15,7 +15,7 @@ const at = (atMs: number, source: JournalEvent['source'], entry: JournalEntry): 
 });
 const leads = (atMs: number, id: number, leaderEpoch: number, partition = 0) =>
   at(atMs, `broker-${id}`, { kind: 'replica.leading', topic: 'orders', partition, leaderEpoch, logEndOffset: 0 });
-const input = (events: LaneInput['events']): LaneInput => ({
+const input = (events: TimelineInput['events']): TimelineInput => ({
   steps: [],
   samples: [],
   marks: [],
@@ -25,8 +25,8 @@ const input = (events: LaneInput['events']): LaneInput => ({
   gaps: null,
   events,
 });
-const shown = (events: LaneInput['events']) =>
-  leaderLanes(input(events)).map(({ label, spans }) => [
+const shown = (events: TimelineInput['events']) =>
+  buildLeaderLanes(input(events)).map(({ label, spans }) => [
     label,
     ...spans.map((span) => [span.fromMs, span.toMs, span.label]),
   ]);

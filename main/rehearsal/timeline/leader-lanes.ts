@@ -2,7 +2,14 @@
 // that there was no working leader.
 
 import type { JournalEntry } from '../../contract/views.ts';
-import { epochTones, type Lane, type LaneInput, type LaneSpan, type LaneTone, type TimedEvent } from './lane-types.ts';
+import {
+  epochTones,
+  type TimelineLane,
+  type TimelineInput,
+  type LaneSpan,
+  type LaneTone,
+  type TimedEvent,
+} from './lane-types.ts';
 
 type Term = { readonly fromMs: number; readonly leader: number; readonly epoch: number };
 /** A period in which a broker was frozen or dead. A frozen leader resumes its term, while a dead one does not. */
@@ -15,12 +22,12 @@ type Absence = { readonly fromMs: number; readonly toMs: number | null; readonly
 const calmPartitionsMax = 3;
 const partitionsMax = 8;
 
-export function leaderLanes(input: LaneInput): readonly Lane[] {
+export function buildLeaderLanes(input: TimelineInput): readonly TimelineLane[] {
   const absences = new Map(input.brokers.map((id) => [id, absencesOf(id, input.events)]));
   return [controllerLane(input, absences), ...partitionLanes(input, absences)];
 }
 
-function controllerLane({ events, controllerBefore }: LaneInput, absences: Absences): Lane {
+function controllerLane({ events, controllerBefore }: TimelineInput, absences: Absences): TimelineLane {
   const terms = events.flatMap((event) => {
     const leader = nodeOf(event);
     return event.entry.kind === 'controller.active' && leader !== null
@@ -34,7 +41,7 @@ function controllerLane({ events, controllerBefore }: LaneInput, absences: Absen
   return { id: 'controller', label: 'Controller', kind: 'leader', spans, marks: [] };
 }
 
-function partitionLanes({ events, topics }: LaneInput, absences: Absences): readonly Lane[] {
+function partitionLanes({ events, topics }: TimelineInput, absences: Absences): readonly TimelineLane[] {
   const terms = new Map<string, Term[]>();
   for (const event of events) {
     const { entry, atMs } = event;
@@ -45,11 +52,11 @@ function partitionLanes({ events, topics }: LaneInput, absences: Absences): read
   }
   const lanes = [...terms]
     .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }))
-    .map(([name, own]): Lane => {
+    .map(([name, own]): TimelineLane => {
       const spans = spansOf(own, absences, (leader) => `Broker ${leader} leads ${name}`);
       return { id: `partition-${name}`, label: name, kind: 'leader', spans, marks: [] };
     });
-  const isCalm = ({ spans }: Lane): boolean => spans.length === 1 && spans[0]?.toMs === null;
+  const isCalm = ({ spans }: TimelineLane): boolean => spans.length === 1 && spans[0]?.toMs === null;
   return (lanes.length <= calmPartitionsMax ? lanes : lanes.filter((lane) => !isCalm(lane))).slice(0, partitionsMax);
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { memberNames } from './member-name.ts';
+import { buildMemberDisplayNames } from './member-name.ts';
 
 it('names members by client id, and adds the end of the member id where that is ambiguous', () => {
   const members = [
@@ -8,5 +8,10 @@ it('names members by client id, and adds the end of the member id where that is 
     { memberId: 'app-2-77d0a9c3-90cb', clientId: 'app-2' },
     { memberId: 'b5ae0d7c-3f21', clientId: '' },
   ];
-  expect([...memberNames(members).values()]).toEqual(['app-1', 'app-2 …a-11e7', 'app-2 …3-90cb', '…c-3f21']);
+  expect([...buildMemberDisplayNames(members).values()]).toEqual([
+    'app-1',
+    'app-2 …a-11e7',
+    'app-2 …3-90cb',
+    '…c-3f21',
+  ]);
 });

@@ -3,7 +3,7 @@
 type Member = { readonly memberId: string; readonly clientId: string };
 
 /** Maps member ids to client ids. Members that share a client id also get the end of their member id. */
-export function memberNames(members: readonly Member[]): ReadonlyMap<string, string> {
+export function buildMemberDisplayNames(members: readonly Member[]): ReadonlyMap<string, string> {
   const counts = new Map<string, number>();
   for (const { clientId } of members) counts.set(clientId, (counts.get(clientId) ?? 0) + 1);
   return new Map(

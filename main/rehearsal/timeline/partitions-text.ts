@@ -4,11 +4,11 @@ export type TopicPartitions = { readonly topic: string; readonly partitions: rea
 
 export function partitionsText(topics: readonly TopicPartitions[]): string {
   const held = topics.filter(({ partitions }) => partitions.length > 0);
-  return held.map(({ topic, partitions }) => `${topic} ${partitionRanges(partitions)}`).join(' · ') || 'nothing';
+  return held.map(({ topic, partitions }) => `${topic} ${formatPartitionRanges(partitions)}`).join(' · ') || 'nothing';
 }
 
 /** Formats partition numbers as ranges, such as `0–3, 7`. */
-export function partitionRanges(partitions: readonly number[]): string {
+export function formatPartitionRanges(partitions: readonly number[]): string {
   const sorted = partitions.toSorted((a, b) => a - b);
   const parts: string[] = [];
   for (let start = 0; start < sorted.length;) {

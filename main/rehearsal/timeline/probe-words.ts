@@ -57,7 +57,7 @@ export function disturbanceLabel({ disturbance, when }: ProbeMoment): string {
  * Describes a trial, such as `killed after it committed its offsets`. `--only` matches this text, so it must stay
  * stable.
  */
-export function momentText({ disturbance, api, when }: ProbeMoment): string {
+export function describeProbeTrial({ disturbance, api, when }: ProbeMoment): string {
   const request = api === 'OffsetCommit' ? 'commit' : api;
   switch (disturbance) {
     case 'kill':
@@ -78,7 +78,7 @@ export function momentText({ disturbance, api, when }: ProbeMoment): string {
 }
 
 /** Summarizes the effects of a trial, such as lost or duplicated records. */
-export function momentImpactText({
+export function describeTrialImpact({
   outcome,
   lost,
   twice,

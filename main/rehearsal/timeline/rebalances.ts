@@ -3,7 +3,7 @@
 // revocation, and a dead one counts as an owner until its session expires, unless the caller knows when it died.
 
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
-import { memberNames } from './member-name.ts';
+import { buildMemberDisplayNames } from './member-name.ts';
 
 /** The rebalance protocol, or null if the events do not reveal it. */
 export type RebalanceKind = 'eager' | 'cooperative' | 'KIP-848' | 'share' | 'streams' | null;
@@ -162,7 +162,7 @@ class HistoryFold {
       during.moves.push({ partition, from, to: null, lostMs: atMs, gainedMs: null });
     }
     const opened = [...this.#lanes.values()];
-    const names = memberNames(opened);
+    const names = buildMemberDisplayNames(opened);
     const lanes = opened
       .map(({ clientId, ...lane }) => ({ ...lane, name: names.get(lane.memberId) ?? clientId }))
       .sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));

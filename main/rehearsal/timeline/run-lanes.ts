@@ -9,9 +9,9 @@ import {
 import type { ClusterView } from '../../contract/views.ts';
 import { formatCount } from './format.ts';
 import { describeJournalEvent } from './journal-sentences.ts';
-import type { Lane, LaneInput, LaneMark, LaneSpan, LaneTone, TimedEvent } from './lane-types.ts';
-import { leaderLanes } from './leader-lanes.ts';
-import { transactionLanes } from './transaction-lanes.ts';
+import type { TimelineLane, TimelineInput, LaneMark, LaneSpan, LaneTone, TimedEvent } from './lane-types.ts';
+import { buildLeaderLanes } from './leader-lanes.ts';
+import { buildTransactionLanes } from './transaction-lanes.ts';
 
 /** A producer shows a gap once a record has been pending for this long. */
 const gapFromMs = 250;
@@ -21,11 +21,11 @@ const unreadFromMs = 500;
 /** Sorts `billing-2` before `billing-10`. */
 const byNumber = new Intl.Collator('en', { numeric: true }).compare;
 
-export function buildRunLanes(input: LaneInput): readonly Lane[] {
+export function buildRunLanes(input: TimelineInput): readonly TimelineLane[] {
   const producers = [...new Set(input.samples.flatMap((sample) => Object.keys(sample.producers)))];
   const groups = [...new Set(input.samples.flatMap((sample) => Object.keys(sample.groups)))];
   const marked = [...new Set(input.marks.map((mark) => mark.client))].filter((name) => !producers.includes(name));
-  const [controller, ...partitions] = leaderLanes(input);
+  const [controller, ...partitions] = buildLeaderLanes(input);
   return [
     stepsLane(input.steps),
     ...(controller === undefined ? [] : [controller]),
@@ -34,11 +34,11 @@ export function buildRunLanes(input: LaneInput): readonly Lane[] {
     ...producers.map((name) => producerLane(name, input)),
     ...groups.map((name) => groupLane(name, input)),
     ...marked.sort(byNumber).map((name) => ({ ...clientLane(name, input), spans: [] })),
-    ...transactionLanes(input),
+    ...buildTransactionLanes(input),
   ];
 }
 
-function stepsLane(steps: readonly DrillStepRecord[]): Lane {
+function stepsLane(steps: readonly DrillStepRecord[]): TimelineLane {
   const tones = { fault: 'lost', repair: 'ok', load: 'accent', wait: 'muted', hold: 'muted' } as const;
   return {
     id: 'steps',
@@ -61,7 +61,7 @@ function stepsLane(steps: readonly DrillStepRecord[]): Lane {
   };
 }
 
-function brokerLane(id: number, { events, topics }: LaneInput): Lane {
+function brokerLane(id: number, { events, topics }: TimelineInput): TimelineLane {
   const spans: LaneSpan[] = [];
   const marks: LaneMark[] = [];
   let down: { fromMs: number; tone: LaneTone; text: string } | null = null;
@@ -120,7 +120,7 @@ function brokerMark(id: number, event: TimedEvent, topics: readonly string[]): L
   }
 }
 
-function clientLane(name: string, { marks }: LaneInput): Omit<Lane, 'spans'> {
+function clientLane(name: string, { marks }: TimelineInput): Omit<TimelineLane, 'spans'> {
   const tones: Readonly<Record<ClientTimelineEvent['kind'], LaneTone>> = {
     error: 'degraded',
     failed: 'lost',
@@ -150,7 +150,7 @@ function clientLane(name: string, { marks }: LaneInput): Omit<Lane, 'spans'> {
   };
 }
 
-function producerLane(name: string, input: LaneInput): Lane {
+function producerLane(name: string, input: TimelineInput): TimelineLane {
   const spans: LaneSpan[] = [];
   let open: { readonly fromMs: number; untilMs: number } | null = null;
   let before = { atMs: 0, acknowledged: 0, failed: 0 };
@@ -175,7 +175,7 @@ function producerLane(name: string, input: LaneInput): Lane {
 }
 
 /** Shows when a group left a backlog unread: per partition once the run is over, and for the whole group until then. */
-function groupLane(name: string, { gaps, samples }: LaneInput): Lane {
+function groupLane(name: string, { gaps, samples }: TimelineInput): TimelineLane {
   const unread = gaps?.filter(({ client, kind }) => client === name && kind === 'reads');
   const spans = unread?.map(({ partition, fromMs, toMs }): LaneSpan => ({
     fromMs,
@@ -186,7 +186,7 @@ function groupLane(name: string, { gaps, samples }: LaneInput): Lane {
   return { id: `group-${name}`, label: name, kind: 'client', spans: spans ?? unreadSpans(name, samples), marks: [] };
 }
 
-function unreadSpans(name: string, samples: LaneInput['samples']): readonly LaneSpan[] {
+function unreadSpans(name: string, samples: TimelineInput['samples']): readonly LaneSpan[] {
   const spans: LaneSpan[] = [];
   let sinceMs: number | null = null;
   const close = (toMs: number | null, nowMs: number): void => {
@@ -203,7 +203,7 @@ function unreadSpans(name: string, samples: LaneInput['samples']): readonly Lane
   return spans;
 }
 
-export function laneInputFromRun(run: DrillRunRecord): LaneInput {
+export function laneInputFromRun(run: DrillRunRecord): TimelineInput {
   const { steps, samples, marks, events, topics, verdict, snapshot } = run;
   const brokers = snapshot.brokers.map((broker) => broker.id).sort((one, other) => one - other);
   return {
@@ -218,6 +218,6 @@ export function laneInputFromRun(run: DrillRunRecord): LaneInput {
   };
 }
 
-export function quorumLeaderAndEpoch({ quorum }: Pick<ClusterView, 'quorum'>): LaneInput['controllerBefore'] {
+export function quorumLeaderAndEpoch({ quorum }: Pick<ClusterView, 'quorum'>): TimelineInput['controllerBefore'] {
   return quorum.leaderId === null || quorum.leaderId < 0 ? null : { leader: quorum.leaderId, epoch: quorum.epoch };
 }

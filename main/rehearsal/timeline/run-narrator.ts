@@ -3,9 +3,9 @@
 
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { formatDuration, plural } from './format.ts';
-import { faultClause } from './journal-sentences.ts';
+import { describeFaultAsClause } from './journal-sentences.ts';
 
-export type Narration = {
+export type NarratedSentence = {
   readonly sentence: string;
   /** The sentence's importance. 3: central to the drill. 2: worth knowing. 1: incidental. */
   readonly weight: 1 | 2 | 3;
@@ -40,7 +40,7 @@ export class RunNarrator {
   }
 
   /** Call once per event, in journal order. Returns null if the event is not worth narrating. */
-  narrate(event: JournalEvent): Narration | null {
+  narrate(event: JournalEvent): NarratedSentence | null {
     const { entry, id } = event;
     if (entry.kind === 'broker.fenced' || entry.kind === 'broker.controlledShutdown') this.#reasons.set(id, entry);
     if (faults.includes(entry.kind)) this.#fault = event;
@@ -49,7 +49,7 @@ export class RunNarrator {
     return this.#aboutPartition(event) ?? this.#aboutQuorum(event) ?? aboutBroker(entry) ?? this.#aboutGroup(event);
   }
 
-  #aboutPartition(event: JournalEvent): Narration | null {
+  #aboutPartition(event: JournalEvent): NarratedSentence | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'partition.leaderElected': {
@@ -80,7 +80,7 @@ export class RunNarrator {
     }
   }
 
-  #aboutQuorum(event: JournalEvent): Narration | null {
+  #aboutQuorum(event: JournalEvent): NarratedSentence | null {
     const { entry } = event;
     switch (entry.kind) {
       case 'quorum.prospective':
@@ -100,7 +100,7 @@ export class RunNarrator {
     }
   }
 
-  #aboutGroup(event: JournalEvent): Narration | null {
+  #aboutGroup(event: JournalEvent): NarratedSentence | null {
     const { entry } = event;
     if ('transactionalId' in entry && entry.kind !== 'transaction.fenced')
       this.#transactional.add(entry.transactionalId);
@@ -138,12 +138,12 @@ export class RunNarrator {
   }
 
   /** Appends the event's cause and the time since the last fault to the sentence. */
-  #because(event: JournalEvent, sentence: string, weight: Narration['weight']): Narration {
+  #because(event: JournalEvent, sentence: string, weight: NarratedSentence['weight']): NarratedSentence {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
     const why = reason === undefined ? '' : `: ${reasonText(reason)}`;
     const sinceMs = this.#fault === null ? Infinity : event.monotonicMs - this.#fault.monotonicMs;
     if (this.#fault === null || sinceMs < 0 || sinceMs > faultMsMax) return told(sentence + why, weight);
-    const clause = faultClause(this.#fault.entry);
+    const clause = describeFaultAsClause(this.#fault.entry);
     const who = `broker ${reason?.brokerId ?? ''} `;
     const after = clause.startsWith(who) ? `it ${clause.slice(who.length)}` : clause;
     return told(`${sentence}${why}, ${formatDuration(sinceMs)} after ${after}`, weight);
@@ -156,7 +156,7 @@ function reasonText(reason: Reason): string {
     : `broker ${reason.brokerId} shuts down`;
 }
 
-function aboutBroker(entry: JournalEntry): Narration | null {
+function aboutBroker(entry: JournalEntry): NarratedSentence | null {
   switch (entry.kind) {
     case 'process.killed':
       return told(`Broker ${entry.brokerId} was killed; the controller notices when its session ends`, 3);
@@ -179,7 +179,7 @@ function aboutBroker(entry: JournalEntry): Narration | null {
   }
 }
 
-const told = (sentence: string, weight: Narration['weight']): Narration => ({
+const told = (sentence: string, weight: NarratedSentence['weight']): NarratedSentence => ({
   sentence: `${sentence.replace(/\.$/, '')}.`,
   weight,
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { JournalEntry } from '../../contract/views.ts';
 import type { TimedEvent } from './lane-types.ts';
-import { transactionLanes, withOpenTransactions } from './transaction-lanes.ts';
+import { buildTransactionLanes, addOpenTransactionSpans } from './transaction-lanes.ts';
 
 const timed = (...entries: [number, JournalEntry][]): TimedEvent[] =>
   entries.map(([atMs, entry], sequence) => ({
@@ -26,7 +26,7 @@ const ended = {
 } as const;
 
 it('shows each transaction from its first partition to its last marker, and marks fencing', () => {
-  const lanes = transactionLanes({
+  const lanes = buildTransactionLanes({
     topics: ['drill-ledger'],
     events: timed(
       // This fences a process from an earlier run.
@@ -52,15 +52,15 @@ it('shows each transaction from its first partition to its last marker, and mark
   ]);
 });
 
-it('withOpenTransactions adds open transactions that have no begin event in the journal', () => {
-  const told = transactionLanes({
+it('addOpenTransactionSpans adds open transactions that have no begin event in the journal', () => {
+  const told = buildTransactionLanes({
     topics: null,
     events: timed(
       [100, { kind: 'transaction.completed', ...ended, startedWallMs: 50_050 }],
       [200, { kind: 'transaction.began', ...identity, transactionalId: 'told', partitions }],
     ),
   });
-  const lanes = withOpenTransactions(told, [
+  const lanes = addOpenTransactionSpans(told, [
     { transactionalId: 'drill-exact', fromMs: 300 },
     { transactionalId: 'told', fromMs: 199 },
     { transactionalId: 'since yesterday', fromMs: -80_000 },

@@ -1,19 +1,19 @@
 // Builds a lane per transactional id, with a span for each transaction and a mark for each fencing.
 
 import type { JournalEntry } from '../../contract/views.ts';
-import { isTransactionEntry, transactionSentence, type TransactionEntry } from './transaction-sentences.ts';
-import type { Lane, LaneInput, LaneMark, LaneSpan } from './lane-types.ts';
+import { isTransactionEntry, describeTransactionEvent, type TransactionEntry } from './transaction-sentences.ts';
+import type { TimelineLane, TimelineInput, LaneMark, LaneSpan } from './lane-types.ts';
 
 type Timed = { readonly atMs: number; readonly wallMs: number; readonly entry: TransactionEntry };
 type Open = { fromMs: number; preparedMs: number | null; text: string };
 
-type TransactionLaneInput = Pick<LaneInput, 'events'> & {
+type TransactionLaneInput = Pick<TimelineInput, 'events'> & {
   /** Null includes transactions on any topic. */
   readonly topics: readonly string[] | null;
 };
 
 /** Returns the lanes of the transactional ids that touch one of the topics, sorted by id. */
-export function transactionLanes({ events, topics }: TransactionLaneInput): readonly Lane[] {
+export function buildTransactionLanes({ events, topics }: TransactionLaneInput): readonly TimelineLane[] {
   const byId = new Map<string, Timed[]>();
   const concerned = new Set<string>();
   for (const { atMs, wallMs, entry } of events) {
@@ -33,7 +33,10 @@ export type OpenTransaction = { readonly transactionalId: string; readonly fromM
  * Adds the transactions that coordinators report as open. The journal omits begin events for busy ids, which would hide
  * a transaction that never ends.
  */
-export function withOpenTransactions(lanes: readonly Lane[], open: readonly OpenTransaction[]): readonly Lane[] {
+export function addOpenTransactionSpans(
+  lanes: readonly TimelineLane[],
+  open: readonly OpenTransaction[],
+): readonly TimelineLane[] {
   const byId = new Map(lanes.map((lane) => [lane.id, lane]));
   for (const { transactionalId, fromMs } of open) {
     const lane = byId.get(laneIdOf(transactionalId)) ?? laneOf(transactionalId, []);
@@ -51,12 +54,12 @@ function touches(entry: JournalEntry, topics: readonly string[]): boolean {
   return entry.partitions.some((each: { readonly topic: string }) => topics.includes(each.topic));
 }
 
-function laneOf(id: string, events: readonly Timed[]): Lane {
+function laneOf(id: string, events: readonly Timed[]): TimelineLane {
   const spans: LaneSpan[] = [];
   const marks: LaneMark[] = [];
   let open: Open | null = null;
   for (const { atMs, wallMs, entry } of events) {
-    const text = transactionSentence(entry);
+    const text = describeTransactionEvent(entry);
     switch (entry.kind) {
       case 'transaction.began':
         open = { fromMs: atMs, preparedMs: null, text };

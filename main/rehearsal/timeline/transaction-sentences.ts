@@ -20,7 +20,7 @@ export function isTransactionEntry(entry: JournalEntry): entry is TransactionEnt
   return entry.kind.startsWith('transaction.');
 }
 
-export function transactionSentence(entry: TransactionEntry): string {
+export function describeTransactionEvent(entry: TransactionEntry): string {
   const who = `${entry.transactionalId} (producer ${entry.producerId}, epoch ${entry.producerEpoch})`;
   switch (entry.kind) {
     case 'transaction.began':

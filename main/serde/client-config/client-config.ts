@@ -2,7 +2,7 @@
 // AWS, Azure, Confluent and Aiven provide. Unsupported settings are reported. Pure.
 
 import { readCertificates, type ConfiguredCertificates } from './read-certificates.ts';
-import { readRegistry, type RegistryConfig } from './read-registry.ts';
+import { readRegistryConfig, type RegistryConfig } from './read-registry.ts';
 import { readLoginModule, readSettings } from './read-settings.ts';
 
 export type ClientConfig = ConfiguredCertificates & {
@@ -139,7 +139,7 @@ class ConfigReader {
       awsProfile: isAws ? option('awsProfileName') : null,
       region: isAws ? this.#value('aws.region') : null,
       ...readCertificates(value),
-      registry: readRegistry(value, { ...login, ...token }, (what) => this.#unsupported.push(what)),
+      registry: readRegistryConfig(value, { ...login, ...token }, (what) => this.#unsupported.push(what)),
       unsupported: this.#unsupported,
       placeholders: this.#placeholders,
     };

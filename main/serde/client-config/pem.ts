@@ -7,20 +7,20 @@ const block = /-----BEGIN ([A-Z0-9 ]+)-----([\s\S]*?)-----END \1-----/g;
 const lineLetters = 64;
 
 /** Returns null if the file contains neither PEM nor DER. */
-export function pemOfFile(bytes: Uint8Array): string | null {
+export function fileToPem(bytes: Uint8Array): string | null {
   const label = derLabel(bytes);
-  return label === null ? pemOfText(textOfFile(bytes)) : pemBlock(label, base64Of(bytes));
+  return label === null ? normalizePemText(textOfFile(bytes)) : pemBlock(label, base64Of(bytes));
 }
 
 /** Returns null if the text contains no certificate or key. */
-export function pemOfText(text: string): string | null {
+export function normalizePemText(text: string): string | null {
   const blocks = Array.from(text.replaceAll(/\\r|\\n/g, '\n').matchAll(block), ([, label = '', body = '']) =>
     // Legacy encrypted keys have header lines (`DEK-Info: …`) that must be preserved.
     body.includes(':') ? framed(label, body.replaceAll(/^[ \t]+/gm, '').trim()) : pemBlock(label, body),
   );
   if (blocks.length > 0) return blocks.join('');
   const decoded = bytesOfBase64(text);
-  return decoded === null ? null : pemOfFile(decoded);
+  return decoded === null ? null : fileToPem(decoded);
 }
 
 function pemBlock(label: string, base64: string): string {

@@ -1,7 +1,7 @@
 // Reads the trusted authorities and the client certificate from a client configuration, as PEM text or file paths.
 // Pure.
 
-import { pemOfText } from './pem.ts';
+import { normalizePemText } from './pem.ts';
 
 /** Returns the value of the first of these settings that is set. */
 export type SettingLookup = (...names: readonly string[]) => string | null;
@@ -27,7 +27,7 @@ export type ConfiguredCertificates = {
 /** `prefix` selects the schema registry's settings instead of the brokers'. */
 export function readCertificates(valueOf: SettingLookup, prefix: '' | 'schema.registry.' = ''): ConfiguredCertificates {
   const value: SettingLookup = (...names) => valueOf(...names.map((name) => `${prefix}${name}`));
-  const pem: SettingLookup = (...names) => pemOfText(value(...names) ?? '');
+  const pem: SettingLookup = (...names) => normalizePemText(value(...names) ?? '');
   const store = (path: string | null, kind: 'truststore' | 'keystore'): StoreFile | null => {
     if (path === null) return null;
     const password = value(`ssl.${kind}.password`);

@@ -26,7 +26,7 @@ type BrokerLogin = {
 };
 
 /** Returns null if no registry URL is set. Calls `unsupported` for each setting that is not supported. */
-export function readRegistry(
+export function readRegistryConfig(
   value: SettingLookup,
   broker: BrokerLogin,
   unsupported: (what: string) => void,

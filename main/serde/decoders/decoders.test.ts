@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decode, encode, pretty } from './decoders.ts';
+import { decode, encode, prettyPrintIfJson } from './decoders.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -16,7 +16,7 @@ test('a decoder that fails reports the reason and shows the bytes as hex', () =>
   expect(decode(bytes('abc'), 'int64')).toEqual({ text: '616263', kind: 'hex', problem: 'needs 8 bytes, has 3' });
   expect(decode(Uint8Array.of(0xff), 'text').problem).toBe('not UTF-8 text');
   expect(decode(bytes('{a}'), 'json').problem).toContain('JSON');
-  expect(pretty('{"a":')).toBe('{"a":');
+  expect(prettyPrintIfJson('{"a":')).toBe('{"a":');
 });
 
 test('decodes Windows-1252 and UTF-16 when selected', () => {
@@ -53,7 +53,7 @@ test('reads FIX, logs with ANSI colors, and JSON after a schema id as text', () 
 test('pretty-printing keeps digits and key order, and unescapes readable characters', () => {
   const text =
     '{"id":1669859068457630241,"2":1.10,"1":[],"city":"\\u5317\\u4eac \\ud83c\\udf0a","odd":"\\\\u0041\\u0000"}';
-  expect(pretty(text)).toBe(`{
+  expect(prettyPrintIfJson(text)).toBe(`{
   "id": 1669859068457630241,
   "2": 1.10,
   "1": [],

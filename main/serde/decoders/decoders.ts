@@ -134,7 +134,7 @@ function framedJson(bytes: Uint8Array, isCut: boolean): Decoded | null {
 }
 
 /** Indents JSON without changing numbers or key order. Other text is not reformatted. */
-export function pretty(text: string): string {
+export function prettyPrintIfJson(text: string): string {
   return unescapeUnicode(indentJson(text));
 }
 

@@ -2,8 +2,8 @@ import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { hexOf } from '../../core/bytes.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
-import { valueGenerator } from '../generator/value-generator.ts';
-import { messageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
+import { createValueGenerator } from '../generator/value-generator.ts';
+import { createMessageWriter, writeJson, type WriterSchema } from '../schemas/message-writer.ts';
 import { DecimalValue, TimeValue } from '../schemas/typed-values.ts';
 import { decodeFramed, decodeWithSchema } from './registry-decoder.ts';
 import { findDecoder, type SavedSchema } from './schema-decoders.ts';
@@ -121,9 +121,9 @@ const rowTypes = [DecimalValue, DecimalValue, TimeValue, TimeValue].map((type) =
 const valuesOf = (value: unknown): readonly unknown[] => (value instanceof Map ? [...value.values()] : []);
 
 function expectWritable(schema: WriterSchema, json: string, hex: string): void {
-  const writer = messageWriter(schema).writing(null);
+  const writer = createMessageWriter(schema).writing(null);
   expect(hexOf(writeJson(writer, json))).toBe(hex);
-  expect(() => writer.write(valueGenerator(schema, null)(seededRandom('connect')))).not.toThrow();
+  expect(() => writer.write(createValueGenerator(schema, null)(seededRandom('connect')))).not.toThrow();
 }
 
 test('decodes and encodes Debezium’s decimals and dates in Avro', () => {
@@ -140,7 +140,7 @@ test('decodes and encodes Debezium’s decimals and dates in Avro', () => {
   ];
   const schema = { kind: 'AVRO', text: JSON.stringify({ type: 'record', name: 'Value', fields }) } as const;
   const raw = '{"price":9.5,"qty":{"scale":1,"value":"0x7d"},"born":19948,"changed":1723542120000000}';
-  const hex = hexOf(writeJson(messageWriter(schema).writing(null), raw));
+  const hex = hexOf(writeJson(createMessageWriter(schema).writing(null), raw));
   const { text, value } = withSchema('avro', schema.text, hex);
   expect([text, valuesOf(value)]).toEqual([row, rowTypes]);
   expectWritable(schema, row, hex);

@@ -4,12 +4,12 @@
 
 import { hexOf } from '../../core/bytes.ts';
 import { decode, type Decoded, decoderLabels, decoderNames, framingBytes, schemaIdOf } from './decoders.ts';
-import { avroDocument } from '../schemas/avro/avro-document.ts';
-import { avroReader, avroTypedReader } from '../schemas/avro/avro-reader.ts';
+import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
+import { createAvroReader, createBranchNamingAvroReader } from '../schemas/avro/avro-reader.ts';
 import { addLengthPrefix } from '../schemas/avro/raw-bytes.ts';
 import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
 import { InvalidSchema, rejectOnStackOverflow } from '../schemas/invalid-schema.ts';
-import { jsonDocument } from '../schemas/json/json-document.ts';
+import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import { MessageTypes } from '../schemas/protobuf/message-types.ts';
 import { readWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
 import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
@@ -94,8 +94,8 @@ export function checkSchema(
 ): { problem: string | null; messages: readonly string[] } {
   try {
     if (kind === 'protobuf') return { problem: null, messages: new MessageTypes(text).names };
-    if (kind === 'json') jsonDocument(text);
-    else avroDocument(text);
+    if (kind === 'json') parseJsonSchemaDocument(text);
+    else parseAvroDocument(text);
     return { problem: null, messages: [] };
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
@@ -132,8 +132,10 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
 }
 
 function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Array) => DecodedValue {
-  const type = avroDocument(text);
-  const [read, readTyped] = rejectOnStackOverflow(() => [avroReader(type), avroTypedReader(type)] as const);
+  const type = parseAvroDocument(text);
+  const [read, readTyped] = rejectOnStackOverflow(
+    () => [createAvroReader(type), createBranchNamingAvroReader(type)] as const,
+  );
   const reading = (bytes: Uint8Array, from: number, note: string | null): DecodedValue => ({
     value: read(bytes, from),
     format: 'Avro',

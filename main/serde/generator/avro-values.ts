@@ -2,7 +2,7 @@
 
 import { JsonNumber, type Json } from '../json/json-tree.ts';
 import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';
-import { valueOfBranch } from '../schemas/avro/chosen-branch.ts';
+import { wrapInBranchNameIfNeeded } from '../schemas/avro/chosen-branch.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
 import { hexText } from '../schemas/byte-reader.ts';
 import { isoOfNanoseconds } from '../schemas/date-times.ts';
@@ -34,7 +34,9 @@ export function generateAvroValue(
     case 'record':
       return new Map(own.fields.map((field) => [field.name, inner(field.type, field.name)]));
     case 'array':
-      return Array.from({ length: isDeep ? 0 : 1 + values.random.below(3) }, () => inner(own.items, singular(name)));
+      return Array.from({ length: isDeep ? 0 : 1 + values.random.below(3) }, () =>
+        inner(own.items, singularizeName(name)),
+      );
     case 'map': {
       const keys = isDeep ? [] : [values.text('word'), values.text('word')];
       return new Map(keys.map((key) => [key, inner(own.items, name)]));
@@ -45,7 +47,7 @@ export function generateAvroValue(
       if (hasNull && (filled.length === 0 || isDeep || values.random.next() < nullShare)) return null;
       const branch = values.pick(budget.prefersLeaves(depth) ? shallowest(filled) : filled);
       const value = generateAvroValue(branch, values, budget, name, depth);
-      return filled.length === 1 ? value : valueOfBranch(own.branches, own.branches.indexOf(branch), value);
+      return filled.length === 1 ? value : wrapInBranchNameIfNeeded(own.branches, own.branches.indexOf(branch), value);
     }
     case 'enum':
       if (own.symbols.length === 0) throw new InvalidSchema(`enum ${own.name.name} has no symbols`);
@@ -87,7 +89,7 @@ function needsRecord(type: AvroType): boolean {
 }
 
 /** Derives an item name from a collection name, such as `itemId` from `itemIds`. */
-export function singular(name: string): string {
+export function singularizeName(name: string): string {
   return name.replace(/ies$/, 'y').replace(/([^s])s$/, '$1');
 }
 

@@ -8,7 +8,7 @@ export type GenerationBatch = {
   readonly atLeastMs: number;
 };
 
-export type GenerationPace = {
+export type GenerationRunOptions = {
   readonly perSecond: number;
   /** Null to run until stopped. */
   readonly forMs: number | null;
@@ -36,7 +36,7 @@ const refusedForMsMax = 60_000;
 export const batchSizeMax = 20_000;
 
 export async function runGeneration(
-  { perSecond, forMs, total, from }: GenerationPace,
+  { perSecond, forMs, total, from }: GenerationRunOptions,
   hooks: GenerationHooks,
 ): Promise<void> {
   const startedMs = hooks.nowMs();

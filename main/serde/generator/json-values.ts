@@ -4,7 +4,7 @@
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../json/json-tree.ts';
 import { mergeSchemas, resolveReference } from '../schemas/json/json-parts.ts';
 import { isoOfNanoseconds } from '../schemas/date-times.ts';
-import { singular } from './avro-values.ts';
+import { singularizeName } from './avro-values.ts';
 import type { FieldValueGenerator } from './field-values.ts';
 import { matchesPattern, generateMatchingText } from './pattern-text.ts';
 import type { SizeBudget } from './size-budget.ts';
@@ -151,7 +151,7 @@ export class JsonValueGenerator {
       const each = first[made.length] ?? (made.length < first.length + contained ? containing : rest);
       // Some field names, such as "email", always give the same value within a message. After repeated duplicates,
       // generate the item under a generic name instead.
-      const item = this.#value(each, redraws < 2 ? singular(name) : 'item number', depth + 1);
+      const item = this.#value(each, redraws < 2 ? singularizeName(name) : 'item number', depth + 1);
       redraws = seen !== null && seen.size === seen.add(printJson(item)).size ? redraws + 1 : 0;
       if (redraws === 0) made.push(item);
     }

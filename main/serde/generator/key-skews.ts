@@ -4,5 +4,5 @@ export const keySkews = ['even', 'some', 'one'] as const;
 export type KeySkew = (typeof keySkews)[number];
 
 /** The fraction of messages that go to the hot keys. */
-export const hotShare = 0.8;
-export const hotKeys: Readonly<Record<Exclude<KeySkew, 'even'>, number>> = { some: 5, one: 1 };
+export const hotKeyTrafficShare = 0.8;
+export const hotKeyCountBySkew: Readonly<Record<Exclude<KeySkew, 'even'>, number>> = { some: 5, one: 1 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import type { KeySkew } from './key-skews.ts';
-import { messageGenerator, type MessagePlan } from './message-generator.ts';
+import { createMessageGenerator, type MessagePlan } from './message-generator.ts';
 
 const schema = {
   kind: 'AVRO' as const,
@@ -25,14 +25,14 @@ const plan: MessagePlan = {
 const textOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString('latin1');
 
 test('generates the same message for the same seed and index, in any order', () => {
-  const first = messageGenerator(plan, seededRandom);
-  const second = messageGenerator(plan, seededRandom);
+  const first = createMessageGenerator(plan, seededRandom);
+  const second = createMessageGenerator(plan, seededRandom);
   for (const index of [5, 3, 900]) expect(first(index)).toEqual(second(index));
-  expect(messageGenerator({ ...plan, seed: 'b' }, seededRandom)(5)).not.toEqual(first(5));
+  expect(createMessageGenerator({ ...plan, seed: 'b' }, seededRandom)(5)).not.toEqual(first(5));
 });
 
 test('takes the key from the chosen field of the value', () => {
-  const make = messageGenerator(plan, seededRandom);
+  const make = createMessageGenerator(plan, seededRandom);
   for (let index = 0; index < 50; index++) {
     const { key, value } = make(index);
     expect(textOf(value).slice(0, 5)).toBe('\0\0\0\0\x07');
@@ -43,15 +43,15 @@ test('takes the key from the chosen field of the value', () => {
 
 test('rejects an unknown key field and lists the available fields', () => {
   const slip = { kind: 'field', field: 'customerid' } as const;
-  expect(() => messageGenerator({ ...plan, key: slip }, seededRandom)).toThrow('there are customerId, amount');
+  expect(() => createMessageGenerator({ ...plan, key: slip }, seededRandom)).toThrow('there are customerId, amount');
   const value = { kind: 'template', template: '{"customerId":"{{uuid}}"}' } as const;
-  expect(() => messageGenerator({ ...plan, value, key: slip }, seededRandom)).toThrow('there are customerId');
-  expect(textOf(messageGenerator({ ...plan, value }, seededRandom)(0).key)).toHaveLength(36);
+  expect(() => createMessageGenerator({ ...plan, value, key: slip }, seededRandom)).toThrow('there are customerId');
+  expect(textOf(createMessageGenerator({ ...plan, value }, seededRandom)(0).key)).toHaveLength(36);
 });
 
 test('generates distinct keys for a primitive key schema', () => {
   const key = { kind: 'schema', schema: { kind: 'AVRO', id: 1, text: '"string"' }, message: null } as const;
-  const make = messageGenerator({ ...plan, key }, seededRandom);
+  const make = createMessageGenerator({ ...plan, key }, seededRandom);
   const keys = new Set(Array.from({ length: 1000 }, (_, index) => textOf(make(index).key)));
   expect(keys.size).toBeGreaterThan(95);
   expect(keys.size).toBeLessThanOrEqual(100);
@@ -63,7 +63,7 @@ test.each<[KeySkew, number, number]>([
   ['one', 0.75, 0.85],
 ])('with skew "%s", the most frequent key has a share of %d to %d', (skew, least, most) => {
   const value = { kind: 'template', template: 'of {{key}}' } as const;
-  const make = messageGenerator(
+  const make = createMessageGenerator(
     { ...plan, value, key: { kind: 'template', template: 'k-{{uuid}}' }, skew },
     seededRandom,
   );

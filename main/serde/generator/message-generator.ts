@@ -5,11 +5,11 @@ import { bytesOfUtf8 } from '../../core/bytes.ts';
 import { isObject, JsonProblem, parseJson, printJson, type Json } from '../json/json-tree.ts';
 import { addConfluentFraming } from '../schemas/framing.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
-import { messageWriter, type WriterSchema } from '../schemas/message-writer.ts';
+import { createMessageWriter, type WriterSchema } from '../schemas/message-writer.ts';
 import type { Random } from './field-values.ts';
-import { hotKeys, hotShare, type KeySkew } from './key-skews.ts';
-import { filledTemplate } from './text-template.ts';
-import { valueGenerator } from './value-generator.ts';
+import { hotKeyCountBySkew, hotKeyTrafficShare, type KeySkew } from './key-skews.ts';
+import { fillTemplate } from './text-template.ts';
+import { createValueGenerator } from './value-generator.ts';
 
 /** How to generate a key or value: from a schema, or from a template with placeholders. */
 export type KeyOrValuePlan =
@@ -45,7 +45,7 @@ type MakePart = (
  * `randomOf` must return a deterministic random source for its arguments. Throws InvalidSchema. The returned function
  * throws InvalidSchema or ValueProblem.
  */
-export function messageGenerator(
+export function createMessageGenerator(
   plan: MessagePlan,
   randomOf: (...words: (string | number)[]) => Random,
 ): (index: number) => GeneratedMessage {
@@ -98,12 +98,12 @@ function requireField(field: string, values: readonly Json[]): void {
 function partMaker(plan: KeyOrValuePlan, name = ''): MakePart {
   if (plan.kind === 'template') {
     return (random, key) => ({
-      value: filledTemplate(plan.template, random, key),
+      value: fillTemplate(plan.template, random, key),
       bytes: (value) => bytesOfUtf8(textOf(value)),
     });
   }
-  const generate = valueGenerator(plan.schema, plan.message, name);
-  const { write, places } = messageWriter(plan.schema).writing(plan.message);
+  const generate = createValueGenerator(plan.schema, plan.message, name);
+  const { write, places } = createMessageWriter(plan.schema).writing(plan.message);
   const { id } = plan.schema;
   const bytes = (value: Json): Uint8Array =>
     id === null ? write(value) : addConfluentFraming(id, places, write(value));
@@ -115,8 +115,8 @@ function plainKey(number: number): ReturnType<MakePart> {
 }
 
 function keyNumber({ keyCount, skew }: MessagePlan, random: Random): number {
-  const hot = skew === 'even' ? 0 : Math.min(keyCount, hotKeys[skew]);
-  return random.next() < (hot === 0 ? 0 : hotShare) ? random.below(hot) : random.below(keyCount);
+  const hot = skew === 'even' ? 0 : Math.min(keyCount, hotKeyCountBySkew[skew]);
+  return random.next() < (hot === 0 ? 0 : hotKeyTrafficShare) ? random.below(hot) : random.below(keyCount);
 }
 
 function memberOf(value: Json, name: string): Json | undefined {

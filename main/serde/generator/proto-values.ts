@@ -5,8 +5,8 @@ import { hexText } from '../schemas/byte-reader.ts';
 import { isoOfNanoseconds } from '../schemas/date-times.ts';
 import { connectTypeOfMessage, type ConnectType } from '../schemas/protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ValueType } from '../schemas/protobuf/message-types.ts';
-import { wrappedScalar } from '../schemas/protobuf/proto-reader.ts';
-import { singular } from './avro-values.ts';
+import { scalarOfWrapperType } from '../schemas/protobuf/proto-reader.ts';
+import { singularizeName } from './avro-values.ts';
 import type { FieldValueGenerator } from './field-values.ts';
 import type { SizeBudget } from './size-budget.ts';
 
@@ -50,7 +50,7 @@ function fieldValue(field: MessageField, values: FieldValueGenerator, budget: Si
     return new Map(keys.map((key) => [key, one(name)]));
   }
   if (!isRepeated) return one(name);
-  return Array.from({ length: 1 + values.random.below(3) }, () => one(singular(name)));
+  return Array.from({ length: 1 + values.random.below(3) }, () => one(singularizeName(name)));
 }
 
 function plainValue(type: Exclude<ValueType, MessageType>, values: FieldValueGenerator, name: string): Json {
@@ -87,7 +87,7 @@ function connectValue({ kind }: ConnectType, values: FieldValueGenerator, name: 
 
 /** Returns undefined if the type has no special JSON form and must be generated field by field. */
 function wellKnownValue(fullName: string, values: FieldValueGenerator, name: string): Json | undefined {
-  const wrapped = wrappedScalar(fullName);
+  const wrapped = scalarOfWrapperType(fullName);
   if (wrapped !== null) return scalarValue(wrapped, values, name);
   switch (fullName) {
     case 'google.protobuf.Timestamp':

@@ -2,14 +2,17 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { printJson } from '../json/json-tree.ts';
 import { InvalidSchema } from '../schemas/invalid-schema.ts';
-import { messageWriter, type WriterSchema } from '../schemas/message-writer.ts';
+import { createMessageWriter, type WriterSchema } from '../schemas/message-writer.ts';
 import { buildChainedTypesSchema, readSchemaFixture } from '../../../tests/support/schema-fixtures.ts';
-import { valueGenerator } from './value-generator.ts';
+import { createValueGenerator } from './value-generator.ts';
 
 /** Throws if a value is not valid for the schema. */
 function generated(kind: WriterSchema['kind'], schema: string | object, count = 20): readonly string[] {
   const text = typeof schema === 'string' ? schema : JSON.stringify(schema);
-  const [generate, { write }] = [valueGenerator({ kind, text }, null), messageWriter({ kind, text }).writing(null)];
+  const [generate, { write }] = [
+    createValueGenerator({ kind, text }, null),
+    createMessageWriter({ kind, text }).writing(null),
+  ];
   return Array.from({ length: count }, (_, seed) => {
     const value = generate(seededRandom('budget', seed));
     write(value);

@@ -17,7 +17,7 @@ export const templateExample = `{
 const placePattern = /\{\{\s*(.*?)\s*\}\}/g;
 
 /** `key` is null for a message without a key. */
-export function filledTemplate(template: string, random: Random, key: string | null): string {
+export function fillTemplate(template: string, random: Random, key: string | null): string {
   const values = new FieldValueGenerator(random);
   return template.replace(placePattern, (_place, inside: string) => {
     if (inside === 'key') return key ?? '';

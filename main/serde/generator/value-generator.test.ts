@@ -2,16 +2,16 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { printJson } from '../json/json-tree.ts';
 import { randomAvro } from '../schemas/avro/avro.test-data.ts';
-import { messageWriter, type WriterSchema } from '../schemas/message-writer.ts';
+import { createMessageWriter, type WriterSchema } from '../schemas/message-writer.ts';
 import { randomProto } from '../schemas/protobuf/proto.test-data.ts';
-import { filledTemplate, templateExample } from './text-template.ts';
+import { fillTemplate, templateExample } from './text-template.ts';
 import { generateMatchingText } from './pattern-text.ts';
-import { valueGenerator } from './value-generator.ts';
+import { createValueGenerator } from './value-generator.ts';
 
 /** Generates a value and throws if it is not valid for the schema. */
 function generated(schema: WriterSchema, seed: number): string {
-  const value = valueGenerator(schema, null)(seededRandom('values', seed));
-  messageWriter(schema).writing(null).write(value);
+  const value = createValueGenerator(schema, null)(seededRandom('values', seed));
+  createMessageWriter(schema).writing(null).write(value);
   return printJson(value);
 }
 
@@ -55,8 +55,8 @@ test('generates values that suit the field names and are consistent with each ot
 test('generates every record of a union, even when their fields are identical', () => {
   const text = JSON.stringify(['Placed', 'Cancelled'].map((name) => ({ type: 'record', name, fields: fields('id') })));
   const firstBytes = Array.from({ length: 20 }, (_, seed) => {
-    const value = valueGenerator({ kind: 'AVRO', text }, null)(seededRandom('values', seed));
-    return messageWriter({ kind: 'AVRO', text }).writing(null).write(value)[0];
+    const value = createValueGenerator({ kind: 'AVRO', text }, null)(seededRandom('values', seed));
+    return createMessageWriter({ kind: 'AVRO', text }).writing(null).write(value)[0];
   });
   expect(new Set(firstBytes)).toEqual(new Set([0, 2]));
 });
@@ -93,8 +93,8 @@ test('reports a JSON Schema that no value satisfies', () => {
 
 test('fills the placeholders of a template and keeps the other text', () => {
   const random = seededRandom('template');
-  expect(JSON.parse(filledTemplate(templateExample, random, null))).toMatchObject({ status: expect.any(String) });
-  expect(filledTemplate('{{key}};{{5..5}};{{ a | a }};é', random, 'k')).toBe('k;5;a;é');
+  expect(JSON.parse(fillTemplate(templateExample, random, null))).toMatchObject({ status: expect.any(String) });
+  expect(fillTemplate('{{key}};{{5..5}};{{ a | a }};é', random, 'k')).toBe('k;5;a;é');
 });
 
 test.each(['^[a-f0-9]{8}$', 'ab?c+(de|f[^x])*', '\\w+@\\w+\\.(com|org)', '^(?:\\+\\d{1,3} )?\\d{5,}$', '[-_.]'])(

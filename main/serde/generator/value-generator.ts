@@ -2,11 +2,11 @@
 // values. Pure.
 
 import type { Json } from '../json/json-tree.ts';
-import { avroDocument } from '../schemas/avro/avro-document.ts';
+import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
 import { InvalidSchema, rejectOnStackOverflow } from '../schemas/invalid-schema.ts';
-import { jsonChecker } from '../schemas/json/json-checker.ts';
-import { jsonDocument } from '../schemas/json/json-document.ts';
-import { protoTypes, type WriterSchema } from '../schemas/message-writer.ts';
+import { createJsonSchemaValidator } from '../schemas/json/json-checker.ts';
+import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
+import { parseProtoMessageTypes, type WriterSchema } from '../schemas/message-writer.ts';
 import { ValueProblem } from '../schemas/value-problem.ts';
 import { generateAvroValue } from './avro-values.ts';
 import { FieldValueGenerator, type Random } from './field-values.ts';
@@ -28,22 +28,22 @@ const [withoutExamplesFrom, minimalFrom] = [20, 25];
  * `message` is the Protobuf message type, or null for the first one. `name` serves as the field name of a top-level
  * primitive. Throws InvalidSchema, as does the returned function if it finds no valid value.
  */
-export function valueGenerator(schema: WriterSchema, message: string | null, name = ''): GenerateValue {
+export function createValueGenerator(schema: WriterSchema, message: string | null, name = ''): GenerateValue {
   const { kind, text } = schema;
   switch (kind) {
     case 'AVRO': {
-      const type = avroDocument(text);
+      const type = parseAvroDocument(text);
       return (random) =>
         generateWithinBudget((budget) => generateAvroValue(type, new FieldValueGenerator(random), budget, name));
     }
     case 'PROTOBUF': {
-      const type = protoTypes(schema).find(message);
+      const type = parseProtoMessageTypes(schema).find(message);
       return (random) =>
         generateWithinBudget((budget) => generateProtoValue(type, new FieldValueGenerator(random), budget));
     }
     case 'JSON': {
-      const root = jsonDocument(text);
-      const check = jsonChecker(text);
+      const root = parseJsonSchemaDocument(text);
+      const check = createJsonSchemaValidator(text);
       const candidate = (random: Random, attempt: number): Json =>
         generateWithinBudget(
           (budget) =>

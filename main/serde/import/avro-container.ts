@@ -3,8 +3,8 @@
 import { base64Of, bytesOfUtf8, hexOf } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { decodeSnappyBlock, snappyBlockHeader } from '../../core/snappy-block.ts';
-import { avroDocument } from '../schemas/avro/avro-document.ts';
-import { avroSequenceReader } from '../schemas/avro/avro-reader.ts';
+import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
+import { createAvroSequenceReader } from '../schemas/avro/avro-reader.ts';
 import { type AvroType, resolveType } from '../schemas/avro/avro-types.ts';
 import { logicalTypeOf } from '../schemas/avro/logical-types.ts';
 import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
@@ -43,7 +43,7 @@ export async function* avroAsJsonLines(input: ByteQueue): AsyncGenerator<Uint8Ar
   let place = 'its header';
   try {
     const { type, decompress, sync } = await readHeader(input);
-    const read = avroSequenceReader(type);
+    const read = createAvroSequenceReader(type);
     const bytesFields = bytesFieldsOf(type);
     let [text, record] = ['', 0];
     while (!(await input.isAtEnd())) {
@@ -98,7 +98,7 @@ async function readHeader(input: ByteQueue): Promise<{ type: AvroType; decompres
     );
   }
   const schema = reader.text(metadata.get('avro.schema') ?? reader.fail('it has no schema'), 'the schema');
-  return { type: avroDocument(schema), decompress, sync };
+  return { type: parseAvroDocument(schema), decompress, sync };
 }
 
 /** Returns the top-level fields that hold plain bytes or null, such as the key and value in a backup of a topic. */

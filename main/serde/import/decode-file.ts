@@ -2,7 +2,7 @@
 // otherwise.
 
 import { detectUtf16 } from '../file-text.ts';
-import { openContents, type Packaging } from './file-contents.ts';
+import { openContents, type FileContainerFlags } from './file-contents.ts';
 
 /** `utf-8-damaged` is UTF-8 with some invalid bytes, which are decoded as U+FFFD. */
 export const fileEncodings = {
@@ -36,7 +36,7 @@ export type TextChunk = { readonly text: string; readonly readBytes: number; rea
 const pieceBytes = 1024 * 1024;
 
 /** Throws UnreadableFile if the file is neither text nor a supported container of records. */
-export async function sniffFile(source: Blob): Promise<{ packaging: Packaging; encoding: FileEncoding }> {
+export async function sniffFile(source: Blob): Promise<{ packaging: FileContainerFlags; encoding: FileEncoding }> {
   const { packaging, bytes } = await openContents(source);
   return { packaging, encoding: detectUtf16(await bytes.peek(4096)) ?? 'utf-8' };
 }

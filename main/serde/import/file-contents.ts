@@ -6,10 +6,10 @@ import { ByteQueue } from './byte-queue.ts';
 import { inflate } from './inflate.ts';
 import { rejectBinary, signatureBytes, startsWith, UnreadableFile } from './unreadable-file.ts';
 
-export type Packaging = { readonly isGzip: boolean; readonly isAvro: boolean };
+export type FileContainerFlags = { readonly isGzip: boolean; readonly isAvro: boolean };
 
 export type FileContents = {
-  readonly packaging: Packaging;
+  readonly packaging: FileContainerFlags;
   readonly bytes: ByteQueue;
   /** Returns how many bytes of the file itself have been read. */
   readonly readBytes: () => number;

@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { jsonMembers } from '../json/exact-json.ts';
-import { jsonExtent, type JsonExtent } from '../json/json-extent.ts';
+import { findJsonValueEnd, type JsonExtent } from '../json/json-extent.ts';
 import { countLines, noCells, rowCharactersMax, type Row, type RowReader } from './rows.ts';
 
 /** Builds a row from one JSON value. An object's members become its cells. */
@@ -50,7 +50,7 @@ export class JsonReader implements RowReader {
       if (at >= this.#text.length) break;
       const extent = startsWithComment(this.#text, at)
         ? this.#restOfLine(at, isLast)
-        : jsonExtent(this.#text, at, isLast);
+        : findJsonValueEnd(this.#text, at, isLast);
       if (extent === 'open' && !isLast && this.#text.length - at < rowCharactersMax) break;
       const line = lineAt(at);
       if (typeof extent === 'object') {

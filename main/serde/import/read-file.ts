@@ -2,7 +2,7 @@
 // first pass corrects it before any record is written.
 
 import { decodeFile, EncodingError, sniffFile, type FileEncoding, type TextChunk } from './decode-file.ts';
-import type { Packaging } from './file-contents.ts';
+import type { FileContainerFlags } from './file-contents.ts';
 import { createRowReader } from './import-format.ts';
 import { rowCharactersMax, type Row } from './rows.ts';
 import { analyzeSample, type ImportChoices, type FileAnalysis } from './analyze-sample.ts';
@@ -12,7 +12,7 @@ export type FileChoices = ImportChoices & { readonly encoding?: FileEncoding };
 
 export type ImportSource = { readonly blob: Blob; readonly fileName: string | null };
 
-export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: Packaging };
+export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; readonly packaging: FileContainerFlags };
 
 /** Sample sizes to try in order. The first is nearly always enough, but the first record may be longer. */
 const beginningsBytes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;

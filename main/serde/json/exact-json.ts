@@ -2,7 +2,7 @@
 // numeric keys. Pure.
 
 import { parseExactNumber } from './exact-number.ts';
-import { jsonExtent } from './json-extent.ts';
+import { findJsonValueEnd } from './json-extent.ts';
 import { isArray, isObject, JsonNumber, parseJson, type Json } from './json-tree.ts';
 
 export type JsonMember = {
@@ -125,7 +125,7 @@ export function unescapeUnicode(json: string): string {
 }
 
 /** Returns the text range of the value at `path`, or of its deepest existing ancestor. The text must be valid JSON. */
-export function extentOfValue(
+export function findValueRange(
   text: string,
   path: readonly (string | number)[],
 ): { readonly from: number; readonly to: number } {
@@ -167,6 +167,6 @@ function next(text: string, at: number): number {
 }
 
 function endOfValue(text: string, from: number): number {
-  const extent = jsonExtent(text, from, true);
+  const extent = findJsonValueEnd(text, from, true);
   return typeof extent === 'object' ? extent.end : text.length;
 }

@@ -11,7 +11,7 @@ const scalarEnd = /[\s,\]}]/g;
  * The extent of the value that starts at `from`. `isLast` means that no more text will follow. A value has at least one
  * character, even a stray closing bracket, so a caller that loops over values always advances.
  */
-export function jsonExtent(text: string, from: number, isLast: boolean): JsonExtent {
+export function findJsonValueEnd(text: string, from: number, isLast: boolean): JsonExtent {
   const first = text[from];
   if (first !== '{' && first !== '[' && first !== '"') {
     scalarEnd.lastIndex = from + 1;

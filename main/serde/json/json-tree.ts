@@ -156,32 +156,32 @@ class Parser {
 }
 
 /** Parsed JSON or plain JavaScript values. Undefined properties are omitted when printed. */
-export type Printable =
+export type PrintableJson =
   | null
   | undefined
   | boolean
   | number
   | string
   | JsonNumber
-  | readonly Printable[]
-  | ReadonlyMap<string, Printable>
-  | { readonly [key: string]: Printable };
+  | readonly PrintableJson[]
+  | ReadonlyMap<string, PrintableJson>
+  | { readonly [key: string]: PrintableJson };
 
 /** Prints compact JSON without whitespace. */
-export function printJson(value: Printable): string {
+export function printJson(value: PrintableJson): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'string') return quoted(value);
   if (typeof value !== 'object') return String(value);
   if (value instanceof JsonNumber) return value.text;
   if (isList(value)) return `[${value.map(printJson).join(',')}]`;
-  const entries = value instanceof Map ? [...(value as ReadonlyMap<string, Printable>)] : Object.entries(value);
+  const entries = value instanceof Map ? [...(value as ReadonlyMap<string, PrintableJson>)] : Object.entries(value);
   const printed = entries
     .filter(([, each]) => each !== undefined)
     .map(([key, each]) => `${quoted(key)}:${printJson(each)}`);
   return `{${printed.join(',')}}`;
 }
 
-function isList(value: object): value is readonly Printable[] {
+function isList(value: object): value is readonly PrintableJson[] {
   return Array.isArray(value);
 }
 

@@ -10,7 +10,7 @@ export function bytesOfHexText(text: string): Uint8Array<ArrayBuffer> | null {
 }
 
 /** Decodes Avro's JSON encoding of one character per byte. Returns null if a character is above 255. */
-export function bytesOfCharacters(text: string): Uint8Array<ArrayBuffer> | null {
+export function latin1ToBytes(text: string): Uint8Array<ArrayBuffer> | null {
   const bytes = new Uint8Array(text.length);
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
@@ -20,8 +20,8 @@ export function bytesOfCharacters(text: string): Uint8Array<ArrayBuffer> | null 
   return bytes;
 }
 
-export function avroBytes(text: string): Uint8Array<ArrayBuffer> | null {
-  return bytesOfHexText(text) ?? bytesOfCharacters(text);
+export function parseAvroBytes(text: string): Uint8Array<ArrayBuffer> | null {
+  return bytesOfHexText(text) ?? latin1ToBytes(text);
 }
 
 /** Accepts hex, or Protobuf's JSON encoding: standard or URL-safe Base64. */

@@ -20,7 +20,7 @@ export function addConfluentFraming(
 export type SchemaHeaderName = '__key_schema_id' | '__value_schema_id';
 
 /** Builds the value of a schema header, for clients that write the payload without framing. */
-export function schemaHeader(guid: string, places: readonly number[] | null): Uint8Array<ArrayBuffer> {
+export function encodeSchemaHeader(guid: string, places: readonly number[] | null): Uint8Array<ArrayBuffer> {
   const out = new ByteWriter();
   out.byte(1);
   out.bytes(bytesOfHexText(`0x${guid.replaceAll('-', '')}`) ?? new Uint8Array());

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { JsonNumber } from '../json/json-tree.ts';
-import { asBigDecimal, javaDouble } from './java-numbers.ts';
+import { asBigDecimal, formatJavaDouble } from './java-numbers.ts';
 
 test.each([
   [0, '0.0'],
@@ -11,7 +11,7 @@ test.each([
   [12_345_678.5, '1.23456785E7'],
   [-1e21, '-1.0E21'],
 ])('formats the double %d as %s, like Java', (value, text) => {
-  expect(javaDouble(value)).toBe(text);
+  expect(formatJavaDouble(value)).toBe(text);
 });
 
 test.each([

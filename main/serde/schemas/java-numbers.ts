@@ -5,11 +5,11 @@ import { JsonNumber } from '../json/json-tree.ts';
 /** Integers keep their digits. Other numbers are converted to a double. */
 export function asJavaDouble(number: JsonNumber): JsonNumber {
   if (/^-?\d+$/.test(number.text)) return number.text === '-0' ? new JsonNumber('0') : number;
-  return new JsonNumber(javaDouble(Number(number.text)));
+  return new JsonNumber(formatJavaDouble(Number(number.text)));
 }
 
 /** Equivalent to Java's `Double.toString`. */
-export function javaDouble(value: number): string {
+export function formatJavaDouble(value: number): string {
   if (value === 0) return Object.is(value, -0) ? '-0.0' : '0.0';
   const size = Math.abs(value);
   if (size >= 1e-3 && size < 1e7) {

@@ -2,14 +2,14 @@
 
 import { bytesOfUtf8 } from '../../core/bytes.ts';
 import { parseJson, printJson, type Json } from '../json/json-tree.ts';
-import { avroDocument } from './avro/avro-document.ts';
+import { parseAvroDocument } from './avro/avro-document.ts';
 import { avroToEditableJson } from './avro/avro-editing.ts';
-import { avroWriter } from './avro/avro-writer.ts';
+import { createAvroWriter } from './avro/avro-writer.ts';
 import { stripLengthPrefix } from './avro/raw-bytes.ts';
 import { rejectOnStackOverflow } from './invalid-schema.ts';
-import { jsonChecker } from './json/json-checker.ts';
+import { createJsonSchemaValidator } from './json/json-checker.ts';
 import { MessageTypes } from './protobuf/message-types.ts';
-import { protoWriter } from './protobuf/proto-writer.ts';
+import { createProtoWriter } from './protobuf/proto-writer.ts';
 
 export type WriterSchema = {
   readonly kind: 'AVRO' | 'PROTOBUF' | 'JSON';
@@ -25,7 +25,7 @@ export type WriterSchema = {
 };
 
 /** Throws InvalidSchema. */
-export function protoTypes({ text, isMainFirst = true }: WriterSchema): MessageTypes {
+export function parseProtoMessageTypes({ text, isMainFirst = true }: WriterSchema): MessageTypes {
   return new MessageTypes(text, { isMainFirst });
 }
 
@@ -53,12 +53,12 @@ export type ValueWriter = {
 };
 
 /** Throws InvalidSchema. */
-export function messageWriter(schema: WriterSchema): MessageWriter {
+export function createMessageWriter(schema: WriterSchema): MessageWriter {
   const { kind, text } = schema;
   switch (kind) {
     case 'AVRO': {
-      const type = avroDocument(text);
-      const write = avroWriter(type);
+      const type = parseAvroDocument(text);
+      const write = createAvroWriter(type);
       if (type.kind === 'bytes' && typeof schema.id === 'number') {
         return {
           ...withoutMessages,
@@ -69,19 +69,19 @@ export function messageWriter(schema: WriterSchema): MessageWriter {
       return { ...withoutMessages, writing: () => ({ write, places: null }), toEdit };
     }
     case 'PROTOBUF': {
-      const types = protoTypes(schema);
+      const types = parseProtoMessageTypes(schema);
       return {
         messages: schema.isMainFirst === false ? types.names : types.ownNames,
         writing: (message) => {
           const type = types.find(message);
-          return { write: protoWriter(types, type), places: types.placesOf(type.fullName) };
+          return { write: createProtoWriter(types, type), places: types.placesOf(type.fullName) };
         },
         messageAt: (places) => types.nameAt(places),
         toEdit: () => null,
       };
     }
     case 'JSON': {
-      const check = jsonChecker(text);
+      const check = createJsonSchemaValidator(text);
       const write = (value: Json): Uint8Array<ArrayBuffer> => {
         check(value);
         return bytesOfUtf8(printJson(value));

@@ -1,11 +1,11 @@
 // The size limit of schema and template files, and the detection of a schema's language. Pure.
 
-import { jsonExtent } from '../json/json-extent.ts';
+import { findJsonValueEnd } from '../json/json-extent.ts';
 import { isArray, isObject, JsonProblem, parseJson, type Json } from '../json/json-tree.ts';
 
 /** Parsing takes up to 40 times the size of the text in memory. The largest public schemas have a few megabytes. */
 export const schemaFileBytesMax = 8 * 1024 * 1024;
-export const schemaFileLimit = `a schema or template can have at most ${schemaFileBytesMax / 1024 / 1024} MB`;
+export const schemaFileLimitMessage = `a schema or template can have at most ${schemaFileBytesMax / 1024 / 1024} MB`;
 
 type Language = 'avro' | 'protobuf' | 'json';
 
@@ -21,7 +21,7 @@ export function detectSchemaLanguage(fileName: string, text: string): Language {
 
 function firstDocument(text: string): Json | undefined {
   const start = text.search(/\S/);
-  const extent = start < 0 ? null : jsonExtent(text, start, true);
+  const extent = start < 0 ? null : findJsonValueEnd(text, start, true);
   try {
     return parseJson(typeof extent === 'object' && extent !== null ? text.slice(start, extent.end) : text);
   } catch (error) {

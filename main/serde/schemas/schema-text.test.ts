@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { schemaTexts } from './schema-text.ts';
+import { extractSchemas } from './schema-text.ts';
 
 test.each([']', '}'])('returns a stray %s after a schema as a separate text for the parser to reject', (bracket) => {
-  const texts = schemaTexts(`{"type":"int"}${bracket}`, 'Avro').map(({ text }) => text);
+  const texts = extractSchemas(`{"type":"int"}${bracket}`, 'Avro').map(({ text }) => text);
   expect(texts).toEqual(['{"type":"int"}', bracket]);
 });

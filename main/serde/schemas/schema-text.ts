@@ -1,7 +1,7 @@
 // Extracts schemas from pasted text: a bare schema, a registry response, or several of either where one references the
 // others. Pure.
 
-import { jsonExtent } from '../json/json-extent.ts';
+import { findJsonValueEnd } from '../json/json-extent.ts';
 import { InvalidSchema } from './invalid-schema.ts';
 
 export type SchemaText = {
@@ -16,7 +16,7 @@ const registryTypes: Readonly<Record<string, string>> = { AVRO: 'Avro', PROTOBUF
  * Splits the text into schemas and unwraps registry responses. Throws InvalidSchema for a response in another schema
  * format.
  */
-export function schemaTexts(text: string, language: 'Avro' | 'Protobuf' | 'JSON Schema'): readonly SchemaText[] {
+export function extractSchemas(text: string, language: 'Avro' | 'Protobuf' | 'JSON Schema'): readonly SchemaText[] {
   const documents = /^\s*["{[]/.test(text) ? documentsOf(text) : [text];
   return documents.map((document) => {
     const { schema, references, language: own } = unwrapped(document);
@@ -30,7 +30,7 @@ function documentsOf(text: string): readonly string[] {
   for (let at = 0; ;) {
     while (/[\s,;]/.test(text[at] ?? '')) at += 1;
     if (at >= text.length) return documents;
-    const extent = jsonExtent(text, at, true);
+    const extent = findJsonValueEnd(text, at, true);
     // Pass a malformed remainder on, so that the schema parser reports the error.
     const end = typeof extent === 'object' ? extent.end : text.length;
     documents.push(text.slice(at, end));

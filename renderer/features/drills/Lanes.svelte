@@ -1,10 +1,10 @@
 <!-- A timeline with a lane for each broker and client, and a cursor. Its events are also listed for screen readers. -->
 <script lang="ts">
-  import type { Lane, LaneTone } from '../../../main/rehearsal/timeline/lane-types.ts';
+  import type { TimelineLane, LaneTone } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { observeSize } from '../../ui/observe-size.ts';
 
   type Props = {
-    lanes: readonly Lane[];
+    lanes: readonly TimelineLane[];
     /** Start of the visible time range. Anything outside the range is not drawn. */
     fromMs?: number;
     toMs: number;

@@ -6,7 +6,7 @@ import { formatDuration } from '../../text/format.ts';
 import {
   eventFamilies,
   type EventFamily,
-  faultClause,
+  describeFaultAsClause,
   eventStyleOf,
   type EventTone,
 } from '../../../main/rehearsal/timeline/journal-sentences.ts';
@@ -39,5 +39,5 @@ function timed(sentence: string, event: JournalEvent, recent: readonly JournalEv
   if (finder.isFault(event.entry)) return sentence;
   const since = msSinceFault(fault, event);
   if (fault === null || since === null) return sentence;
-  return `${sentence.replace(/\.$/, '')}, ${formatDuration(since)} after ${faultClause(fault.entry)}.`;
+  return `${sentence.replace(/\.$/, '')}, ${formatDuration(since)} after ${describeFaultAsClause(fault.entry)}.`;
 }

@@ -4,7 +4,7 @@ import type { Bridge, Refusal } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { jsonMembers } from '../../../main/serde/json/exact-json.ts';
 import type { MessagePlan, KeyOrValuePlan } from '../../../main/serde/generator/message-generator.ts';
-import { filledTemplate, templateExample } from '../../../main/serde/generator/text-template.ts';
+import { fillTemplate, templateExample } from '../../../main/serde/generator/text-template.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import { unseededRandom, SchemaWriter } from '../messages/produce/schema-writer.ts';
 import { candidateSubjects } from '../messages/produce/subjects-for.ts';
@@ -35,7 +35,7 @@ export class GenerateForm {
 
   readonly messages = $derived(this.#value?.messages ?? []);
   readonly example = $derived.by((): string => {
-    if (this.subject === null) return filledTemplate(this.template, unseededRandom, 'key-1');
+    if (this.subject === null) return fillTemplate(this.template, unseededRandom, 'key-1');
     try {
       return this.#value?.example(this.message) ?? '';
     } catch (error) {

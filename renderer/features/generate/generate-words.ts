@@ -1,6 +1,6 @@
 // Labels and descriptions for the key distributions of generated messages.
 
-import { hotKeys, hotShare, type KeySkew } from '../../../main/serde/generator/key-skews.ts';
+import { hotKeyCountBySkew, hotKeyTrafficShare, type KeySkew } from '../../../main/serde/generator/key-skews.ts';
 
 export const skewChoices: readonly { readonly value: KeySkew; readonly label: string }[] = [
   { value: 'even', label: 'Even' },
@@ -8,10 +8,10 @@ export const skewChoices: readonly { readonly value: KeySkew; readonly label: st
   { value: 'one', label: 'One hot key' },
 ];
 
-const share = `${hotShare * 100} %`;
+const share = `${hotKeyTrafficShare * 100} %`;
 
 export const skewDescriptions: Readonly<Record<KeySkew, string>> = {
   even: 'All keys are equally frequent.',
-  some: `${hotKeys.some} keys get ${share} of the messages.`,
+  some: `${hotKeyCountBySkew.some} keys get ${share} of the messages.`,
   one: `One key gets ${share} of the messages, and so does its partition.`,
 };

@@ -5,7 +5,7 @@
   import { getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, unknown } from '../../text/format.ts';
-  import { partitionRanges } from '../../../main/rehearsal/timeline/partitions-text.ts';
+  import { formatPartitionRanges } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -31,7 +31,8 @@
     streams: 'streams (KIP-1071)',
   };
   const assignmentText = (member: GroupMemberDetail): string =>
-    member.assignment.map((each) => `${each.topic}: ${partitionRanges(each.partitions)}`).join(' · ') || 'nothing';
+    member.assignment.map((each) => `${each.topic}: ${formatPartitionRanges(each.partitions)}`).join(' · ') ||
+    'nothing';
   const countOf = (member: GroupMemberDetail): number =>
     member.assignment.reduce((sum, each) => sum + each.partitions.length, 0);
 </script>

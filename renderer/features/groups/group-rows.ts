@@ -2,7 +2,7 @@
 
 import type { GroupSample } from '../../../main/contract/sample-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
-import { memberNames } from '../../../main/rehearsal/timeline/member-name.ts';
+import { buildMemberDisplayNames } from '../../../main/rehearsal/timeline/member-name.ts';
 import { formatCount, formatDuration, unknown } from '../../text/format.ts';
 import type { StatusStyle } from '../../state/status-styles.ts';
 
@@ -75,7 +75,7 @@ export type GroupPartitionRow = GroupView['partitions'][number] & {
 };
 
 export function buildGroupPartitionRows(group: GroupView): readonly GroupPartitionRow[] {
-  const owners = memberNames(group.members);
+  const owners = buildMemberDisplayNames(group.members);
   return group.partitions.map((partition) => ({
     ...partition,
     key: `${partition.topic}-${partition.partition}`,

@@ -8,7 +8,7 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import {
     consumerVariants,
-    deliveryDrill,
+    generateDeliveryLabDrill,
     deliveryDrillName,
     type DeliveryFault,
     deliveryFaults,
@@ -62,7 +62,7 @@
     refusal = null;
     starting = true;
     try {
-      await cluster.bridge.request('drill.run', { source: deliveryDrill(fault) });
+      await cluster.bridge.request('drill.run', { source: generateDeliveryLabDrill(fault) });
     } catch (error) {
       waiting = [];
       refusal = toRefusal(error);

@@ -1,9 +1,9 @@
 <!-- Looks up a typed key's hash, partition and consumer, both in the current setup and with the fix. -->
 <script lang="ts">
   import type { KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
-  import { partitionsForKey, rangeOwners } from '../../../main/rehearsal/labs/models/key-load.ts';
+  import { partitionsForKey, computeRangeAssignment } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { type HashedKey, hashOfKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
-  import { partitionRanges } from '../../../main/rehearsal/timeline/partitions-text.ts';
+  import { formatPartitionRanges } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import { getPage } from '../../state/context.ts';
   import { formatList, plural } from '../../text/format.ts';
   import Field from '../../ui/Field.svelte';
@@ -17,10 +17,10 @@
   function placeText(layout: KeyLabLayout): string {
     const partitions = partitionsForKey(setup, keys, layout, key);
     if (partitions.length === 0) return 'any partition';
-    const owners = rangeOwners(layout);
+    const owners = computeRangeAssignment(layout);
     const members = [...new Set(partitions.map((partition) => memberName(owners[partition] ?? 0)))];
     const who = members.length > 2 ? plural(members.length, 'consumer') : formatList(members);
-    return `partition${partitions.length === 1 ? '' : 's'} ${partitionRanges(partitions)}, ${who}`;
+    return `partition${partitions.length === 1 ? '' : 's'} ${formatPartitionRanges(partitions)}, ${who}`;
   }
 </script>
 

@@ -7,7 +7,7 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { DrillRunRecord } from '../../../main/contract/drill-views.ts';
   import {
-    rebalanceDrill,
+    generateRebalanceLabDrill,
     rebalanceDrillName,
     rebalanceEvents,
     type RebalanceEvent,
@@ -55,7 +55,7 @@
     refusal = null;
     if (event === undefined) return;
     try {
-      await cluster.bridge.request('drill.run', { source: rebalanceDrill(event) });
+      await cluster.bridge.request('drill.run', { source: generateRebalanceLabDrill(event) });
     } catch (error) {
       refusal = toRefusal(error);
     }

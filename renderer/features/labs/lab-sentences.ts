@@ -3,9 +3,9 @@
 import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../../../main/contract/lab-views.ts';
 import {
   type KeyLoad,
-  movedKeys,
+  findMovedKeys,
   type RequiredConsumerCount,
-  sentKeys,
+  expandCompositeKeys,
 } from '../../../main/rehearsal/labs/models/key-load.ts';
 import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
 import { formatCount, formatDuration, formatPercent, formatList, plural } from '../../text/format.ts';
@@ -40,7 +40,7 @@ export function describeLayoutDrawbacks(
     return 'Records without a key have no order. They fill one partition after another, batch by batch.';
   if (layout.partitions !== before.partitions) sentences.push(moveSentence(keys, before.partitions, layout.partitions));
   if (layout.keying.kind === 'composite') {
-    const split = new Set(sentKeys(setup, keys, layout).flatMap(({ key, of }) => (key === of ? [] : [of])));
+    const split = new Set(expandCompositeKeys(setup, keys, layout).flatMap(({ key, of }) => (key === of ? [] : [of])));
     const names = [...split].slice(0, namedMax);
     const more = split.size - names.length;
     sentences.push(
@@ -63,7 +63,7 @@ export function suggestMoreConsumers({ members, busiest }: RequiredConsumerCount
 }
 
 function moveSentence(keys: readonly HashedKey[], before: number, after: number): string {
-  const { count, hottest } = movedKeys(keys, before, after, namedMax);
+  const { count, hottest } = findMovedKeys(keys, before, after, namedMax);
   if (count === 0) return 'No key moves.';
   const examples = hottest.map(({ key, from, to }) => `${key} from ${from} to ${to}`).join(', ');
   return `${formatCount(count)} of ${plural(keys.length, 'key')} move (${examples}): their new records may be read before their old ones.`;

@@ -4,7 +4,7 @@
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import { displayHeaderName } from '../../../main/core/header-name.ts';
-  import { pretty } from '../../../main/serde/decoders/decoders.ts';
+  import { prettyPrintIfJson } from '../../../main/serde/decoders/decoders.ts';
   import { type Part, readHeader, shownText, timestampText } from './message-parts.ts';
   import { diffLines, comparedLinesMax } from './line-diff.ts';
 
@@ -37,7 +37,9 @@
   ];
   const left = $derived(factsOf(messages[0]));
   const right = $derived(factsOf(messages[1]));
-  const diff = $derived(diffLines(pretty(textOf(messages[0], 'value')), pretty(textOf(messages[1], 'value'))));
+  const diff = $derived(
+    diffLines(prettyPrintIfJson(textOf(messages[0], 'value')), prettyPrintIfJson(textOf(messages[1], 'value'))),
+  );
   const lines = $derived(diff.lines);
   const differing = $derived(lines.filter((line) => line.side !== 'both').length);
   const signs = { both: ' ', left: '−', right: '+' } as const;

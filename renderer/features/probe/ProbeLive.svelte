@@ -2,7 +2,7 @@
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import type { ProbeView } from '../../../main/contract/probe-views.ts';
-  import { momentImpactText, momentText } from '../../../main/rehearsal/timeline/probe-words.ts';
+  import { describeTrialImpact, describeProbeTrial } from '../../../main/rehearsal/timeline/probe-words.ts';
   import { plural } from '../../../main/rehearsal/timeline/format.ts';
   import { getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';
@@ -47,7 +47,7 @@
           shape={result.outcome === 'broken' ? 'cross' : result.outcome === 'sound' ? 'disc' : 'ring'}
           tone={result.outcome === 'broken' ? 'lost' : result.outcome === 'sound' ? 'ok' : 'muted'}
         />
-        <span>{momentText(result.moment)}</span><span class="cost">{momentImpactText(result)}</span>
+        <span>{describeProbeTrial(result.moment)}</span><span class="cost">{describeTrialImpact(result)}</span>
       </li>
     {/each}
   </ol>

@@ -4,8 +4,8 @@
 <script lang="ts">
   import type { ApiUsageSummary, ProbeMomentResult } from '../../../main/contract/probe-views.ts';
   import {
-    momentImpactText,
-    momentText,
+    describeTrialImpact,
+    describeProbeTrial,
     requestText,
     disturbanceLabel,
   } from '../../../main/rehearsal/timeline/probe-words.ts';
@@ -40,11 +40,11 @@
   <a
     class="mark {look.tone}"
     href={router.href('drills', ['runs', `probe.${probeId}.${index}`])}
-    data-tip="{momentText(result.moment)}: {momentImpactText(result)}. Opens the replay."
+    data-tip="{describeProbeTrial(result.moment)}: {describeTrialImpact(result)}. Opens the replay."
     ><StateGlyph shape={look.shape} tone={look.tone} size={10} />{disturbanceLabel(
       result.moment,
     )}{#if result.outcome === 'broken'}:
-      {momentImpactText({ ...result, slowestMs: null })}{/if}</a
+      {describeTrialImpact({ ...result, slowestMs: null })}{/if}</a
   >
 {/snippet}
 

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { ClientView, RequestView } from '../../../main/contract/request-views.ts';
-  import { faultClause, eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+  import { describeFaultAsClause, eventStyleOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
   import { eventTimeMs } from '../../state/bursts.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatClock, formatCount, formatDuration, unknown } from '../../text/format.ts';
@@ -129,7 +129,7 @@
       <span aria-hidden="true">since</span>
       <select aria-label="Since" value={since?.id ?? 'all'} onchange={(event) => (sinceId = event.currentTarget.value)}>
         {#each faults as event (event.id)}
-          <option value={event.id}>{faultClause(event.entry)}, {formatClock(eventTimeMs(event))}</option>
+          <option value={event.id}>{describeFaultAsClause(event.entry)}, {formatClock(eventTimeMs(event))}</option>
         {/each}
         <option value="all">the first request</option>
       </select>

@@ -8,7 +8,10 @@
     type TransactionPartition,
     type TransactionView,
   } from '../../../main/contract/endpoints/transactions.ts';
-  import { isTransactionEntry, transactionSentence } from '../../../main/rehearsal/timeline/transaction-sentences.ts';
+  import {
+    isTransactionEntry,
+    describeTransactionEvent,
+  } from '../../../main/rehearsal/timeline/transaction-sentences.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatTimestamp } from '../../text/date-time.ts';
@@ -144,7 +147,7 @@
       <li>
         <time>{formatTimestamp(event.wallMs)}</time>
         <a href={router.href('events', [], { event: event.id })}
-          >{isTransactionEntry(event.entry) ? transactionSentence(event.entry) : ''}</a
+          >{isTransactionEntry(event.entry) ? describeTransactionEvent(event.entry) : ''}</a
         >
       </li>
     {:else}

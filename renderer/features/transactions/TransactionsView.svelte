@@ -1,9 +1,12 @@
 <!-- Lists all transactional ids that the coordinators know, with their state and how long they have been open. -->
 <script lang="ts">
   import { isOpenTransactionState, type TransactionView } from '../../../main/contract/endpoints/transactions.ts';
-  import type { Lane } from '../../../main/rehearsal/timeline/lane-types.ts';
+  import type { TimelineLane } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { partitionsText } from '../../../main/rehearsal/timeline/partitions-text.ts';
-  import { transactionLanes, withOpenTransactions } from '../../../main/rehearsal/timeline/transaction-lanes.ts';
+  import {
+    buildTransactionLanes,
+    addOpenTransactionSpans,
+  } from '../../../main/rehearsal/timeline/transaction-lanes.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { RequestState } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration, formatPeriod, formatList, unknown } from '../../text/format.ts';
@@ -54,7 +57,7 @@
   let hangingOpen = $state(false);
 
   /** Timeline lanes for the transactional ids that were active in the last minute, built from the journal. */
-  const lanes = $derived.by((): readonly Lane[] => {
+  const lanes = $derived.by((): readonly TimelineLane[] => {
     const beginMs = model.current.facts.wallMs - windowMs;
     const events = model.current.events.map((event) => ({ ...event, atMs: event.wallMs - beginMs }));
     const open = all
@@ -62,7 +65,7 @@
       .flatMap(({ transactionalId, startedWallMs }) =>
         startedWallMs === null ? [] : [{ transactionalId, fromMs: startedWallMs - beginMs }],
       );
-    return withOpenTransactions(transactionLanes({ events, topics: null }), open)
+    return addOpenTransactionSpans(buildTransactionLanes({ events, topics: null }), open)
       .map((lane) => ({
         ...lane,
         spans: lane.spans.filter(({ toMs }) => toMs === null || toMs > 0),

@@ -3,7 +3,7 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
   import { textOfFile } from '../../../main/serde/file-text.ts';
-  import { pemOfFile, pemOfText } from '../../../main/serde/client-config/pem.ts';
+  import { fileToPem, normalizePemText } from '../../../main/serde/client-config/pem.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
 
@@ -32,8 +32,8 @@
       if (known !== undefined) await openStore();
       return;
     }
-    value = pemOfFile(bytes) ?? textOfFile(bytes);
-    unreadable = pemOfFile(bytes) === null ? file.name : null;
+    value = fileToPem(bytes) ?? textOfFile(bytes);
+    unreadable = fileToPem(bytes) === null ? file.name : null;
   }
   /** Read limit, well above the size of any certificate chain or key store. */
   const fileBytesMax = 1024 * 1024;
@@ -41,7 +41,7 @@
   /** Detects a JKS file by its magic bytes, and a PKCS #12 file as DER that is not a single certificate or key. */
   function isKeyStore(bytes: Uint8Array): boolean {
     const isJks = bytes[0] === 0xfe && bytes[1] === 0xed;
-    return isJks || (bytes[0] === 0x30 && pemOfFile(bytes) === null);
+    return isJks || (bytes[0] === 0x30 && fileToPem(bytes) === null);
   }
 
   /** The chosen key store, until it has been opened with its password. */
@@ -68,7 +68,7 @@
   let unreadable = $state<string | null>(null);
   const problem = $derived.by(() => {
     if (value.trim() === '' && unreadable === null) return null;
-    if (pemOfText(value) !== null) return null;
+    if (normalizePemText(value) !== null) return null;
     return `No certificate or key can be read in ${unreadable ?? 'this text'}.`;
   });
 </script>

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { findDecoder } from '../../../main/serde/decoders/schema-decoders.ts';
-import { addConfluentFraming, schemaHeader } from '../../../main/serde/schemas/framing.ts';
-import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
+import { addConfluentFraming, encodeSchemaHeader } from '../../../main/serde/schemas/framing.ts';
+import { createMessageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
 import { serializationCases, type SerializationCase } from './golden-cases.ts';
 
 /** A schema that the Protobuf cases import. */
@@ -16,11 +16,11 @@ const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 test.each(serializationCases.map((each) => [`${each.format}, ${each.about}`, each] as const))(
   'writes the same bytes as Confluent: %s',
   (_name, each) => {
-    const writer = messageWriter({ kind: each.format, text: textOf(each) }).writing(each.message ?? null);
+    const writer = createMessageWriter({ kind: each.format, text: textOf(each) }).writing(each.message ?? null);
     const payload = writeJson(writer, JSON.stringify(each.value));
     const header = each.headers?.[0]?.[1];
     expect(hexOf(header === undefined ? addConfluentFraming(each.id, writer.places, payload) : payload)).toBe(each.hex);
-    if (header !== undefined) expect(hexOf(schemaHeader(each.guid, writer.places))).toBe(header);
+    if (header !== undefined) expect(hexOf(encodeSchemaHeader(each.guid, writer.places))).toBe(header);
   },
 );
 

@@ -7,7 +7,7 @@ import {
   resolveType,
   type AvroType,
   type EnumType,
-  type Field,
+  type AvroField,
   type FixedType,
   type NamedAvroType,
   type RecordType,
@@ -97,11 +97,11 @@ class Comparison {
 }
 
 /** Finds the writer fields that match by name or alias. The Java library treats several matches as ambiguous. */
-function writtenFields(writer: RecordType, field: Field): readonly Field[] {
+function writtenFields(writer: RecordType, field: AvroField): readonly AvroField[] {
   return [field.name, ...field.aliases].flatMap((name) => writer.fields.find((each) => each.name === name) ?? []);
 }
 
-function severalFields({ name, aliases }: Field, path: Path): Incompatibility {
+function severalFields({ name, aliases }: AvroField, path: Path): Incompatibility {
   const message = `several fields were written that "${name}" names, by itself or by an alias: ${aliases.join(', ')}`;
   return { type: 'NAME_MISMATCH', path: pathText(path), message };
 }

@@ -6,9 +6,9 @@ import {
   fullName,
   resolveType,
   type AvroType,
-  type Field,
+  type AvroField,
   type NamedAvroType,
-  type Properties,
+  type AvroProperties,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
 export function avroOutline(root: AvroType): readonly OutlineEntry[] {
@@ -38,7 +38,7 @@ function fieldsOf(type: AvroType, path: string, walk: OutlineExpansionLimiter<Na
   }
 }
 
-function part(name: string, type: AvroType, field: Field | null): OutlineEntry {
+function part(name: string, type: AvroType, field: AvroField | null): OutlineEntry {
   const fallback = field?.default === undefined ? '' : `, default ${printJson(field.default)}`;
   return { key: name, name, text: `${typeText(type)}${fallback}`, unit: unitOf(type) };
 }
@@ -63,7 +63,7 @@ function typeText(type: AvroType): string {
   }
 }
 
-function logicalText(properties: Properties): string | null {
+function logicalText(properties: AvroProperties): string | null {
   const type = properties.get('logicalType');
   if (typeof type !== 'string') return null;
   return type === 'decimal' ? `decimal(${numberOf(properties, 'precision')}, ${numberOf(properties, 'scale')})` : type;
@@ -78,7 +78,7 @@ function unitOf(type: AvroType): string | null {
   return typeof logical === 'string' ? (/(?:millis|micros|nanos)$/.exec(logical)?.[0] ?? null) : null;
 }
 
-function numberOf(properties: Properties, name: string): string {
+function numberOf(properties: AvroProperties, name: string): string {
   const value = properties.get(name);
   return value instanceof JsonNumber ? value.text : '0';
 }

@@ -1,16 +1,16 @@
 // Prints Avro schemas in canonical form, as the Java library does, or in normalized form, with sorted properties and
 // aliases. Pure.
 
-import { JsonNumber, printJson, type Json, type Printable } from '../../../serde/json/json-tree.ts';
-import { asJavaDouble, javaDouble } from '../../../serde/schemas/java-numbers.ts';
+import { JsonNumber, printJson, type Json, type PrintableJson } from '../../../serde/json/json-tree.ts';
+import { asJavaDouble, formatJavaDouble } from '../../../serde/schemas/java-numbers.ts';
 import {
   fullName,
   isPrimitiveName,
   type AvroName,
   type AvroType,
-  type Field,
+  type AvroField,
   type NamedAvroType,
-  type Properties,
+  type AvroProperties,
 } from '../../../serde/schemas/avro/avro-types.ts';
 
 export type TextOptions = {
@@ -23,7 +23,7 @@ export function avroText(type: AvroType, { known, isNormalized }: TextOptions): 
   return printJson(new Printer(known, isNormalized).type(type, ''));
 }
 
-type Entries = [string, Printable][];
+type Entries = [string, PrintableJson][];
 
 const complexTypeNames = ['record', 'enum', 'array', 'map', 'union', 'fixed'];
 
@@ -36,7 +36,7 @@ class Printer {
     this.#isNormalized = isNormalized;
   }
 
-  type(type: AvroType, space: string): Printable {
+  type(type: AvroType, space: string): PrintableJson {
     switch (type.kind) {
       case 'reference':
         return type.target === null ? null : this.#named(type.target, space);
@@ -45,7 +45,7 @@ class Printer {
       case 'array':
       case 'map': {
         const items = [type.kind === 'array' ? 'items' : 'values', this.type(type.items, space)] as const;
-        return new Map<string, Printable>([['type', type.kind], items, ...this.#properties(type.properties)]);
+        return new Map<string, PrintableJson>([['type', type.kind], items, ...this.#properties(type.properties)]);
       }
       case 'record':
       case 'enum':
@@ -53,12 +53,14 @@ class Printer {
         return this.#named(type, space);
       default: {
         const properties = this.#properties(type.properties);
-        return properties.length === 0 ? type.kind : new Map<string, Printable>([['type', type.kind], ...properties]);
+        return properties.length === 0
+          ? type.kind
+          : new Map<string, PrintableJson>([['type', type.kind], ...properties]);
       }
     }
   }
 
-  #named(type: NamedAvroType, space: string): Printable {
+  #named(type: NamedAvroType, space: string): PrintableJson {
     const name = fullName(type.name);
     if (this.#known.has(name)) return shortName(type.name, space);
     this.#known.add(name);
@@ -94,7 +96,7 @@ class Printer {
     }
   }
 
-  #field(field: Field, space: string): Printable {
+  #field(field: AvroField, space: string): PrintableJson {
     const entries: Entries = [
       ['name', field.name],
       ['type', this.type(field.type, space)],
@@ -113,7 +115,7 @@ class Printer {
     return new Map([...entries, ...this.#properties(field.properties)]);
   }
 
-  #properties(properties: Properties): Entries {
+  #properties(properties: AvroProperties): Entries {
     const entries = [...properties].map(([key, value]): Entries[number] => [key, javaNumbers(value)]);
     if (!this.#isNormalized) return entries;
     const rank = (key: string): number => {
@@ -134,7 +136,7 @@ function shortName(name: AvroName, space: string): string {
 function typedDefault(type: AvroType, value: Json): Json {
   const own = type.kind === 'union' ? type.branches[0] : type;
   const isFloating = own?.kind === 'double' || own?.kind === 'float';
-  return isFloating && value instanceof JsonNumber ? new JsonNumber(javaDouble(Number(value.text))) : value;
+  return isFloating && value instanceof JsonNumber ? new JsonNumber(formatJavaDouble(Number(value.text))) : value;
 }
 
 function javaNumbers(value: Json): Json {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseJson } from '../../../serde/json/json-tree.ts';
-import { jsonChecker } from '../../../serde/schemas/json/json-checker.ts';
+import { createJsonSchemaValidator } from '../../../serde/schemas/json/json-checker.ts';
 import { parseSchema } from '../parse-schema.ts';
 import { InvalidSchema } from '../parsed-schema.ts';
 
@@ -144,7 +144,7 @@ test.each([
   const order = { $id: 'https://example.org/shop/order.json', properties: { price: { $ref: 'money.json' } } };
   const money = { ...around, type: 'object', properties: { cents: { $ref: '#/definitions/cents' } } };
   const schema = parse(order, { 'money.json': { ...money, definitions: { cents: { type: 'integer' } } } });
-  const check = jsonChecker(schema.standalone());
+  const check = createJsonSchemaValidator(schema.standalone());
   expect(() => check(parseJson('{"price":{"cents":5}}'))).not.toThrow();
   expect(() => check(parseJson('{"price":{"cents":"x"}}'))).toThrow('price.cents: "integer" is needed');
 });

@@ -2,7 +2,7 @@
 
 import { isArray, isObject, JsonNumber, parseJson, printJson, type Json } from '../../../serde/json/json-tree.ts';
 import { asBigDecimal } from '../../../serde/schemas/java-numbers.ts';
-import { bundledSchema } from '../../../serde/schemas/json/json-bundle.ts';
+import { bundleJsonSchema } from '../../../serde/schemas/json/json-bundle.ts';
 import { InvalidSchema, type ParsedSchema, type ParseOptions, type ResolvedReference } from '../parsed-schema.ts';
 import { jsonIncompatibilities } from './json-compatibility.ts';
 import { jsonOutline } from './json-outline.ts';
@@ -33,7 +33,7 @@ class JsonSchema implements ParsedSchema {
 
   standalone(): string {
     if (this.#references.length === 0) return this.canonical;
-    return printJson(bundledSchema(this.#document, this.#references));
+    return printJson(bundleJsonSchema(this.#document, this.#references));
   }
 
   meaning(): string {

@@ -3,7 +3,7 @@
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
-import { JsonDocuments, type JsonLocation } from '../../../serde/schemas/json/json-documents.ts';
+import { JsonSchemaRefResolver, type JsonLocation } from '../../../serde/schemas/json/json-documents.ts';
 import { validateKeywords, detectDraft, type Draft } from './keyword-forms.ts';
 import {
   limitKeywords,
@@ -48,7 +48,7 @@ const anything: SchemaNode = { kind: 'any' };
 const nothing: SchemaNode = { kind: 'never' };
 
 export class SchemaLoader {
-  readonly #documents: JsonDocuments;
+  readonly #documents: JsonSchemaRefResolver;
   readonly #draft: Draft;
   readonly #isNew: boolean;
   /** Subschemas that comparisons skip but that still need validating. */
@@ -60,7 +60,7 @@ export class SchemaLoader {
   constructor(document: Json, { references, isNew }: ParseOptions) {
     this.#draft = detectDraft(document);
     this.#isNew = isNew;
-    this.#documents = new JsonDocuments(document, references);
+    this.#documents = new JsonSchemaRefResolver(document, references);
   }
 
   get #isModern(): boolean {

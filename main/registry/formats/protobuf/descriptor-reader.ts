@@ -4,14 +4,14 @@ import { SchemaProblem } from '../../../serde/schemas/byte-reader.ts';
 import { fieldTypes, fieldLabels, readDescriptorBytes, type Descriptor } from './descriptor-codec.ts';
 import { readOptions } from './descriptor-options.ts';
 import type {
-  Extend,
-  Field,
-  Message,
+  ExtendDeclaration,
+  FieldDeclaration,
+  MessageDeclaration,
   NumberRanges,
   ProtoEnum,
   ProtoFile,
   ProtoOption,
-  Service,
+  ServiceDeclaration,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
 
 const fieldTypeNames = new Map<number, string>(Object.entries(fieldTypes).map(([name, type]) => [type, name]));
@@ -44,7 +44,7 @@ function descriptorOf(bytes: Uint8Array): Descriptor<'file'> | null {
   }
 }
 
-function messageOf(message: Descriptor<'message'>, isProto3: boolean): Message {
+function messageOf(message: Descriptor<'message'>, isProto3: boolean): MessageDeclaration {
   const fields = message.fields.map((field) => ({ field, oneof: oneofOf(field) }));
   return {
     kind: 'message',
@@ -76,13 +76,13 @@ function oneofOf(field: Descriptor<'field'>): number | null {
   return field.isProto3Optional ? null : (field.oneof ?? null);
 }
 
-function labelOf(field: Descriptor<'field'>, isProto3: boolean): Field['label'] {
+function labelOf(field: Descriptor<'field'>, isProto3: boolean): FieldDeclaration['label'] {
   if (field.label === fieldLabels.repeated) return 'repeated';
   if (isProto3) return field.isProto3Optional ? 'optional' : null;
   return field.label === fieldLabels.required ? 'required' : 'optional';
 }
 
-function fieldOf(field: Descriptor<'field'>, label: Field['label'], isProto3: boolean): Field {
+function fieldOf(field: Descriptor<'field'>, label: FieldDeclaration['label'], isProto3: boolean): FieldDeclaration {
   const options: ProtoOption[] = readOptions(field.options);
   if (!isProto3 && field.fallback !== undefined) {
     const isText = field.type === fieldTypes.string;
@@ -94,7 +94,7 @@ function fieldOf(field: Descriptor<'field'>, label: Field['label'], isProto3: bo
   return { label, type, name: field.name, number: field.number, options };
 }
 
-function extensionsOf(fields: readonly Descriptor<'field'>[], isProto3: boolean): readonly Extend[] {
+function extensionsOf(fields: readonly Descriptor<'field'>[], isProto3: boolean): readonly ExtendDeclaration[] {
   const names = [...new Set(fields.map(({ extendee }) => extendee ?? ''))];
   return names.map((name) => ({
     name,
@@ -121,7 +121,7 @@ function enumOf(type: Descriptor<'enum'>): ProtoEnum {
   };
 }
 
-function serviceOf({ name, options, methods }: Descriptor<'service'>): Service {
+function serviceOf({ name, options, methods }: Descriptor<'service'>): ServiceDeclaration {
   return {
     name,
     options: readOptions(options),

@@ -6,18 +6,18 @@ import {
   mapTypeOf,
   optionText,
   scalarTypes,
-  type Field,
-  type Message,
+  type FieldDeclaration,
+  type MessageDeclaration,
   type NumberRanges,
   type ProtoEnum,
   type ProtoFile,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
-import { qualifyName, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+import { qualifyName, type ProtoNameResolver } from '../../../serde/schemas/protobuf/proto-names.ts';
 
 /** The name that Confluent's registry gives to an unnamed file. */
 const fileName = 'default';
 
-export function writeDescriptor(file: ProtoFile, names: ProtoNames): Uint8Array {
+export function writeDescriptor(file: ProtoFile, names: ProtoNameResolver): Uint8Array {
   return writeDescriptorBytes(new DescriptorWriter(file, names).file());
 }
 
@@ -27,9 +27,9 @@ type Place = { readonly oneof?: number; readonly isProto3Optional?: boolean; rea
 
 class DescriptorWriter {
   readonly #file: ProtoFile;
-  readonly #names: ProtoNames;
+  readonly #names: ProtoNameResolver;
 
-  constructor(file: ProtoFile, names: ProtoNames) {
+  constructor(file: ProtoFile, names: ProtoNameResolver) {
     this.#file = file;
     this.#names = names;
   }
@@ -62,11 +62,11 @@ class DescriptorWriter {
     };
   }
 
-  #message(message: Message, around: string): NewMessage {
+  #message(message: MessageDeclaration, around: string): NewMessage {
     const scope = qualifyName(around, message.name);
-    const isOptional = ({ label }: Field) => label === 'optional' && this.#file.syntax === 'proto3';
+    const isOptional = ({ label }: FieldDeclaration) => label === 'optional' && this.#file.syntax === 'proto3';
     const optional = message.fields.filter(isOptional);
-    const placeOf = (field: Field) => message.oneofs.length + optional.indexOf(field);
+    const placeOf = (field: FieldDeclaration) => message.oneofs.length + optional.indexOf(field);
     return {
       name: message.name,
       fields: [
@@ -95,7 +95,7 @@ class DescriptorWriter {
     );
   }
 
-  #field(field: Field, scope: string, { oneof, isProto3Optional, extendee }: Place): NewField {
+  #field(field: FieldDeclaration, scope: string, { oneof, isProto3Optional, extendee }: Place): NewField {
     const isMap = mapTypeOf(field.type) !== null;
     const label = isMap ? 'repeated' : oneof === undefined ? field.label : 'optional';
     return {
@@ -119,7 +119,7 @@ class DescriptorWriter {
   }
 
   /** Descriptors represent a map as a repeated message with a key and a value. */
-  #mapEntry(field: Field, scope: string): NewMessage[] {
+  #mapEntry(field: FieldDeclaration, scope: string): NewMessage[] {
     const map = mapTypeOf(field.type);
     if (map === null) return [];
     const part = (name: string, number: number, type: string) => ({ name, number, ...this.#type(type, scope) });

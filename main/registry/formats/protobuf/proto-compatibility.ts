@@ -4,8 +4,8 @@
 import type { Incompatibility } from '../parsed-schema.ts';
 import {
   scalarTypes,
-  type Field,
-  type Message,
+  type FieldDeclaration,
+  type MessageDeclaration,
   type ProtoFile,
   type ProtoType,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
@@ -13,10 +13,10 @@ import {
   qualifyName,
   isMapEntry,
   type NamedType,
-  type ProtoNames,
+  type ProtoNameResolver,
 } from '../../../serde/schemas/protobuf/proto-names.ts';
 
-export type ProtoFileWithNames = { readonly file: ProtoFile; readonly names: ProtoNames };
+export type ProtoFileWithNames = { readonly file: ProtoFile; readonly names: ProtoNameResolver };
 type Place = { readonly path: string; readonly reader: string; readonly writer: string };
 
 /** Groups of wire-compatible types. */
@@ -41,12 +41,12 @@ export function protoIncompatibilities(
 }
 
 class Comparison {
-  readonly #reader: ProtoNames;
-  readonly #writer: ProtoNames;
+  readonly #reader: ProtoNameResolver;
+  readonly #writer: ProtoNameResolver;
   /** Imported message pairs that were already visited, to stop at recursive types. */
   readonly #seen = new Set<string>();
 
-  constructor(reader: ProtoNames, writer: ProtoNames) {
+  constructor(reader: ProtoNameResolver, writer: ProtoNameResolver) {
     this.#reader = reader;
     this.#writer = writer;
   }
@@ -61,7 +61,7 @@ class Comparison {
     });
   }
 
-  #message(reader: Message, writer: Message, place: Place): readonly Incompatibility[] {
+  #message(reader: MessageDeclaration, writer: MessageDeclaration, place: Place): readonly Incompatibility[] {
     const [is, was] = [fieldsByNumber(reader), fieldsByNumber(writer)];
     const numbers = [...new Set([...was.keys(), ...is.keys()])].sort((a, b) => a - b);
     return [
@@ -90,7 +90,7 @@ class Comparison {
     return [problem('ONEOF_FIELD_REMOVED', at(was), `"${was.field.name}" was removed from the oneof "${was.oneof}"`)];
   }
 
-  #types(reader: Field, writer: Field, place: Place): readonly Incompatibility[] {
+  #types(reader: FieldDeclaration, writer: FieldDeclaration, place: Place): readonly Incompatibility[] {
     const [isMap, wasMap] = [
       this.#reader.mapType(reader.type, place.reader),
       this.#writer.mapType(writer.type, place.writer),
@@ -138,10 +138,10 @@ class Comparison {
   }
 }
 
-type PlacedField = { readonly field: Field; readonly oneof: string | null };
+type PlacedField = { readonly field: FieldDeclaration; readonly oneof: string | null };
 type FieldsByNumber = ReadonlyMap<number, PlacedField>;
 
-function fieldsByNumber({ fields, oneofs }: Message): FieldsByNumber {
+function fieldsByNumber({ fields, oneofs }: MessageDeclaration): FieldsByNumber {
   const placed: PlacedField[] = [
     ...fields.map((field) => ({ field, oneof: null })),
     ...oneofs.flatMap(({ name, fields: own }) => own.map((field) => ({ field, oneof: name }))),
@@ -150,7 +150,11 @@ function fieldsByNumber({ fields, oneofs }: Message): FieldsByNumber {
 }
 
 /** Finds fields that could be set together but are now in the same oneof. */
-function newlyExclusive(reader: Message, writer: FieldsByNumber, { path }: Place): readonly Incompatibility[] {
+function newlyExclusive(
+  reader: MessageDeclaration,
+  writer: FieldsByNumber,
+  { path }: Place,
+): readonly Incompatibility[] {
   return reader.oneofs.flatMap(({ name, fields }) => {
     const known = fields.flatMap(({ number }) => writer.get(number) ?? []);
     const free = known.filter(({ oneof }) => oneof === null);

@@ -3,19 +3,19 @@
 
 import {
   scalarTypes,
-  type Extend,
-  type Field,
-  type Message,
+  type ExtendDeclaration,
+  type FieldDeclaration,
+  type MessageDeclaration,
   type NumberRanges,
   type OptionValue,
   type ProtoFile,
   type ProtoOption,
   type ProtoType,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
-import { qualifyName, isMapEntry, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+import { qualifyName, isMapEntry, type ProtoNameResolver } from '../../../serde/schemas/protobuf/proto-names.ts';
 
 /** Throws InvalidSchema if a type cannot be resolved. */
-export function normalizeProto(file: ProtoFile, names: ProtoNames): ProtoFile {
+export function normalizeProto(file: ProtoFile, names: ProtoNameResolver): ProtoFile {
   const scope = names.packageName;
   return {
     ...file,
@@ -38,7 +38,7 @@ export function normalizeProto(file: ProtoFile, names: ProtoNames): ProtoFile {
   };
 }
 
-function normalTypes(types: readonly ProtoType[], names: ProtoNames, scope: string): readonly ProtoType[] {
+function normalTypes(types: readonly ProtoType[], names: ProtoNameResolver, scope: string): readonly ProtoType[] {
   const shown = types.filter((type) => !isMapEntry(type));
   return shown.map((type) => {
     if (type.kind === 'message') return normalMessage(type, names, qualifyName(scope, type.name));
@@ -52,9 +52,10 @@ function normalTypes(types: readonly ProtoType[], names: ProtoNames, scope: stri
   });
 }
 
-function normalMessage(message: Message, names: ProtoNames, scope: string): Message {
-  const fieldsOf = (fields: readonly Field[]) => fields.map((field) => normalField(field, names, scope)).sort(byNumber);
-  const groupsOf = (groups: Message['groups']) =>
+function normalMessage(message: MessageDeclaration, names: ProtoNameResolver, scope: string): MessageDeclaration {
+  const fieldsOf = (fields: readonly FieldDeclaration[]) =>
+    fields.map((field) => normalField(field, names, scope)).sort(byNumber);
+  const groupsOf = (groups: MessageDeclaration['groups']) =>
     groups.map((group) => ({ ...group, fields: fieldsOf(group.fields) })).sort(byNumber);
   const oneofs = message.oneofs
     .filter(({ fields }) => fields.length > 0)
@@ -79,7 +80,7 @@ function normalMessage(message: Message, names: ProtoNames, scope: string): Mess
   };
 }
 
-function normalField(field: Field, names: ProtoNames, scope: string): Field {
+function normalField(field: FieldDeclaration, names: ProtoNameResolver, scope: string): FieldDeclaration {
   const options = normalOptions(field.options);
   if (scalarTypes.has(field.type)) return { ...field, options };
   const map = names.mapType(field.type, scope);
@@ -89,8 +90,12 @@ function normalField(field: Field, names: ProtoNames, scope: string): Field {
 }
 
 /** Merges the `extend` blocks of each extended message. */
-function normalExtensions(extensions: readonly Extend[], names: ProtoNames, scope: string): readonly Extend[] {
-  const byName = new Map<string, Field[]>();
+function normalExtensions(
+  extensions: readonly ExtendDeclaration[],
+  names: ProtoNameResolver,
+  scope: string,
+): readonly ExtendDeclaration[] {
+  const byName = new Map<string, FieldDeclaration[]>();
   for (const { name, fields } of extensions) {
     const fullName = `.${names.require(name, scope).fullName}`;
     byName.set(fullName, [...(byName.get(fullName) ?? []), ...fields.map((field) => normalField(field, names, scope))]);

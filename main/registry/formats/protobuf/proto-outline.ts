@@ -1,7 +1,7 @@
 // Flattens a .proto file into a list of types and fields, for describing changes. Pure.
 
 import type { OutlineEntry } from '../outline.ts';
-import type { Field, ProtoFile, ProtoType } from '../../../serde/schemas/protobuf/proto-file.ts';
+import type { FieldDeclaration, ProtoFile, ProtoType } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { isMapEntry } from '../../../serde/schemas/protobuf/proto-names.ts';
 
 export function protoOutline({ types }: ProtoFile): readonly OutlineEntry[] {
@@ -15,7 +15,7 @@ function typeParts(type: ProtoType, around: string): readonly OutlineEntry[] {
     const values = type.values.map((value) => `${value.name} = ${value.number}`).join(', ');
     return [{ key: path, name: path, text: `enum (${values})`, unit: null }];
   }
-  const partOf = (field: Field, oneof: string | null): OutlineEntry => {
+  const partOf = (field: FieldDeclaration, oneof: string | null): OutlineEntry => {
     const text = `${field.label === null ? '' : `${field.label} `}${field.type} = ${field.number}`;
     const inside = oneof === null ? '' : `, in the oneof ${oneof}`;
     return { key: `${path} ${field.number}`, name: `${path}.${field.name}`, text: `${text}${inside}`, unit: null };

@@ -2,17 +2,17 @@
 
 import {
   fieldNumberMax,
-  type Extend,
-  type Field,
-  type Group,
-  type Message,
+  type ExtendDeclaration,
+  type FieldDeclaration,
+  type GroupDeclaration,
+  type MessageDeclaration,
   type NumberRanges,
   type OptionValue,
   type ProtoEnum,
   type ProtoFile,
   type ProtoOption,
   type ProtoType,
-  type Service,
+  type ServiceDeclaration,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
 
 type Lines = readonly string[];
@@ -44,7 +44,7 @@ function typeLines(types: readonly ProtoType[]): Lines {
   ];
 }
 
-function messageLines(message: Message): Lines {
+function messageLines(message: MessageDeclaration): Lines {
   return block(`message ${message.name}`, [
     message.reserved.map(reservedLine),
     optionLines(message.options),
@@ -68,20 +68,20 @@ function enumLines({ name, reserved, options, values }: ProtoEnum): Lines {
   return block(`enum ${name}`, [[...reserved.map(reservedLine), ...optionLines(options), ...valueLines]]);
 }
 
-function groupLines({ label, name, number, fields, groups }: Group): Lines {
+function groupLines({ label, name, number, fields, groups }: GroupDeclaration): Lines {
   const head = `${label === null ? '' : `${label} `}group ${name} = ${number}`;
   return block(head, [fields.flatMap(fieldLines), groups.flatMap(groupLines)]);
 }
 
-function extendLines({ name, fields }: Extend): Lines {
+function extendLines({ name, fields }: ExtendDeclaration): Lines {
   return block(`extend ${name}`, [fields.flatMap(fieldLines)]);
 }
 
-function fieldLines({ label, type, name, number, options }: Field): Lines {
+function fieldLines({ label, type, name, number, options }: FieldDeclaration): Lines {
   return linesOf(`${label === null ? '' : `${label} `}${type} ${name} = ${number}${listedOptions(options)};`);
 }
 
-function serviceLines({ name, options, methods }: Service): Lines {
+function serviceLines({ name, options, methods }: ServiceDeclaration): Lines {
   const methodLines = methods.flatMap((method) => {
     const side = (type: string, isStream: boolean) => `(${isStream ? 'stream ' : ''}${type})`;
     const { input, isInputStream, output, isOutputStream } = method;

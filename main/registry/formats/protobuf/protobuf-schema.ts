@@ -5,7 +5,7 @@ import { readDescriptor } from './descriptor-reader.ts';
 import { writeDescriptor } from './descriptor-writer.ts';
 import { protoIncompatibilities } from './proto-compatibility.ts';
 import type { ProtoFile } from '../../../serde/schemas/protobuf/proto-file.ts';
-import { ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+import { ProtoNameResolver } from '../../../serde/schemas/protobuf/proto-names.ts';
 import { normalizeProto } from './proto-normal.ts';
 import { protoOutline } from './proto-outline.ts';
 import { parseProto } from '../../../serde/schemas/protobuf/proto-parser.ts';
@@ -15,13 +15,13 @@ class ProtobufSchema implements ParsedSchema {
   readonly type = 'PROTOBUF';
   readonly canonical: string;
   readonly #file: ProtoFile;
-  readonly #names: ProtoNames;
+  readonly #names: ProtoNameResolver;
   readonly #references: readonly ProtoFile[];
 
   constructor(text: string, { references, isNew }: ParseOptions) {
     this.#file = fileOf(text);
     this.#references = references.map(({ schema }) => fileOf(schema));
-    this.#names = new ProtoNames(this.#file, this.#references);
+    this.#names = new ProtoNameResolver(this.#file, this.#references);
     // Normalizing throws if a type cannot be resolved.
     if (isNew) normalizeProto(this.#file, this.#names);
     this.canonical = protoText(this.#file);

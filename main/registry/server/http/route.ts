@@ -1,6 +1,6 @@
 // Route definitions and path matching. Pure.
 
-import type { Printable } from '../../../serde/json/json-tree.ts';
+import type { PrintableJson } from '../../../serde/json/json-tree.ts';
 import type { WriteDecision } from '../operations/settings.ts';
 import type { RouteRequest } from './route-request.ts';
 
@@ -10,7 +10,7 @@ import type { RouteRequest } from './route-request.ts';
  */
 export type RegistryWriter = <RouteResponse>(decide: () => WriteDecision<RouteResponse>) => Promise<RouteResponse>;
 
-export type RouteResponse = Printable | RawTextResponse;
+export type RouteResponse = PrintableJson | RawTextResponse;
 
 export type Route = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';

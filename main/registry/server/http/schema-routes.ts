@@ -1,6 +1,6 @@
 // Routes that list schemas, look them up by id or GUID, and check compatibility.
 
-import type { Printable } from '../../../serde/json/json-tree.ts';
+import type { PrintableJson } from '../../../serde/json/json-tree.ts';
 import { errorCodes, RegistryError } from '../../registry-error.ts';
 import { conflictMessages } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
@@ -87,7 +87,7 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
 }
 
 export function compatibilityRoutes(registry: Registry): readonly Route[] {
-  const answer = (call: RouteRequest, previous: readonly SchemaVersion[]): Printable => {
+  const answer = (call: RouteRequest, previous: readonly SchemaVersion[]): PrintableJson => {
     const isVerbose = call.isSet('verbose');
     const subject = canonicalSubject(call.parameter('subject'));
     try {

@@ -1,6 +1,6 @@
 // Response bodies for schemas and settings, with the same fields in the same order as Confluent's registry. Pure.
 
-import type { Printable } from '../../../serde/json/json-tree.ts';
+import type { PrintableJson } from '../../../serde/json/json-tree.ts';
 import type { RegisteredSchema } from '../operations/registration.ts';
 import { orderedConfigFields, type StoredConfig } from '../state/records.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
@@ -17,13 +17,13 @@ export function schemaResponseFields({ guid, schemaType, references, metadata, s
   };
 }
 
-type Changes = { readonly [key: string]: Printable };
+type Changes = { readonly [key: string]: PrintableJson };
 
 /**
  * Builds the full response for a stored schema version. `changes` overrides fields, and an undefined value omits the
  * field.
  */
-export function versionView(version: SchemaVersion, { maxId, ...changes }: Changes = {}): Printable {
+export function versionView(version: SchemaVersion, { maxId, ...changes }: Changes = {}): PrintableJson {
   const { subject, version: number, id, ruleSet, writtenMs, deleted } = version;
   const { schema, ...parts } = schemaResponseFields(version);
   return {
@@ -41,7 +41,7 @@ export function versionView(version: SchemaVersion, { maxId, ...changes }: Chang
 }
 
 /** The response to a config update uses the request's field name, `compatibility`. */
-export function configUpdateResponse({ compatibilityLevel, ...config }: StoredConfig): Printable {
+export function configUpdateResponse({ compatibilityLevel, ...config }: StoredConfig): PrintableJson {
   const entries = Object.entries(orderedConfigFields({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
   return new Map(
     entries.map(([key, value]) =>

@@ -9,7 +9,7 @@ import type { GroupMemberOptions } from './group-member-options.ts';
 import type { GroupSession } from './group-session.ts';
 import type { AddTimelineMark } from './member-marks.ts';
 
-export type AssignmentOptions = Pick<
+export type AssignmentStateOptions = Pick<
   GroupMemberOptions,
   'runtime' | 'topic' | 'groupId' | 'plan' | 'history' | 'owns'
 > & {
@@ -22,8 +22,8 @@ const commitIntervalMs = 400;
 const earliest = -2;
 const latest = -1;
 
-export class Assignment {
-  readonly #options: AssignmentOptions;
+export class AssignmentState {
+  readonly #options: AssignmentStateOptions;
   readonly #positions = new Map<number, number>();
   readonly #committed = new Map<number, number>();
   #partitions: readonly number[] = [];
@@ -33,7 +33,7 @@ export class Assignment {
   /** An assignment whose committed offsets could not be fetched yet. */
   #pending: readonly number[] | null = null;
 
-  constructor(options: AssignmentOptions) {
+  constructor(options: AssignmentStateOptions) {
     this.#options = options;
   }
 

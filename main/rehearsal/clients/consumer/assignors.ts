@@ -5,9 +5,9 @@
 export type AssignorMember = { readonly memberId: string; readonly owned: readonly number[] };
 
 /** Partitions by member. */
-export type Assignment = ReadonlyMap<string, readonly number[]>;
+export type PartitionsByMember = ReadonlyMap<string, readonly number[]>;
 
-export function assignRange(members: readonly AssignorMember[], partitionCount: number): Assignment {
+export function assignRange(members: readonly AssignorMember[], partitionCount: number): PartitionsByMember {
   const ids = members.map((member) => member.memberId).sort();
   const least = Math.floor(partitionCount / ids.length);
   const extra = partitionCount % ids.length;
@@ -23,7 +23,7 @@ export function assignRange(members: readonly AssignorMember[], partitionCount: 
   return result;
 }
 
-export function assignCooperatively(members: readonly AssignorMember[], partitionCount: number): Assignment {
+export function assignCooperatively(members: readonly AssignorMember[], partitionCount: number): PartitionsByMember {
   const target = balanced(members, partitionCount);
   const owner = new Map<number, string>();
   for (const { memberId, owned } of members) for (const partition of owned) owner.set(partition, memberId);

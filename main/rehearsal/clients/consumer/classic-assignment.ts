@@ -42,7 +42,7 @@ export function computeAssignments(
   }));
 }
 
-export function assignedPartitions(assignment: Buffer, topic: string): readonly number[] {
+export function decodeAssignedPartitions(assignment: Buffer, topic: string): readonly number[] {
   if (assignment.length < 2) return [];
   const version = Math.min(assignment.readInt16BE(0), 3);
   const decoded = consumerProtocolAssignment.decodeFrom(assignment.subarray(2), version);

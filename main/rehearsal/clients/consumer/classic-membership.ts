@@ -6,21 +6,21 @@ import { heartbeatApi } from '../../../wire/protocol/messages/heartbeat.ts';
 import { joinGroupApi, type JoinGroupResponse } from '../../../wire/protocol/messages/join-group.ts';
 import { leaveGroupApi } from '../../../wire/protocol/messages/leave-group.ts';
 import { syncGroupApi } from '../../../wire/protocol/messages/sync-group.ts';
-import { assignedPartitions, computeAssignments, encodeSubscription } from './classic-assignment.ts';
+import { decodeAssignedPartitions, computeAssignments, encodeSubscription } from './classic-assignment.ts';
 import { RejoinRequired } from './group-session.ts';
 import { partitionsText } from './member-marks.ts';
-import { refreshTopicMetadata, type Membership, type MembershipOptions } from './membership.ts';
+import { refreshTopicMetadata, type GroupMembership, type GroupMembershipOptions } from './membership.ts';
 
 const protocolType = 'consumer';
 const heartbeatShare = 6;
 const heartbeatMsMax = 500;
 
-export class ClassicMembership implements Membership {
-  readonly #options: MembershipOptions;
+export class ClassicMembership implements GroupMembership {
+  readonly #options: GroupMembershipOptions;
   #isTopicStale = false;
   #nextHeartbeatMs = 0;
 
-  constructor(options: MembershipOptions) {
+  constructor(options: GroupMembershipOptions) {
     this.#options = options;
   }
 
@@ -93,7 +93,7 @@ export class ClassicMembership implements Membership {
     session.check(answer.errorCode);
     session.mustRejoin = false;
     this.#nextHeartbeatMs = this.#nowMs + this.#heartbeatMs;
-    const assigned = assignedPartitions(answer.assignment, topic);
+    const assigned = decodeAssignedPartitions(answer.assignment, topic);
     const revoked = assignment.partitions.filter((partition) => !assigned.includes(partition));
     if (this.#isCooperative && revoked.length > 0) {
       await assignment.keep(assigned);

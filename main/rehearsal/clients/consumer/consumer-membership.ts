@@ -3,7 +3,7 @@
 
 import { consumerGroupHeartbeatApi } from '../../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { partitionsText } from './member-marks.ts';
-import { refreshTopicMetadata, type Membership, type MembershipOptions } from './membership.ts';
+import { refreshTopicMetadata, type GroupMembership, type GroupMembershipOptions } from './membership.ts';
 
 const rebalanceTimeoutMs = 5000;
 const joinEpoch = 0;
@@ -17,11 +17,11 @@ type HeartbeatResult = {
   readonly assigned: readonly number[] | null;
 };
 
-export class ConsumerMembership implements Membership {
-  readonly #options: MembershipOptions;
+export class ConsumerMembership implements GroupMembership {
+  readonly #options: GroupMembershipOptions;
   #nextHeartbeatMs = 0;
 
-  constructor(options: MembershipOptions) {
+  constructor(options: GroupMembershipOptions) {
     this.#options = options;
   }
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
-import { Assignment, type AssignmentOptions } from './assignment.ts';
+import { AssignmentState, type AssignmentStateOptions } from './assignment.ts';
 import { ClassicMembership } from './classic-membership.ts';
 import { ConsumerMembership } from './consumer-membership.ts';
 import { GroupSession } from './group-session.ts';
-import type { MembershipOptions } from './membership.ts';
+import type { GroupMembershipOptions } from './membership.ts';
 
 type Request = { protocols: { metadata: Buffer }[]; assignments: { assignment: Buffer }[]; memberEpoch: number };
 
@@ -49,8 +49,8 @@ function memberOf(Protocol: typeof ClassicMembership | typeof ConsumerMembership
     owns: ignore,
     addMark: ignore,
   };
-  const assignment = new Assignment(options as unknown as AssignmentOptions);
-  const membership = new Protocol({ ...options, assignment } as unknown as MembershipOptions);
+  const assignment = new AssignmentState(options as unknown as AssignmentStateOptions);
+  const membership = new Protocol({ ...options, assignment } as unknown as GroupMembershipOptions);
   return { broker, assignment, step: () => membership.step().catch(ignore) };
 }
 

@@ -1,12 +1,12 @@
 // The interface of both group protocols: keeps a member in its group and its assignment up to date.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
-import type { Assignment } from './assignment.ts';
+import type { AssignmentState } from './assignment.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import type { GroupSession } from './group-session.ts';
 import type { AddTimelineMark } from './member-marks.ts';
 
-export type Membership = {
+export type GroupMembership = {
   /** Sends any join or heartbeat that is due. Call it in a loop. Throws Rejoin, or the error of a failed request. */
   step(): Promise<void>;
   /** Triggers the assignment of partitions that were added to the topic. */
@@ -14,15 +14,15 @@ export type Membership = {
   leave(): Promise<void>;
 };
 
-export type MembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'random' | 'topic' | 'groupId' | 'plan'> & {
+export type GroupMembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'random' | 'topic' | 'groupId' | 'plan'> & {
   readonly client: ClusterClient;
   readonly session: GroupSession;
-  readonly assignment: Assignment;
+  readonly assignment: AssignmentState;
   readonly addMark: AddTimelineMark;
 };
 
 /** Throws if the broker does not know the topic yet. A member that joined without it would be assigned nothing. */
-export async function refreshTopicMetadata({ client, topic }: MembershipOptions): Promise<void> {
+export async function refreshTopicMetadata({ client, topic }: GroupMembershipOptions): Promise<void> {
   await client.refresh([topic]);
   if (client.topic(topic) === null) throw new Error(`the broker does not know the topic ${topic}`);
 }

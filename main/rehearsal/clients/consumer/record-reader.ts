@@ -5,17 +5,17 @@ import { pause } from '../../../runtime/pause.ts';
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../../wire/protocol/messages/fetch.ts';
 import { readRecordNames } from '../read-back.ts';
-import type { Assignment } from './assignment.ts';
+import type { AssignmentState } from './assignment.ts';
 import { sendDeadLetter } from './dead-letter.ts';
 import type { GroupMemberOptions } from './group-member-options.ts';
 import { errorReason, type AddTimelineMark } from './member-marks.ts';
 
-export type RecordReaderOptions = Omit<GroupMemberOptions, 'addMark'> & {
+export type ConsumerPollLoopOptions = Omit<GroupMemberOptions, 'addMark'> & {
   /** The client for fetches, which block in long polls. */
   readonly client: ClusterClient;
   /** The client for requests that must not queue behind a fetch. */
   readonly control: ClusterClient;
-  readonly assignment: Assignment;
+  readonly assignment: AssignmentState;
   readonly addMark: AddTimelineMark;
   /** Called on every poll. */
   readonly onPoll: () => void;
@@ -38,14 +38,14 @@ const retryMs = 60;
 /** The simulated application processes and reports fetched records in slices of this many. */
 const sliceRecords = 25;
 
-export class RecordReader {
-  readonly #options: RecordReaderOptions;
+export class ConsumerPollLoop {
+  readonly #options: ConsumerPollLoopOptions;
   #state: 'reading' | 'finishing' | 'gone' = 'reading';
   #isHanging = false;
   /** Pending work of the simulated background thread. */
   #background: Promise<void> = Promise.resolve();
 
-  constructor(options: RecordReaderOptions) {
+  constructor(options: ConsumerPollLoopOptions) {
     this.#options = options;
   }
 

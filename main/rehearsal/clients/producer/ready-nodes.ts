@@ -5,7 +5,7 @@
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 
-export type ReadyNodesOptions = {
+export type NodeReadinessOptions = {
   readonly clock: Clock;
   readonly client: ClusterClient;
   readonly onReady: () => void;
@@ -15,8 +15,8 @@ export type ReadyNodesOptions = {
 /** `reconnect.backoff.ms`. */
 const backoffMs = 50;
 
-export class ReadyNodes {
-  readonly #options: ReadyNodesOptions;
+export class NodeReadinessTracker {
+  readonly #options: NodeReadinessOptions;
   readonly #connecting = new Set<number>();
   /**
    * The end of each node's reconnect backoff. This also covers a leader that is missing from the broker list, for which
@@ -24,7 +24,7 @@ export class ReadyNodes {
    */
   readonly #notBeforeMs = new Map<number, number>();
 
-  constructor(options: ReadyNodesOptions) {
+  constructor(options: NodeReadinessOptions) {
     this.#options = options;
   }
 

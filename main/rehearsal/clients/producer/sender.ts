@@ -13,7 +13,7 @@ import { LeaderDiscoveryTracker, type LeaderDiscoveryEvent } from './leader-sear
 import type { PartitionQueue } from './partition-queue.ts';
 import { noSequence, type ProducerBatch } from './producer-batch.ts';
 import { ProducerMetadata } from './producer-metadata.ts';
-import { ReadyNodes } from './ready-nodes.ts';
+import { NodeReadinessTracker } from './ready-nodes.ts';
 import type { RecordAccumulator } from './record-accumulator.ts';
 import { retryBackoffMs } from './retry-backoff.ts';
 
@@ -59,7 +59,7 @@ export class Sender {
   readonly #client: ClusterClient;
   readonly #accumulator: RecordAccumulator;
   readonly #metadata: ProducerMetadata;
-  readonly #nodes: ReadyNodes;
+  readonly #nodes: NodeReadinessTracker;
   readonly #search = new LeaderDiscoveryTracker();
   readonly #inFlightByNode = new Map<number, number>();
   #isClosed = false;
@@ -79,7 +79,7 @@ export class Sender {
       onRefreshed: () => this.#emitAll(this.#search.refreshed((topic, partition) => client.leaderOf(topic, partition))),
       wakeAt: (atMs) => this.wakeAt(atMs),
     });
-    this.#nodes = new ReadyNodes({
+    this.#nodes = new NodeReadinessTracker({
       clock: runtime.clock,
       client,
       onReady: () => this.wakeAt(this.#nowMs),

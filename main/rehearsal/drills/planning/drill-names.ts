@@ -13,7 +13,7 @@ export type ReportProblem = (path: DrillValuePath, message: string) => void;
 
 type ClientKind = 'producer' | 'group' | 'copier' | 'program' | 'registrar';
 
-export class DrillNames {
+export class DrillNameValidator {
   readonly #file: DrillFile;
   readonly #problem: ReportProblem;
   readonly #remembered = new Set<string>();

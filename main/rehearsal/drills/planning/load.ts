@@ -7,9 +7,9 @@ import {
   presets,
   propertyNames,
   type ProducerSettings,
-  type SettingName,
+  type ProducerSettingName,
 } from '../../clients/producer-presets.ts';
-import { programPlan, type ProgramPlan } from '../../program/program-plan.ts';
+import { createProgramPlan, type ProgramPlan } from '../../program/program-plan.ts';
 import type { TopicPlan } from '../drill-plan.ts';
 import type { CopierPlan, GroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { durationMs } from '../drill-values.ts';
@@ -61,7 +61,7 @@ export function planProducers({ file, names, problem }: PlanningContext): Produc
         );
         continue;
       }
-      settings[known satisfies string as SettingName] = known === 'acks' && value === -1 ? 'all' : value;
+      settings[known satisfies string as ProducerSettingName] = known === 'acks' && value === -1 ? 'all' : value;
     }
     if (settings['enableIdempotence'] === true && settings['acks'] !== 'all') {
       problem(['producers', name], 'an idempotent producer needs acks: all; set enable.idempotence: false');
@@ -111,7 +111,7 @@ export function planPrograms({ file, names, problem }: PlanningContext): Program
       const refusal = expressionProblem(program.match);
       if (refusal !== null) problem([...path, 'match'], refusal);
     }
-    return programPlan(name, program);
+    return createProgramPlan(name, program);
   });
 }
 

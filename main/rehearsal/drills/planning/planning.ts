@@ -1,11 +1,11 @@
 // The context shared by all planning functions: the file, its names and a callback for problems.
 
 import type { DrillFile } from '../drill-file.ts';
-import type { DrillNames, ReportProblem } from './drill-names.ts';
+import type { DrillNameValidator, ReportProblem } from './drill-names.ts';
 
 export type PlanningContext = {
   readonly file: DrillFile;
-  readonly names: DrillNames;
+  readonly names: DrillNameValidator;
   readonly problem: ReportProblem;
 };
 

@@ -2,7 +2,7 @@
 
 import type { DrillRunRecord, DrillSample } from '../../../contract/drill-views.ts';
 import { formatCount } from '../../timeline/format.ts';
-import type { Lane, LaneMark, LaneTone } from '../../timeline/lane-types.ts';
+import type { TimelineLane, LaneMark, LaneTone } from '../../timeline/lane-types.ts';
 import { laneInputFromRun, buildRunLanes } from '../../timeline/run-lanes.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 
@@ -31,7 +31,7 @@ export function legendHtml(): string {
 }
 
 /** The lanes of the Drills screen: steps, brokers, clients, transactions. */
-export function laneSvg(run: DrillRunRecord): string {
+export function renderTimelineSvg(run: DrillRunRecord): string {
   const x = scale(run);
   const lanes = buildRunLanes(laneInputFromRun(run));
   const bottom = lanes.length * laneHeight;
@@ -69,7 +69,7 @@ const shapes: Readonly<Record<LaneMark['shape'], string>> = {
   tick: '<rect x="-1.25" y="-6" width="2.5" height="12" fill="currentColor"/>',
 };
 
-function laneGroup(lane: Lane, top: number, x: (atMs: number) => number, endMs: number): string {
+function laneGroup(lane: TimelineLane, top: number, x: (atMs: number) => number, endMs: number): string {
   const isThin = lane.kind === 'steps';
   const middle = top + laneHeight / 2;
   const spans = lane.spans.map(({ fromMs, toMs, tone, text: what }) => {
@@ -88,7 +88,7 @@ function laneGroup(lane: Lane, top: number, x: (atMs: number) => number, endMs: 
   return `<text x="0" y="${middle + 4}">${text(lane.label)}</text><line x1="${labelWidth}" x2="${width}" y1="${middle}" y2="${middle}" stroke="var(--line)"/>${spans.join('')}${labels.join('')}${marks.join('')}`;
 }
 
-export function chartSvg(run: DrillRunRecord): string {
+export function renderChartSvg(run: DrillRunRecord): string {
   const producers = [...new Set(run.samples.flatMap((sample) => Object.keys(sample.producers)))];
   const groups = [...new Set(run.samples.flatMap((sample) => Object.keys(sample.groups)))];
   const topics = [...new Set(run.samples.flatMap((sample) => Object.keys(sample.topics ?? {})))];

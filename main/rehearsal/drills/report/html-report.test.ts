@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
 import type { ClusterView, JournalEntry } from '../../../contract/views.ts';
-import { htmlReport } from './html-report.ts';
-import { junitReport } from './junit-report.ts';
+import { renderHtmlReport } from './html-report.ts';
+import { renderJunitReport } from './junit-report.ts';
 
 const wallAtStart = 1_700_000_000_000;
 const identity = { transactionalId: 'drill-exact', producerId: 4, producerEpoch: 0 };
@@ -110,10 +110,10 @@ it('escapes markup in every field of an untrusted run file, including numeric fi
       groups: [{ group, groupId: group } as unknown as DrillVerdict['groups'][number]],
     },
   });
-  for (const told of ['generation 8', 'election of broker 2', 'kill']) expect(htmlReport(run)).toContain(told);
+  for (const told of ['generation 8', 'election of broker 2', 'kill']) expect(renderHtmlReport(run)).toContain(told);
   let written = 0;
   for (const spoilt of withMarkupSomewhere(run) as Generator<DrillRunRecord>) {
-    for (const report of [htmlReport, (each: DrillRunRecord) => junitReport([each])]) {
+    for (const report of [renderHtmlReport, (each: DrillRunRecord) => renderJunitReport([each])]) {
       let text = '';
       try {
         text = report(spoilt);
@@ -128,7 +128,7 @@ it('escapes markup in every field of an untrusted run file, including numeric fi
 });
 
 it('draws a timeline lane for a transaction and marks its fencing', () => {
-  const report = htmlReport(
+  const report = renderHtmlReport(
     aRun({
       events: events(
         [1000, { kind: 'transaction.began', ...identity, partitions }],
@@ -142,7 +142,7 @@ it('draws a timeline lane for a transaction and marks its fencing', () => {
 
 it('shows the phases of an outage and the election that the client waited for', () => {
   const mark = { client: 'checkout', partition: 'payments-0', count: 2, untilMs: 0 };
-  const report = htmlReport(
+  const report = renderHtmlReport(
     aRun({
       marks: [
         { ...mark, atMs: 1100, kind: 'error', text: 'NETWORK_EXCEPTION' },
@@ -176,7 +176,7 @@ it('shows the phases of an outage and the election that the client waited for', 
 });
 
 it('omits the outage and rebalance tables when there are none', () => {
-  const report = htmlReport(aRun({}));
+  const report = renderHtmlReport(aRun({}));
   expect(report).not.toContain('Client outages');
   expect(report).not.toContain('<h2>Rebalances');
 });
@@ -193,7 +193,7 @@ it('shows a rebalance with its members and unassigned partitions, and escapes it
     told,
     partitions: numbers.length === 0 ? [] : [{ topic: 'payments', partitions: numbers }],
   });
-  const report = htmlReport(
+  const report = renderHtmlReport(
     aRun({
       verdict: {
         ...verdict,
@@ -233,7 +233,7 @@ it('shows a rebalance with its members and unassigned partitions, and escapes it
 });
 
 it('charts a producer that started after the first sample, with gaps for missing measurements', () => {
-  const report = htmlReport(
+  const report = renderHtmlReport(
     aRun({ samples: [{ atMs: 0, producers: {}, groups: {} }, sample(100, 5), sample(200, null), sample(300, 8)] }),
   );
   const chart = report.slice(report.indexOf('aria-label="latency p99, ms"'));

@@ -2,7 +2,7 @@
 // events and the metrics. It loads no external resources and contains no scripts.
 
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
-import { reportPage, formatReportTime } from '../../report-page.ts';
+import { renderReportPage, formatReportTime } from '../../report-page.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
 import {
@@ -13,10 +13,10 @@ import {
 } from '../../timeline/measure-words.ts';
 import { RunNarrator } from '../../timeline/run-narrator.ts';
 import { planDrill } from '../plan-drill.ts';
-import { chartSvg, laneSvg, legendHtml } from './charts.ts';
+import { renderChartSvg, renderTimelineSvg, legendHtml } from './charts.ts';
 import { clientOutagesHtml, clientOutagesCss } from './clients.ts';
 import { incidentText } from '../../incidents/incident-text.ts';
-import { rebalancesHtml, rebalancesStyle } from './rebalances.ts';
+import { rebalancesHtml, rebalancesCss } from './rebalances.ts';
 import { runLogText } from './verdict-text.ts';
 
 const style = `
@@ -27,7 +27,7 @@ th{color:var(--soft);font-weight:500}th:first-child,td:first-child{text-align:le
 .ok{color:var(--ok)}.bad{color:var(--bad)}svg{display:block;width:100%;height:auto;margin:4px 0}
 svg text{font:11px system-ui,sans-serif;fill:var(--soft)}pre{background:var(--panel);padding:12px;white-space:pre-wrap;overflow-wrap:anywhere;font-size:12px;border-radius:4px}.wide{overflow-x:auto}.wide svg{min-width:760px}.legend svg{display:inline-block;width:14px;margin:0 6px 0 0;vertical-align:-2px}.story{max-width:72ch}summary{font-size:15px;font-weight:700;margin:24px 0 8px;cursor:pointer}
 .course{margin:0;padding:0;list-style:none;font-variant-numeric:tabular-nums}.course li{display:flex;gap:12px;padding:2px 0}.course time{flex:none;width:56px;text-align:right;color:var(--soft)}
-${clientOutagesCss}${rebalancesStyle}`;
+${clientOutagesCss}${rebalancesCss}`;
 
 /** A column header: a string for a right-aligned numeric column, or `{ words }` for a left-aligned text column. */
 type Head = string | { readonly words: string };
@@ -36,21 +36,21 @@ type Head = string | { readonly words: string };
 const courseMax = 24;
 const grouped = new Intl.NumberFormat('en-US', { maximumFractionDigits: 1 });
 
-export function htmlReport(run: DrillRunRecord): string {
+export function renderHtmlReport(run: DrillRunRecord): string {
   const { verdict } = run;
   const body = `<p class="soft">${text(run.drill)} · ${formatReportTime(run.startedWallMs)} · ${text(run.brokers)} brokers · profile ${text(run.profile)} · seed ${text(run.seed)} · ${(run.elapsedMs / 1000).toFixed(1)} s · recorded by Highwater</p>
 ${aboutHtml(run)}
 ${verdict === null ? '<p>No verdict.</p>' : headHtml(verdict)}
 ${courseHtml(run)}
-<h2>Timeline</h2><div class="wide">${laneSvg(run)}</div>${legendHtml()}
-<h2>Rate, latency, lag and log ends</h2><div class="wide">${chartSvg(run)}</div>
+<h2>Timeline</h2><div class="wide">${renderTimelineSvg(run)}</div>${legendHtml()}
+<h2>Rate, latency, lag and log ends</h2><div class="wide">${renderChartSvg(run)}</div>
 ${verdict === null ? '' : verdictHtml(verdict)}
 ${clientOutagesHtml(run)}
 ${rebalancesHtml(run)}
 <h2>Steps</h2>${stepsTable(run)}
 <details><summary>Full log</summary><pre>${text(runLogText(run))}</pre></details>
 <details><summary>The drill file: run it again with “highwater drill run FILE --seed ${text(run.seed)}”</summary><pre>${text(run.source)}</pre></details>`;
-  return reportPage({ title: run.title, kind: 'drill report', style, body });
+  return renderReportPage({ title: run.title, kind: 'drill report', style, body });
 }
 
 /** Renders the drill's description, or nothing if this version cannot parse the drill file. */

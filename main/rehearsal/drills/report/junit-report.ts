@@ -4,7 +4,7 @@ import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { escapeMarkup } from '../../escape-markup.ts';
 import { measureText } from '../../timeline/measure-words.ts';
 
-export function junitReport(runs: readonly DrillRunRecord[]): string {
+export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
   const suites = runs.map((run) => {
     const { verdict } = run;
     const expectations = verdict?.expectations ?? [];

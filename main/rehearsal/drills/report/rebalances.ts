@@ -21,7 +21,7 @@ import {
 } from '../../timeline/rebalances.ts';
 import { escapeMarkup as text } from '../../escape-markup.ts';
 
-export const rebalancesStyle = `
+export const rebalancesCss = `
 h3{font-size:13px;margin:20px 0 2px}.rebalance{position:relative;font-size:12px;margin:4px 0 8px}
 .rebalance .row{display:grid;grid-template-columns:170px minmax(0,1fr);height:26px;align-items:center;border-bottom:1px solid var(--line)}
 .rebalance .row>span:first-child{color:var(--soft);overflow:hidden;text-overflow:ellipsis;white-space:nowrap;padding-right:8px}

@@ -15,7 +15,7 @@ type Refusal = { readonly partition: string; readonly fromMs: number; readonly t
 type Entry<Kind extends JournalEntry['kind']> = Extract<JournalEntry, { kind: Kind }>;
 type Timed<Kind extends JournalEntry['kind']> = { readonly atMs: number; readonly entry: Entry<Kind> };
 
-export type ElectionInput = {
+export type ElectionEvidence = {
   /** The start of the run, to which all `atMs` values are relative. */
   readonly originMs: number;
   readonly events: readonly JournalEvent[];
@@ -28,7 +28,14 @@ export type ElectionInput = {
 };
 
 /** Collects the election evidence for the drill's topics. */
-export function electionInput({ plan, prefix, originMs, events, steps, clients }: RunEvidence): ElectionInput {
+export function collectElectionEvidence({
+  plan,
+  prefix,
+  originMs,
+  events,
+  steps,
+  clients,
+}: RunEvidence): ElectionEvidence {
   const acknowledgements: Acknowledgement[] = [];
   for (const [client, { plan: producer, sentRecords }] of clients.producers) {
     for (const { outcome, endMs, partition } of sentRecords) {
@@ -54,7 +61,7 @@ export function electionInput({ plan, prefix, originMs, events, steps, clients }
 }
 
 /** Returns the elections of the drill's partitions and of the active controller, ordered by decision time. */
-export function findElections(input: ElectionInput): ElectionRecord[] {
+export function findElections(input: ElectionEvidence): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')
     .map((step) => step.startMs);
@@ -67,7 +74,7 @@ export function findElections(input: ElectionInput): ElectionRecord[] {
   return [...quorum, ...partitions].sort((a, b) => a.decidedAtMs - b.decidedAtMs);
 }
 
-function timed<Kind extends JournalEntry['kind']>({ events, originMs }: ElectionInput, kind: Kind): Timed<Kind>[] {
+function timed<Kind extends JournalEntry['kind']>({ events, originMs }: ElectionEvidence, kind: Kind): Timed<Kind>[] {
   return events
     .filter((event) => event.entry.kind === kind)
     .map((event) => ({ atMs: event.monotonicMs - originMs, entry: event.entry as Entry<Kind> }))
@@ -80,7 +87,7 @@ function lastBefore(times: readonly number[], atMs: number): number | null {
   return found;
 }
 
-function quorumElections(input: ElectionInput, faults: readonly number[]): ElectionRecord[] {
+function quorumElections(input: ElectionEvidence, faults: readonly number[]): ElectionRecord[] {
   const won = new Map<number, Timed<'quorum.leaderElected'>>();
   for (const each of timed(input, 'quorum.leaderElected')) {
     if (each.atMs >= 0 && !won.has(each.entry.epoch)) won.set(each.entry.epoch, each);
@@ -111,7 +118,7 @@ function quorumElections(input: ElectionInput, faults: readonly number[]): Elect
 type Place = { readonly topic: string; readonly partition: number };
 const isSame = (one: Place, other: Place): boolean => one.topic === other.topic && one.partition === other.partition;
 
-function partitionElections(input: ElectionInput, faults: readonly number[]): ElectionRecord[] {
+function partitionElections(input: ElectionEvidence, faults: readonly number[]): ElectionRecord[] {
   const leading = timed(input, 'replica.leading');
   const noticed = [
     ...timed(input, 'broker.fenced'),
@@ -168,7 +175,7 @@ export type IsrMetrics = { readonly shrinks: number; readonly recoveryMs: number
  * Returns the number of ISR shrinks, the longest time until an ISR was full again, and the longest time without a
  * leader.
  */
-export function computeIsrMetrics(input: ElectionInput, fullSize: ReadonlyMap<string, number>): IsrMetrics {
+export function computeIsrMetrics(input: ElectionEvidence, fullSize: ReadonlyMap<string, number>): IsrMetrics {
   const missingSince = new Map<string, number>();
   const offlineSince = new Map<string, number>();
   let shrinks = 0;

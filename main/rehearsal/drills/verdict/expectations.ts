@@ -7,7 +7,7 @@ import type { ExpectationBound } from '../drill-file.ts';
 import type { RunEvidence } from './evidence.ts';
 import type { DrillMetrics } from './metrics.ts';
 
-export function checkBound(measure: string, bound: ExpectationBound, measures: DrillMetrics): ExpectationResult {
+export function checkExpectation(measure: string, bound: ExpectationBound, measures: DrillMetrics): ExpectationResult {
   const actual = measures[measure] ?? null;
   const { atLeast, atMost } = typeof bound === 'number' ? { atLeast: bound, atMost: bound } : bound;
   const texts = [
@@ -21,7 +21,10 @@ export function checkBound(measure: string, bound: ExpectationBound, measures: D
 }
 
 /** The expectations that every incident has: the person on call finds the cause, and the clients recover. */
-export function incidentExpectations(report: IncidentReport, measures: DrillMetrics): readonly ExpectationResult[] {
+export function checkIncidentExpectations(
+  report: IncidentReport,
+  measures: DrillMetrics,
+): readonly ExpectationResult[] {
   const expect = (measure: string, expected: string, passed: boolean): ExpectationResult => {
     return { measure, expected, actual: measures[measure] ?? null, passed };
   };
@@ -30,7 +33,7 @@ export function incidentExpectations(report: IncidentReport, measures: DrillMetr
   return [...isFound, expect('repairMs', 'the clients recover', areClientsHealthy(report))];
 }
 
-export function answerQuestions({ plan, predictions }: RunEvidence, measures: DrillMetrics): AnsweredQuestion[] {
+export function gradePredictions({ plan, predictions }: RunEvidence, measures: DrillMetrics): AnsweredQuestion[] {
   return plan.questions.map(({ ask, answers, measure }, index) => {
     const value = measures[measure] ?? null;
     const fitting = answers.find((answer) => value !== null && (answer.upTo === undefined || value <= answer.upTo));

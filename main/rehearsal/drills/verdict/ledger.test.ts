@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { deliveryDrill, deliveryDrillName, deliveryFaults } from '../../labs/models/delivery-lab.ts';
+import { generateDeliveryLabDrill, deliveryDrillName, deliveryFaults } from '../../labs/models/delivery-lab.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
 import type { SentRecord } from '../../clients/paced-producer.ts';
 import { indexOffsetsByRecord, buildLedgers } from './ledger.ts';
 import { planDrill } from '../plan-drill.ts';
 
-const plan = planDrill(deliveryDrill(deliveryFaults[0] as (typeof deliveryFaults)[number]), 'the lab');
+const plan = planDrill(generateDeliveryLabDrill(deliveryFaults[0] as (typeof deliveryFaults)[number]), 'the lab');
 
 test.each(deliveryFaults)('the delivery lab’s drill for $name is valid', (fault) => {
-  expect(planDrill(deliveryDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
+  expect(planDrill(generateDeliveryLabDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
 });
 
 const sending = (number: number, changes: Partial<SentRecord> = {}): SentRecord => ({

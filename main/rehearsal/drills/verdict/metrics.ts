@@ -6,7 +6,7 @@ import type { IncidentReport } from '../../../contract/incident-views.ts';
 import type { GroupLoad } from '../../clients/group-load.ts';
 import type { PacedProducer, SentRecord } from '../../clients/paced-producer.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
-import { computeIsrMetrics, type ElectionInput } from './elections.ts';
+import { computeIsrMetrics, type ElectionEvidence } from './elections.ts';
 import type { RunEvidence } from './evidence.ts';
 import { countOutOfKeyOrderRecords } from './key-order.ts';
 
@@ -117,7 +117,7 @@ function ofGroup(
 }
 
 export function computeClusterMetrics(
-  input: ElectionInput,
+  input: ElectionEvidence,
   elections: readonly ElectionRecord[],
   { plan, prefix, events }: RunEvidence,
 ): DrillMetrics {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProducerVerdict } from '../../../contract/drill-views.ts';
-import { checkBound } from './expectations.ts';
+import { checkExpectation } from './expectations.ts';
 import { summarizeVerdict } from './summary.ts';
 
 const producer: ProducerVerdict = {
@@ -23,7 +23,7 @@ const summary = (measures: Readonly<Record<string, number | null>>, ...expected:
   summarizeVerdict(
     null,
     [producer],
-    expected.map(([measure, bound]) => checkBound(measure, bound, measures)),
+    expected.map(([measure, bound]) => checkExpectation(measure, bound, measures)),
     null,
     measures,
   );

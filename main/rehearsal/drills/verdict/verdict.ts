@@ -5,9 +5,9 @@
 import type { DrillVerdict, LostRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';
 import { computeGroupVerdicts, computeProducerVerdict } from './client-verdicts.ts';
-import { electionInput, findElections } from './elections.ts';
+import { collectElectionEvidence, findElections } from './elections.ts';
 import type { RunEvidence } from './evidence.ts';
-import { answerQuestions, checkBound, incidentExpectations } from './expectations.ts';
+import { gradePredictions, checkExpectation, checkIncidentExpectations } from './expectations.ts';
 import {
   computeClientMetrics,
   computeClusterMetrics,
@@ -36,7 +36,7 @@ export function computeVerdict(all: RunEvidence): DrillVerdict {
     computeProducerVerdict(producer, evidence, { stored, isRead, gaps, lostRecords }),
   );
   const groups = computeGroupVerdicts(evidence, gaps, brokenMs);
-  const input = electionInput(evidence);
+  const input = collectElectionEvidence(evidence);
   const elections = findElections(input);
   const violations = isRead ? findGuaranteeViolations(evidence) : [];
   const figures: DrillMetrics = {
@@ -46,12 +46,12 @@ export function computeVerdict(all: RunEvidence): DrillVerdict {
     ...(incident === null ? {} : computeIncidentMetrics(incident)),
   };
   const measures = isRead ? figures : clearLogBasedMetrics(figures);
-  const expectations = plan.expectations.map(({ measure, bound }) => checkBound(measure, bound, measures));
+  const expectations = plan.expectations.map(({ measure, bound }) => checkExpectation(measure, bound, measures));
   if (!plan.expectations.some(({ measure }) => measure === 'violations')) {
-    expectations.push(checkBound('violations', 0, measures));
+    expectations.push(checkExpectation('violations', 0, measures));
   }
   const summary = summarizeVerdict(failure, producers, expectations, incident, measures);
-  if (incident !== null) expectations.push(...incidentExpectations(incident, measures));
+  if (incident !== null) expectations.push(...checkIncidentExpectations(incident, measures));
   return {
     passed: failure === null && expectations.every((each) => each.passed),
     summary,
@@ -74,7 +74,7 @@ export function computeVerdict(all: RunEvidence): DrillVerdict {
       : [],
     violations,
     shortTimeouts: findShortenedTimeouts(evidence),
-    questions: answerQuestions(evidence, measures),
+    questions: gradePredictions(evidence, measures),
     incident,
   };
 }

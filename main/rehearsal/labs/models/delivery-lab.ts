@@ -98,7 +98,7 @@ const faultSteps: Readonly<Record<DeliveryFault['name'], string>> = {
 ${copied(100)}`,
 };
 
-export function deliveryDrill({ name, title, story }: DeliveryFault): string {
+export function generateDeliveryLabDrill({ name, title, story }: DeliveryFault): string {
   const topic = '{ configs: { min.insync.replicas: 2 } }';
   const producer = (preset: string): string =>
     `{ topic: payments, preset: ${preset}, rate: 60, settings: { compression.type: none } }`;

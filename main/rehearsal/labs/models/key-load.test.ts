@@ -1,8 +1,15 @@
 import type { KeyLabSetup, KeyStream, KeyLabLayout } from '../../../contract/lab-views.ts';
 import { expect, test } from 'vitest';
 import { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
-import { computeKeyLoad, movedKeys, movedKeyShare, rangeOwners, sentKeys, computeSkew } from './key-load.ts';
-import { keyPicker, expandKeyStream } from './key-stream.ts';
+import {
+  computeKeyLoad,
+  findMovedKeys,
+  movedKeyShare,
+  computeRangeAssignment,
+  expandCompositeKeys,
+  computeSkew,
+} from './key-load.ts';
+import { createWeightedKeyPicker, expandKeyStream } from './key-stream.ts';
 
 const blackFriday: KeyStream = {
   kind: 'hot',
@@ -62,7 +69,7 @@ test('a composite key spreads a hot key, while more partitions do not', () => {
   const before = computeKeyLoad(setup, keys);
   const cured = computeKeyLoad(setup, keys, composite);
   expect(cured.skew.gini).toBeLessThan(before.skew.gini / 2);
-  const suffixed = sentKeys(setup, keys, composite).filter(({ of }) => of === 'shoes');
+  const suffixed = expandCompositeKeys(setup, keys, composite).filter(({ of }) => of === 'shoes');
   expect(suffixed.map(({ key }) => key)).toContain('shoes|11');
   const places = new Set(suffixed.map(({ key }) => partitionOfKey(Buffer.from(key), 12)));
   expect(new Set(cured.flows[0]?.to.keys())).toEqual(places);
@@ -79,11 +86,11 @@ test('spreads the load evenly without keys', () => {
 });
 
 test('doubling the partitions moves half of the keys', () => {
-  const moved = movedKeys(keys, 12, 24);
+  const moved = findMovedKeys(keys, 12, 24);
   expect(moved.count / keys.length).toBeGreaterThan(0.4);
   expect(moved.count / keys.length).toBeLessThan(0.6);
   for (const { from, to } of moved.hottest) expect(to).toBe(from + 12);
-  expect(movedKeys(keys, 12, 12).count).toBe(0);
+  expect(findMovedKeys(keys, 12, 12).count).toBe(0);
 });
 
 test.each([
@@ -97,12 +104,12 @@ test.each([
 ])('going from %i to %i partitions moves %f of all keys', (before, after, share) => {
   const many = expandKeyStream({ kind: 'uniform', keys: 20_000 });
   expect(movedKeyShare(before, after)).toBeCloseTo(share, 3);
-  expect(Math.abs(movedKeys(many, before, after).count / many.length - share)).toBeLessThan(0.015);
+  expect(Math.abs(findMovedKeys(many, before, after).count / many.length - share)).toBeLessThan(0.015);
 });
 
-test('rangeOwners assigns consecutive blocks, longer ones first, and leaves surplus members idle', () => {
-  expect(rangeOwners({ partitions: 5, members: 2 })).toEqual([0, 0, 0, 1, 1]);
-  expect(rangeOwners({ partitions: 2, members: 4 })).toEqual([0, 1]);
+test('computeRangeAssignment assigns consecutive blocks, longer ones first, and leaves surplus members idle', () => {
+  expect(computeRangeAssignment({ partitions: 5, members: 2 })).toEqual([0, 0, 0, 1, 1]);
+  expect(computeRangeAssignment({ partitions: 2, members: 4 })).toEqual([0, 1]);
 });
 
 test('computeSkew measures an even and a fully skewed load', () => {
@@ -115,8 +122,8 @@ test('computeSkew measures an even and a fully skewed load', () => {
   });
 });
 
-test('keyPicker picks keys in proportion to their shares', () => {
-  const pick = keyPicker([
+test('createWeightedKeyPicker picks keys in proportion to their shares', () => {
+  const pick = createWeightedKeyPicker([
     { key: 'a', share: 0.5 },
     { key: 'b', share: 0.25 },
     { key: 'c', share: 0.25 },

@@ -7,7 +7,7 @@ import { hashOfKey, type HashedKey } from './key-stream.ts';
 
 export { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
 
-export type KeyFlow = {
+export type KeyTrafficByPartition = {
   /** Null represents all keys that are not shown individually. */
   readonly key: string | null;
   readonly share: number;
@@ -26,7 +26,7 @@ export type MemberLoad = {
 };
 
 export type KeyLoad = {
-  readonly flows: readonly KeyFlow[];
+  readonly flows: readonly KeyTrafficByPartition[];
   readonly partitions: readonly PartitionLoad[];
   readonly members: readonly MemberLoad[];
   readonly skew: SkewMetrics;
@@ -54,7 +54,11 @@ export function isHotKey(key: { readonly share: number }, setup: KeyLabSetup): b
 /** A key as it is sent. `of` is the stream's original key, without any composite suffix. */
 export type SentKey = HashedKey & { readonly of: string };
 
-export function sentKeys(setup: KeyLabSetup, keys: readonly HashedKey[], { keying }: KeyLabLayout): readonly SentKey[] {
+export function expandCompositeKeys(
+  setup: KeyLabSetup,
+  keys: readonly HashedKey[],
+  { keying }: KeyLabLayout,
+): readonly SentKey[] {
   return keys.flatMap((key): SentKey | SentKey[] => {
     const { key: of, share } = key;
     if (keying.kind !== 'composite' || !isHotKey(key, setup)) return { ...key, of };
@@ -75,16 +79,20 @@ export function computeKeyLoad(
   for (const { to } of flows) {
     for (const [partition, share] of to) shares[partition] = (shares[partition] ?? 0) + share;
   }
-  const owners = rangeOwners(layout);
+  const owners = computeRangeAssignment(layout);
   const partitions = [...shares].map((share, partition) => ({ partition, share, member: owners[partition] ?? 0 }));
   return { flows, partitions, members: membersOf(setup, layout, partitions), skew: computeSkew([...shares]) };
 }
 
-function flowsOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: KeyLabLayout): readonly KeyFlow[] {
+function flowsOf(
+  setup: KeyLabSetup,
+  keys: readonly HashedKey[],
+  layout: KeyLabLayout,
+): readonly KeyTrafficByPartition[] {
   const shown = keys.slice(0, keysShownMax).filter((key) => isHotKey(key, setup));
   const flows = new Map(shown.map(({ key, share }) => [key, { key, share, to: new Map<number, number>() }]));
   const others = { key: null, share: 0, to: new Map<number, number>() };
-  for (const { of, share, hash } of sentKeys(setup, keys, layout)) {
+  for (const { of, share, hash } of expandCompositeKeys(setup, keys, layout)) {
     const flow = flows.get(of) ?? others;
     if (flow === others) others.share += share;
     const partition = partitionOfHash(hash, layout.partitions);
@@ -102,7 +110,10 @@ function flowsOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: KeyLabL
  * Returns each partition's member under Kafka's range assignor: consecutive blocks, with the remainder going to the
  * first members.
  */
-export function rangeOwners({ partitions, members }: Pick<KeyLabLayout, 'partitions' | 'members'>): readonly number[] {
+export function computeRangeAssignment({
+  partitions,
+  members,
+}: Pick<KeyLabLayout, 'partitions' | 'members'>): readonly number[] {
   const least = Math.floor(partitions / members);
   const extra = partitions % members;
   return Array.from({ length: members }, (_, member) =>
@@ -153,7 +164,7 @@ export function findRequiredConsumerCount(
 ): RequiredConsumerCount | null {
   const { partitions: loads } = computeKeyLoad(setup, keys, { partitions, members: 1, keying: { kind: 'plain' } });
   for (let members = 1; members <= Math.min(partitions, membersMax); members++) {
-    const owners = rangeOwners({ partitions, members });
+    const owners = computeRangeAssignment({ partitions, members });
     const shared = loads.map((load) => ({ ...load, member: owners[load.partition] ?? 0 }));
     const own = membersOf(setup, { partitions, members, keying: { kind: 'plain' } }, shared);
     const busiest = Math.max(...own.map(({ utilisation }) => utilisation));
@@ -188,7 +199,12 @@ function greatestCommonDivisor(one: number, other: number): number {
 }
 
 /** Returns the keys that move when the partition count changes. Their new records may be read before their old ones. */
-export function movedKeys(keys: readonly HashedKey[], before: number, after: number, shown = keysShownMax): MovedKeys {
+export function findMovedKeys(
+  keys: readonly HashedKey[],
+  before: number,
+  after: number,
+  shown = keysShownMax,
+): MovedKeys {
   const moved = keys
     .map(({ key, share, hash }) => {
       return { key, share, from: partitionOfHash(hash, before), to: partitionOfHash(hash, after) };
@@ -210,7 +226,9 @@ export function partitionsForKey(
 ): readonly number[] {
   if (layout.keying.kind === 'none') return [];
   const known = keys.find((each) => each.key === key) ?? { key, share: 0, hash: hashOfKey(key) };
-  const places = sentKeys(setup, [known], layout).map(({ hash }) => partitionOfHash(hash, layout.partitions));
+  const places = expandCompositeKeys(setup, [known], layout).map(({ hash }) =>
+    partitionOfHash(hash, layout.partitions),
+  );
   return [...new Set(places)].sort((a, b) => a - b);
 }
 

@@ -54,7 +54,7 @@ function customers(count: number, weight: (index: number) => number): { key: str
 }
 
 /** Returns a function that maps a number between 0 and 1 to a key, in proportion to the shares. */
-export function keyPicker(keys: readonly KeyShare[]): (point: number) => string {
+export function createWeightedKeyPicker(keys: readonly KeyShare[]): (point: number) => string {
   const ends = new Float64Array(keys.length);
   let end = 0;
   keys.forEach(({ share }, index) => {

@@ -35,7 +35,7 @@ const membersAfter = { joins: 4, leaves: 2, dies: 2 } as const;
 /** Returns the name of an event's drill, by which its runs are looked up. */
 export const rebalanceDrillName = (event: RebalanceEvent['name']): string => `rebalance-member-${event}`;
 
-export function rebalanceDrill({ name, title, story }: RebalanceEvent): string {
+export function generateRebalanceLabDrill({ name, title, story }: RebalanceEvent): string {
   const all = (line: (group: string) => string): string => rebalanceVariants.map(({ group }) => line(group)).join('\n');
   const stable = (members: number): string =>
     all((group) => `  - wait: { groupStable: { of: ${group}, members: ${members} }, within: 60s }`);

@@ -2,14 +2,14 @@
 
 import { JsonProblem } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
-import { schemaTexts, withReferenceHint } from '../schema-text.ts';
+import { extractSchemas, withReferenceHint } from '../schema-text.ts';
 import { AvroParser } from './avro-parser.ts';
 import { resolveType, type AvroType, type NamedAvroType } from './avro-types.ts';
 
 /** Throws InvalidSchema. */
-export function avroDocument(text: string): AvroType {
+export function parseAvroDocument(text: string): AvroType {
   if (isIdl(text)) throw new InvalidSchema('this is Avro IDL: convert it to .avsc with "avro-tools idl2schemata"');
-  const texts = schemaTexts(text, 'Avro');
+  const texts = extractSchemas(text, 'Avro');
   const types = withReferenceHint(texts, () => parsed(texts.map((each) => each.text)));
   const used = types.length === 1 ? [] : types.map((type) => typesIn(type));
   // The main schema is the one that no other schema references.

@@ -5,13 +5,17 @@ import { parseJson } from '../../json/json-tree.ts';
 import { SchemaProblem } from '../byte-reader.ts';
 import { jsonOfValue } from '../value-json.ts';
 import { ValueProblem } from '../value-problem.ts';
-import { avroReader } from './avro-reader.ts';
+import { createAvroReader } from './avro-reader.ts';
 import type { AvroType } from './avro-types.ts';
-import { avroWriter } from './avro-writer.ts';
+import { createAvroWriter } from './avro-writer.ts';
 
 /** The returned function yields null if the bytes do not match the schema. */
 export function avroToEditableJson(type: AvroType): (bytes: Uint8Array) => string | null {
-  const [plain, named, write] = [avroReader(type), avroReader(type, { namesBranches: true }), avroWriter(type)];
+  const [plain, named, write] = [
+    createAvroReader(type),
+    createAvroReader(type, { namesBranches: true }),
+    createAvroWriter(type),
+  ];
   const isWrittenAs = (json: string, value: string): boolean => {
     try {
       return jsonOfValue(named(write(parseJson(json)), 0)) === value;

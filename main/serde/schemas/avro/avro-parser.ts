@@ -9,20 +9,20 @@ import {
   type Json,
   type JsonObject,
 } from '../../json/json-tree.ts';
-import { javaDouble } from '../java-numbers.ts';
+import { formatJavaDouble } from '../java-numbers.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
 import { fitsType } from './avro-defaults.ts';
 import {
-  avroName,
+  parseAvroName,
   fullName,
   isPrimitiveName,
   resolveType,
   type AvroName,
   type AvroType,
-  type Field,
+  type AvroField,
   type NamedAvroType,
-  type Properties,
-  type Reference,
+  type AvroProperties,
+  type AvroTypeReference,
 } from './avro-types.ts';
 
 const typeAttributes = new Set([
@@ -44,7 +44,7 @@ const orders = ['ascending', 'descending', 'ignore'];
 const [newName, olderName] = [/^[A-Za-z_][A-Za-z\d_]*$/, /^[\p{L}_][\p{L}\p{Nd}_]*$/u];
 const sizeMax = 2 ** 31 - 1;
 
-export type AvroRules = {
+export type AvroParserOptions = {
   /**
    * Whether to apply the strict rules for newly registered schemas. Older schemas may have invalid defaults and
    * namespaces such as com.my-shop.
@@ -57,12 +57,12 @@ export type AvroRules = {
 /** Parses schemas in sequence. Each may use the types defined by earlier ones. */
 export class AvroParser {
   readonly #types = new Map<string, NamedAvroType>();
-  readonly #rules: AvroRules;
-  #pending: { reference: Reference; given: string; space: string; place: string }[] = [];
+  readonly #rules: AvroParserOptions;
+  #pending: { reference: AvroTypeReference; given: string; space: string; place: string }[] = [];
   /** The field being parsed, for error messages. */
   #place = '';
 
-  constructor(rules: AvroRules) {
+  constructor(rules: AvroParserOptions) {
     this.#rules = rules;
   }
 
@@ -87,7 +87,7 @@ export class AvroParser {
 
   #resolve(): void {
     for (const { reference, given, space, place } of this.#pending) {
-      const found = this.#types.get(fullName(avroName(given, space))) ?? this.#types.get(given);
+      const found = this.#types.get(fullName(parseAvroName(given, space))) ?? this.#types.get(given);
       const where = place === '' ? '' : `${place}: `;
       if (found === undefined) {
         throw new InvalidSchema(`${where}there is no type "${given}" in this schema or its references`);
@@ -130,7 +130,7 @@ export class AvroParser {
 
   #byName(given: string, space: string): AvroType {
     if (isPrimitiveName(given)) return { kind: given, properties: new Map() };
-    const reference: Reference = { kind: 'reference', target: null };
+    const reference: AvroTypeReference = { kind: 'reference', target: null };
     this.#pending.push({ reference, given, space, place: this.#place });
     return reference;
   }
@@ -162,7 +162,7 @@ export class AvroParser {
     return this.#define({ kind: 'record', isError, fields: parsed, ...namedParts(schema, name, typeAttributes) });
   }
 
-  #field(field: JsonObject, record: AvroName): Field {
+  #field(field: JsonObject, record: AvroName): AvroField {
     const name = this.#checked(field.get('name'), `a field of ${fullName(record)}`);
     const type = field.get('type');
     if (type === undefined) throw new InvalidSchema(`field "${name}" of ${fullName(record)} has no type`);
@@ -225,7 +225,7 @@ export class AvroParser {
   #nameOf(schema: JsonObject, around: string): AvroName {
     const given = schema.get('name');
     if (typeof given !== 'string') throw new InvalidSchema(`"name" is missing in ${shortened(schema)}`);
-    const name = avroName(given, textOf(schema, 'namespace') ?? around);
+    const name = parseAvroName(given, textOf(schema, 'namespace') ?? around);
     this.#checked(name.name, 'a type');
     if (this.#rules.isNew && name.space !== '') {
       for (const part of name.space.split('.')) this.#checked(part, 'a namespace');
@@ -247,7 +247,7 @@ function namedParts(schema: JsonObject, name: AvroName, known: ReadonlySet<strin
   return {
     name,
     doc: textOf(schema, 'doc'),
-    aliases: aliasesOf(schema).map((alias) => avroName(alias, name.space)),
+    aliases: aliasesOf(schema).map((alias) => parseAvroName(alias, name.space)),
     properties: propertiesOf(schema, known),
   };
 }
@@ -264,7 +264,7 @@ function aliasesOf(schema: JsonObject): readonly string[] {
   throw new InvalidSchema(`"aliases" is not a list of names: ${shortened(aliases)}`);
 }
 
-function propertiesOf(schema: JsonObject, known: ReadonlySet<string>): Properties {
+function propertiesOf(schema: JsonObject, known: ReadonlySet<string>): AvroProperties {
   return new Map([...schema].filter(([key]) => !known.has(key)));
 }
 
@@ -274,7 +274,7 @@ function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
   if (typeof value !== 'string' || (type.kind !== 'float' && type.kind !== 'double')) return value;
   const number = Number(value);
   if (value.trim() === '' || (Number.isNaN(number) && value !== 'NaN')) return value;
-  return Number.isFinite(number) ? new JsonNumber(javaDouble(number)) : value;
+  return Number.isFinite(number) ? new JsonNumber(formatJavaDouble(number)) : value;
 }
 
 /** Java identifies a union branch by its name, or by its kind if it has no name. */

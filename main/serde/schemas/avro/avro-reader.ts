@@ -5,7 +5,7 @@ import { ByteReader, toNumberIfSafe, hexText } from '../byte-reader.ts';
 import { decimalText, integerOfBytes } from '../decimals.ts';
 import { isoOfNanoseconds } from '../date-times.ts';
 import { DecimalValue, TimeValue } from '../typed-values.ts';
-import { fullName, type AvroType, type EnumType, type FixedType, type Primitive } from './avro-types.ts';
+import { fullName, type AvroType, type EnumType, type FixedType, type AvroPrimitiveType } from './avro-types.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { branchName, isAmbiguousBranch } from './union-branches.ts';
 
@@ -20,21 +20,21 @@ type NamedBranches = 'none' | 'alike' | 'all';
 type ReadBytes = (bytes: Uint8Array, from: number) => unknown;
 
 /** The returned function throws SchemaProblem if the bytes do not match the schema. */
-export function avroReader(type: AvroType, { namesBranches = false } = {}): ReadBytes {
+export function createAvroReader(type: AvroType, { namesBranches = false } = {}): ReadBytes {
   return whole(new Compiler(namesBranches ? 'all' : 'none').compile(type));
 }
 
 /**
- * Like `avroReader`, but names union branches that would otherwise be ambiguous. Returns null if the schema has none.
+ * Like `createAvroReader`, but names union branches that would otherwise be ambiguous. Returns null if the schema has none.
  */
-export function avroTypedReader(type: AvroType): ReadBytes | null {
+export function createBranchNamingAvroReader(type: AvroType): ReadBytes | null {
   const compiler = new Compiler('alike');
   const read = compiler.compile(type);
   return compiler.hasNamed ? whole(read) : null;
 }
 
-/** Like `avroReader`, for values that follow each other, as in a container file. */
-export function avroSequenceReader(type: AvroType): Read {
+/** Like `createAvroReader`, for values that follow each other, as in a container file. */
+export function createAvroSequenceReader(type: AvroType): Read {
   return new Compiler('none').compile(type);
 }
 
@@ -47,7 +47,7 @@ function whole(read: Read): ReadBytes {
   };
 }
 
-const primitives: Readonly<Record<Primitive['kind'], Read>> = {
+const primitives: Readonly<Record<AvroPrimitiveType['kind'], Read>> = {
   null: () => null,
   boolean: (reader) => {
     const value = reader.byte('a boolean');
@@ -175,7 +175,7 @@ function unionReader(reads: readonly Read[]): Read {
   };
 }
 
-function primitiveReader(type: Primitive): Read {
+function primitiveReader(type: AvroPrimitiveType): Read {
   const read = primitives[type.kind];
   const logical = logicalTypeOf(type);
   if (logical === null || logical.kind === 'uuid') return read;

@@ -6,27 +6,31 @@ export const primitiveNames = ['null', 'boolean', 'int', 'long', 'float', 'doubl
 export type PrimitiveName = (typeof primitiveNames)[number];
 
 /** Attributes outside Avro's core schema syntax, including `logicalType`. */
-export type Properties = ReadonlyMap<string, Json>;
+export type AvroProperties = ReadonlyMap<string, Json>;
 
-export type AvroType = Primitive | Collection | Union | NamedAvroType | Reference;
+export type AvroType = AvroPrimitiveType | AvroCollectionType | AvroUnionType | NamedAvroType | AvroTypeReference;
 
-export type Primitive = { readonly kind: PrimitiveName; readonly properties: Properties };
-export type Collection = { readonly kind: 'array' | 'map'; readonly items: AvroType; readonly properties: Properties };
-export type Union = { readonly kind: 'union'; readonly branches: readonly AvroType[] };
+export type AvroPrimitiveType = { readonly kind: PrimitiveName; readonly properties: AvroProperties };
+export type AvroCollectionType = {
+  readonly kind: 'array' | 'map';
+  readonly items: AvroType;
+  readonly properties: AvroProperties;
+};
+export type AvroUnionType = { readonly kind: 'union'; readonly branches: readonly AvroType[] };
 export type NamedAvroType = RecordType | EnumType | FixedType;
 /** A reference to a named type that is defined elsewhere, possibly an enclosing type. */
-export type Reference = { readonly kind: 'reference'; target: NamedAvroType | null };
+export type AvroTypeReference = { readonly kind: 'reference'; target: NamedAvroType | null };
 
 type NamedParts = {
   readonly name: AvroName;
   readonly doc: string | null;
   readonly aliases: readonly AvroName[];
-  readonly properties: Properties;
+  readonly properties: AvroProperties;
 };
 export type RecordType = NamedParts & {
   readonly kind: 'record';
   readonly isError: boolean;
-  readonly fields: readonly Field[];
+  readonly fields: readonly AvroField[];
 };
 export type EnumType = NamedParts & {
   readonly kind: 'enum';
@@ -35,7 +39,7 @@ export type EnumType = NamedParts & {
 };
 export type FixedType = NamedParts & { readonly kind: 'fixed'; readonly size: number };
 
-export type Field = {
+export type AvroField = {
   readonly name: string;
   readonly type: AvroType;
   readonly doc: string | null;
@@ -43,13 +47,13 @@ export type Field = {
   readonly default: Json | undefined;
   readonly order: string;
   readonly aliases: readonly string[];
-  readonly properties: Properties;
+  readonly properties: AvroProperties;
 };
 
 /** `space` is the namespace, or '' if there is none. */
 export type AvroName = { readonly name: string; readonly space: string };
 
-export function avroName(given: string, space: string): AvroName {
+export function parseAvroName(given: string, space: string): AvroName {
   const dot = given.lastIndexOf('.');
   return dot < 0 ? { name: given, space } : { name: given.slice(dot + 1), space: given.slice(0, dot) };
 }
@@ -59,7 +63,7 @@ export function fullName({ name, space }: AvroName): string {
 }
 
 /** Resolves a reference to its target. Other types are returned unchanged. */
-export function resolveType(type: AvroType): Exclude<AvroType, Reference> {
+export function resolveType(type: AvroType): Exclude<AvroType, AvroTypeReference> {
   if (type.kind !== 'reference') return type;
   if (type.target === null) throw new Error('a reference was not resolved');
   return type.target;

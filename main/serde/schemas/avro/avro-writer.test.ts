@@ -2,23 +2,23 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../../../runtime/simulated/seeded-random.ts';
 import { parseJson } from '../../json/json-tree.ts';
 import { jsonOfValue } from '../value-json.ts';
-import { avroDocument } from './avro-document.ts';
-import { avroReader } from './avro-reader.ts';
+import { parseAvroDocument } from './avro-document.ts';
+import { createAvroReader } from './avro-reader.ts';
 import { randomAvro } from './avro.test-data.ts';
-import { avroWriter } from './avro-writer.ts';
+import { createAvroWriter } from './avro-writer.ts';
 
 const write = (schema: unknown, json: string): Uint8Array =>
-  avroWriter(avroDocument(JSON.stringify(schema)))(parseJson(json));
+  createAvroWriter(parseAvroDocument(JSON.stringify(schema)))(parseJson(json));
 const hexOf = (schema: unknown, json: string): string => Buffer.from(write(schema, json)).toString('hex');
 const record = (...fields: object[]) => ({ type: 'record', name: 'R', namespace: 'shop', fields });
 
 test('round-trips random values of random schemas', () => {
   for (let seed = 1; seed <= 400; seed++) {
     const { schema, json } = randomAvro(seededRandom('avro', seed));
-    const type = avroDocument(JSON.stringify(schema));
-    const bytes = avroWriter(type)(parseJson(json));
+    const type = parseAvroDocument(JSON.stringify(schema));
+    const bytes = createAvroWriter(type)(parseJson(json));
     const context = `seed ${seed}: ${JSON.stringify(schema)}`;
-    expect(jsonOfValue(avroReader(type)(bytes, 0)), context).toBe(json);
+    expect(jsonOfValue(createAvroReader(type)(bytes, 0)), context).toBe(json);
   }
 });
 

@@ -4,17 +4,24 @@
 import { bytesOfUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { ByteWriter } from '../byte-writer.ts';
-import { avroBytes, bytesOfCharacters } from '../byte-text.ts';
+import { parseAvroBytes, latin1ToBytes } from '../byte-text.ts';
 import { bytesOfInteger, fixedLengthIntegerBytes, parseDecimal, parseInteger, rescaleDecimal } from '../decimals.ts';
 import { rejectOnStackOverflow } from '../invalid-schema.ts';
 import { dayNanoseconds, parseDateTime, parseTimeOfDay } from '../date-times.ts';
 import { valuePreview, PathTracker, ValueProblem, type ValuePath } from '../value-problem.ts';
-import { fullName, resolveType, type AvroType, type FixedType, type Primitive, type RecordType } from './avro-types.ts';
+import {
+  fullName,
+  resolveType,
+  type AvroType,
+  type FixedType,
+  type AvroPrimitiveType,
+  type RecordType,
+} from './avro-types.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
-import { bestBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
+import { findBestMatchingBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
 
 /** The returned function throws ValueProblem if a value does not match the schema. */
-export function avroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
+export function createAvroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => {
     const writer = new AvroWriter();
     rejectOnStackOverflow(() => writer.write(type, value));
@@ -119,7 +126,7 @@ class AvroWriter {
       else problems.push(problem);
       this.out.cutTo(start);
     }
-    const best = bestBranches(branches, [...written.keys()], value);
+    const best = findBestMatchingBranches(branches, [...written.keys()], value);
     if (best.length > 1) {
       const names = branches.filter((_, index) => best.includes(index)).map(branchName);
       throw new AmbiguousBranch(this.#place.path, names);
@@ -174,11 +181,11 @@ class AvroWriter {
   }
 
   #bytesOf(value: Json): Uint8Array {
-    const bytes = typeof value !== 'string' ? null : this.#isDefault ? bytesOfCharacters(value) : avroBytes(value);
+    const bytes = typeof value !== 'string' ? null : this.#isDefault ? latin1ToBytes(value) : parseAvroBytes(value);
     return bytes ?? this.#fail('0x and pairs of hex digits', value);
   }
 
-  #primitive(type: Primitive, value: Json): void {
+  #primitive(type: AvroPrimitiveType, value: Json): void {
     const logical = this.#isDefault ? null : logicalTypeOf(type);
     switch (type.kind) {
       case 'null':

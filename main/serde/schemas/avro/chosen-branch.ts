@@ -3,13 +3,13 @@
 import type { Json } from '../../json/json-tree.ts';
 import { ValueProblem } from '../value-problem.ts';
 import type { AvroType } from './avro-types.ts';
-import { avroWriter } from './avro-writer.ts';
-import { bestBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
+import { createAvroWriter } from './avro-writer.ts';
+import { findBestMatchingBranches, candidateBranches, branchName, unwrapNamedBranch } from './union-branches.ts';
 
 type Chosen = { readonly index: number; readonly value: Json };
 
 /** Returns the bare value, or wraps it in the branch name if the writer would not choose this branch for it. */
-export function valueOfBranch(branches: readonly AvroType[], index: number, value: Json): Json {
+export function wrapInBranchNameIfNeeded(branches: readonly AvroType[], index: number, value: Json): Json {
   const branch = branches[index];
   if (branch === undefined) return value;
   const best = writableBranches(branches, value);
@@ -18,14 +18,14 @@ export function valueOfBranch(branches: readonly AvroType[], index: number, valu
 }
 
 /** Returns the branch that the writer would choose and the unwrapped value, or null if no branch matches. */
-export function chosenBranch(branches: readonly AvroType[], value: Json): Chosen | null {
+export function findUnionBranchForValue(branches: readonly AvroType[], value: Json): Chosen | null {
   const [index] = writableBranches(branches, value);
   return index === undefined ? unwritableBranch(branches, value) : { index, value };
 }
 
 function writableBranches(branches: readonly AvroType[], value: Json): readonly number[] {
   const writable = candidateBranches(branches, value).filter((index) => canWrite(branches[index], value));
-  return bestBranches(branches, writable, value);
+  return findBestMatchingBranches(branches, writable, value);
 }
 
 /** Finds the branch of a value that is wrapped in its branch name, or is still incomplete. */
@@ -37,7 +37,7 @@ function unwritableBranch(branches: readonly AvroType[], value: Json): Chosen | 
 function canWrite(branch: AvroType | undefined, value: Json): boolean {
   if (branch === undefined) return false;
   try {
-    avroWriter(branch)(value);
+    createAvroWriter(branch)(value);
     return true;
   } catch (error) {
     if (error instanceof ValueProblem) return false;

@@ -3,7 +3,7 @@
 
 import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { dayNanoseconds } from '../date-times.ts';
-import { fullName, type AvroType, type Properties } from './avro-types.ts';
+import { fullName, type AvroType, type AvroProperties } from './avro-types.ts';
 
 export type LogicalType =
   | { readonly kind: 'decimal'; readonly precision: number; readonly scale: number }
@@ -75,7 +75,7 @@ export function logicalTypeOf(type: AvroType): LogicalType | null {
   return ofNumbers[`${kind} ${name}`] ?? null;
 }
 
-function numberOf(properties: Properties, name: string): number {
+function numberOf(properties: AvroProperties, name: string): number {
   const value = properties.get(name);
   return value instanceof JsonNumber ? Number(value.text) : 0;
 }

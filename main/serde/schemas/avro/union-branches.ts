@@ -18,7 +18,7 @@ export function candidateBranches(branches: readonly AvroType[], value: Json): r
  * Returns the best matches for the value among the `writable` union branches. More than one result means that several
  * records match equally well. A record whose fields are all given is a better match than one that needs defaults.
  */
-export function bestBranches(
+export function findBestMatchingBranches(
   branches: readonly AvroType[],
   writable: readonly number[],
   value: Json,

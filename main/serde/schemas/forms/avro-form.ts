@@ -1,13 +1,13 @@
 // Builds the input form description for an Avro schema. Pure.
 
 import { printJson } from '../../json/json-tree.ts';
-import { resolveType, type AvroType, type Field, type Primitive } from '../avro/avro-types.ts';
+import { resolveType, type AvroType, type AvroField, type AvroPrimitiveType } from '../avro/avro-types.ts';
 import { isVariableDecimal, logicalTypeOf, type LogicalType } from '../avro/logical-types.ts';
-import { chosenBranch, valueOfBranch } from '../avro/chosen-branch.ts';
+import { findUnionBranchForValue, wrapInBranchNameIfNeeded } from '../avro/chosen-branch.ts';
 import { branchName } from '../avro/union-branches.ts';
 import type { FormField, FormType } from './form-type.ts';
 
-export function avroForm(type: AvroType): FormType {
+export function buildAvroForm(type: AvroType): FormType {
   const own = resolveType(type);
   const logical = logicalTypeOf(own);
   const logicalWords = logical && wordsOf(logical);
@@ -16,9 +16,9 @@ export function avroForm(type: AvroType): FormType {
       if (isVariableDecimal(own)) return { kind: 'text', words: 'decimal' };
       return { kind: 'record', words: own.name.name, fields: () => own.fields.map(fieldOf) };
     case 'array':
-      return { kind: 'list', words: 'list', items: () => avroForm(own.items) };
+      return { kind: 'list', words: 'list', items: () => buildAvroForm(own.items) };
     case 'map':
-      return { kind: 'map', words: 'map', items: () => avroForm(own.items) };
+      return { kind: 'map', words: 'map', items: () => buildAvroForm(own.items) };
     case 'union':
       return unionForm(own.branches);
     case 'enum':
@@ -40,23 +40,23 @@ const kinds = {
   float: 'number',
   double: 'number',
   bytes: 'text',
-} as const satisfies Readonly<Record<Exclude<Primitive['kind'], 'string'>, FormType['kind']>>;
+} as const satisfies Readonly<Record<Exclude<AvroPrimitiveType['kind'], 'string'>, FormType['kind']>>;
 
-function fieldOf({ name, type, doc, default: given }: Field): FormField {
+function fieldOf({ name, type, doc, default: given }: AvroField): FormField {
   const own = resolveType(type);
   const isNullable = own.kind === 'union' && own.branches.some(({ kind }) => kind === 'null');
   const absent =
     given !== undefined ? `default ${printJson(given)}` : isNullable || own.kind === 'null' ? 'null' : null;
-  return { name, type: avroForm(type), doc, absent };
+  return { name, type: buildAvroForm(type), doc, absent };
 }
 
 function unionForm(branches: readonly AvroType[]): FormType {
   return {
     kind: 'choice',
     words: branches.map(branchName).join(' or '),
-    options: () => branches.map(avroForm),
-    chosen: (value) => chosenBranch(branches, value),
-    written: (index, value) => valueOfBranch(branches, index, value),
+    options: () => branches.map(buildAvroForm),
+    chosen: (value) => findUnionBranchForValue(branches, value),
+    written: (index, value) => wrapInBranchNameIfNeeded(branches, index, value),
   };
 }
 

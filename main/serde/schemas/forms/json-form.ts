@@ -13,7 +13,7 @@ const optionsMax = 2000;
 /** `steps` counts the enclosing choices, and `options` all alternatives that were built for one subschema. */
 type Effort = { readonly steps: number; readonly options: { count: number } };
 
-export function jsonForm(root: Json): FormType {
+export function buildJsonSchemaForm(root: Json): FormType {
   return formOf(root, root);
 }
 

@@ -2,11 +2,11 @@
 
 import { connectTypeOfMessage } from '../protobuf/connect-types.ts';
 import type { MessageField, MessageType, ScalarName, ValueType } from '../protobuf/message-types.ts';
-import { wrappedScalar } from '../protobuf/proto-reader.ts';
+import { scalarOfWrapperType } from '../protobuf/proto-reader.ts';
 import type { FormField, FormType } from './form-type.ts';
 
-export function protoForm(type: MessageType): FormType {
-  const wrapped = wrappedScalar(type.fullName);
+export function buildProtobufForm(type: MessageType): FormType {
+  const wrapped = scalarOfWrapperType(type.fullName);
   if (wrapped !== null) return scalarForm(wrapped);
   return wellKnown.get(type.fullName) ?? messageForm(type);
 }
@@ -44,7 +44,7 @@ function valueForm(type: ValueType): FormType {
   switch (type.kind) {
     case 'message': {
       const connect = connectTypeOfMessage(type);
-      return connect === null ? protoForm(type) : { kind: 'text', words: connect.words };
+      return connect === null ? buildProtobufForm(type) : { kind: 'text', words: connect.words };
     }
     case 'enum':
       return {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isObject, parseJson, printJson, type Json } from '../../json/json-tree.ts';
-import { messageWriter, type WriterSchema } from '../message-writer.ts';
+import { createMessageWriter, type WriterSchema } from '../message-writer.ts';
 import {
   initialFormValue,
   type FormField,
@@ -9,7 +9,7 @@ import {
   parseNumberInput,
   withFieldValue,
 } from './form-type.ts';
-import { valueForm } from './value-form.ts';
+import { buildFormForSchema } from './value-form.ts';
 
 const avro: WriterSchema = {
   kind: 'AVRO',
@@ -45,7 +45,7 @@ const choice = (type: FormType, name: string) => {
 };
 
 test('lists an Avro record’s fields with their type labels, docs and defaults', () => {
-  const form = valueForm(avro, null);
+  const form = buildFormForSchema(avro, null);
   expect(fieldsOf(form).map(({ name, type, absent, doc }) => [name, type.kind, type.words, absent, doc])).toEqual([
     ['id', 'number', 'long', null, 'Never reused'],
     ['note', 'choice', 'null or string', 'default null', null],
@@ -59,7 +59,7 @@ test('lists an Avro record’s fields with their type labels, docs and defaults'
 });
 
 test('inserts members in schema order and preserves all digits', () => {
-  const form = valueForm(avro, null);
+  const form = buildFormForSchema(avro, null);
   const text = '{"level":"HIGH","odd":1.10,"id":9223372036854775807}';
   const value = withFieldValue(parseJson(text), fieldsOf(form), field(form, 'note'), '');
   expect(printJson(value)).toBe('{"level":"HIGH","odd":1.10,"id":9223372036854775807,"note":""}');
@@ -72,8 +72,8 @@ test('inserts members in schema order and preserves all digits', () => {
 });
 
 test('writes the union branch that the user chose', () => {
-  const ref = choice(valueForm(avro, null), 'ref');
-  const note = choice(valueForm(avro, null), 'note');
+  const ref = choice(buildFormForSchema(avro, null), 'ref');
+  const note = choice(buildFormForSchema(avro, null), 'note');
   expect([note.chosen(null)?.index, note.chosen('')?.index]).toEqual([0, 1]);
   expect(ref.written(0, '12')).toBe('12');
   // Text entered for the int branch must stay in that branch and fail, instead of being written as a string.
@@ -91,7 +91,7 @@ test('keeps only one field of a oneof, and accepts a field’s proto and JSON na
         map<string, int32> counts = 5; optional string note = 6; Pay parent = 7; }
       message Cash { bool exact = 1; }`,
   };
-  const form = valueForm(schema, null);
+  const form = buildFormForSchema(schema, null);
   expect(fieldsOf(form).map(({ name, type, absent }) => [name, type.kind, absent])).toEqual([
     ['id', 'number', '0'],
     ['card_no', 'text', 'not set'],
@@ -126,7 +126,7 @@ test('supports JSON Schema references, alternatives and additional properties', 
       },
     }),
   };
-  const form = valueForm(schema, null);
+  const form = buildFormForSchema(schema, null);
   expect(fieldsOf(form).map(({ name, type, absent }) => [name, type.kind, type.words, absent])).toEqual([
     ['n', 'number', 'integer, from 1', null],
     ['by', 'choice', 'Card or Cash', null],
@@ -143,13 +143,13 @@ test('supports JSON Schema references, alternatives and additional properties', 
 
 test('terminates on self-referencing schemas', () => {
   const endless = '{"anyOf":[{"$ref":"#"},{"type":"null"}]}';
-  expect(valueForm({ kind: 'JSON', text: endless }, null).kind).toBe('choice');
+  expect(buildFormForSchema({ kind: 'JSON', text: endless }, null).kind).toBe('choice');
   const needsItself = '{"type":"record","name":"A","fields":[{"name":"a","type":"A"}]}';
-  expect(isObject(initialFormValue(valueForm({ kind: 'AVRO', text: needsItself }, null)))).toBe(true);
+  expect(isObject(initialFormValue(buildFormForSchema({ kind: 'AVRO', text: needsItself }, null)))).toBe(true);
 });
 
 test('the writer accepts a blank form once its required fields are filled in', () => {
-  const form = valueForm(avro, null);
+  const form = buildFormForSchema(avro, null);
   let value: Json = initialFormValue(form);
   const typed: readonly (readonly [string, Json])[] = [
     ['id', parseNumberInput('9007199254740993')],
@@ -158,6 +158,6 @@ test('the writer accepts a blank form once its required fields are filled in', (
     ['address', parseJson('{"city":""}')],
   ];
   for (const [name, next] of typed) value = withFieldValue(value, fieldsOf(form), field(form, name), next);
-  const bytes = messageWriter(avro).writing(null).write(value);
+  const bytes = createMessageWriter(avro).writing(null).write(value);
   expect(Buffer.from(bytes).toString('hex')).toBe('828080808080802000' + '020a' + '00' + '020e' + '00' + '00');
 });

@@ -4,7 +4,7 @@
 
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
-import { JsonDocuments, locationWithin, type JsonLocation, type JsonReference } from './json-documents.ts';
+import { JsonSchemaRefResolver, locateSubschema, type JsonLocation, type JsonReference } from './json-documents.ts';
 
 /** Keywords whose value is a schema or a list of schemas. */
 const schemaKeywords: ReadonlySet<string> = new Set([
@@ -27,16 +27,16 @@ const addressKeywords: ReadonlySet<string> = new Set([
 const referenceKeywords: ReadonlySet<string> = new Set(['$ref', '$recursiveRef', '$dynamicRef']);
 
 /** A reference that cannot be resolved is kept, so that only the values that need it are refused. */
-export function bundledSchema(document: Json, references: readonly JsonReference[]): Json {
-  return new Bundler(new JsonDocuments(document, references)).bundle();
+export function bundleJsonSchema(document: Json, references: readonly JsonReference[]): Json {
+  return new Bundler(new JsonSchemaRefResolver(document, references)).bundle();
 }
 
 class Bundler {
-  readonly #documents: JsonDocuments;
+  readonly #documents: JsonSchemaRefResolver;
   /** The schemas that are referred to, with their names in `$defs`. */
   readonly #targets = new Map<Json, { readonly name: string; readonly location: JsonLocation }>();
 
-  constructor(documents: JsonDocuments) {
+  constructor(documents: JsonSchemaRefResolver) {
     this.#documents = documents;
   }
 
@@ -54,7 +54,7 @@ class Bundler {
   #copy(json: Json, outer: JsonLocation, start: JsonLocation): Json {
     if (isArray(json)) return json.map((each) => this.#copy(each, outer, start));
     if (!isObject(json)) return json;
-    const location = locationWithin(outer, json);
+    const location = locateSubschema(outer, json);
     const copyAll = (map: JsonObject): Json =>
       new Map([...map].map(([name, each]) => [name, this.#copy(each, location, start)]));
     const copy = new Map<string, Json>();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { parseJson } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
-import { messageWriter, writeJson } from '../message-writer.ts';
-import { jsonChecker } from './json-checker.ts';
+import { createMessageWriter, writeJson } from '../message-writer.ts';
+import { createJsonSchemaValidator } from './json-checker.ts';
 
 const schema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
@@ -30,16 +30,16 @@ test.each([
   ['{"id":1,"owner":5}', 'owner: it fits none of the alternatives'],
   ['{"id":1,"mail":"x"}', 'mail: String does not match format "email"'],
 ])('rejects %s: %s', (json, message) => {
-  expect(() => jsonChecker(JSON.stringify(schema))(parseJson(json))).toThrow(message);
+  expect(() => createJsonSchemaValidator(JSON.stringify(schema))(parseJson(json))).toThrow(message);
 });
 
 test('writes a valid value unchanged except for whitespace', () => {
-  const writer = messageWriter({ kind: 'JSON', text: JSON.stringify(schema) }).writing(null);
+  const writer = createMessageWriter({ kind: 'JSON', text: JSON.stringify(schema) }).writing(null);
   const bytes = writeJson(writer, '{ "kind": "a",\n "id": 9007199254740993 }');
   expect(Buffer.from(bytes).toString()).toBe('{"kind":"a","id":9007199254740993}');
 });
 
 test('throws InvalidSchema for an unresolved reference or a malformed schema', () => {
-  expect(() => jsonChecker('{"$ref":"other.json"}')(1 as never)).toThrow(InvalidSchema);
-  expect(() => jsonChecker('[]')).toThrow(InvalidSchema);
+  expect(() => createJsonSchemaValidator('{"$ref":"other.json"}')(1 as never)).toThrow(InvalidSchema);
+  expect(() => createJsonSchemaValidator('[]')).toThrow(InvalidSchema);
 });

@@ -5,11 +5,11 @@ import { errorMessage } from '../../../core/error-message.ts';
 import { printJson, type Json } from '../../json/json-tree.ts';
 import { InvalidSchema, rejectOnStackOverflow } from '../invalid-schema.ts';
 import { ValueProblem, type ValuePath } from '../value-problem.ts';
-import { jsonDocument } from './json-document.ts';
+import { parseJsonSchemaDocument } from './json-document.ts';
 
 /** Throws InvalidSchema. The returned function throws ValueProblem for an invalid value. */
-export function jsonChecker(text: string): (value: Json) => void {
-  const schema = JSON.parse(printJson(jsonDocument(text))) as Schema | boolean;
+export function createJsonSchemaValidator(text: string): (value: Json) => void {
+  const schema = JSON.parse(printJson(parseJsonSchemaDocument(text))) as Schema | boolean;
   const validator = asInvalidSchema(() => new Validator(schema, draftOf(schema), false));
   return (value) => {
     const { valid, errors } = asInvalidSchema(() => validator.validate(JSON.parse(printJson(value))));

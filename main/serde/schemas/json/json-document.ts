@@ -3,19 +3,19 @@
 
 import { isObject, JsonProblem, parseJson, type Json } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
-import { schemaTexts } from '../schema-text.ts';
-import { bundledSchema } from './json-bundle.ts';
+import { extractSchemas } from '../schema-text.ts';
+import { bundleJsonSchema } from './json-bundle.ts';
 
 /** Returns a schema whose references are all local. Throws InvalidSchema. */
-export function jsonDocument(text: string): Json {
-  const [main, ...others] = schemaTexts(text, 'JSON Schema');
+export function parseJsonSchemaDocument(text: string): Json {
+  const [main, ...others] = extractSchemas(text, 'JSON Schema');
   const references = others.map(({ text: schema }) => {
     const json = schemaOf(schema);
     const name = isObject(json) ? (json.get('$id') ?? json.get('id')) : null;
     if (typeof name !== 'string') throw new InvalidSchema('every schema after the first needs an "$id"');
     return { name, schema };
   });
-  return bundledSchema(schemaOf(main?.text ?? ''), references);
+  return bundleJsonSchema(schemaOf(main?.text ?? ''), references);
 }
 
 function schemaOf(text: string): Json {

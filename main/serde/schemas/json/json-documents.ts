@@ -15,7 +15,7 @@ const metaSchema = /^https?:\/\/json-schema\.org\/(?:draft-0[3467]|draft\/20\d\d
 /** The maximum depth at which `$id` and anchors are indexed. */
 const depthMax = 100;
 
-export class JsonDocuments {
+export class JsonSchemaRefResolver {
   readonly root: JsonLocation;
   /** Keyed by URI, which includes a fragment only for anchors. */
   readonly #places = new Map<string, JsonLocation>();
@@ -78,7 +78,7 @@ export class JsonDocuments {
 }
 
 /** Returns the location of a subschema. One with its own `$id` is a document and the base of its references. */
-export function locationWithin(outer: JsonLocation, json: Json): JsonLocation {
+export function locateSubschema(outer: JsonLocation, json: Json): JsonLocation {
   const id = isObject(json) && json !== outer.document ? (json.get('$id') ?? json.get('id')) : null;
   if (typeof id !== 'string' || /^#|#./.test(id)) return { ...outer, json };
   return { json, document: json, base: resolved(id, outer.base) };

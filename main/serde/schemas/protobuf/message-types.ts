@@ -1,21 +1,21 @@
 // Protobuf message types with their field types resolved, as the reader and writer need them. Pure.
 
 import { InvalidSchema } from '../invalid-schema.ts';
-import { schemaTexts, withReferenceHint } from '../schema-text.ts';
+import { extractSchemas, withReferenceHint } from '../schema-text.ts';
 import {
   fieldOfGroup,
   messagesOfGroups,
   optionText,
   scalarTypes,
-  type Field,
-  type Message,
+  type FieldDeclaration,
+  type MessageDeclaration,
   type ProtoEnum,
   type ProtoFile,
 } from './proto-file.ts';
-import { fileFeatures, applyFeatureOptions, type Features } from './proto-features.ts';
-import { isMapEntry, qualifyName, ProtoNames } from './proto-names.ts';
+import { fileFeatures, applyFeatureOptions, type ProtoEditionFeatures } from './proto-features.ts';
+import { isMapEntry, qualifyName, ProtoNameResolver } from './proto-names.ts';
 import { parseProtoFiles } from './proto-parser.ts';
-import { wellKnownText } from './well-known-files.ts';
+import { wellKnownProtoSource } from './well-known-files.ts';
 
 export type ScalarName = keyof typeof scalarWireTypes;
 
@@ -74,7 +74,7 @@ export class MessageTypes {
   readonly names: readonly string[];
   /** The top-level messages of the main file, in declaration order. */
   readonly #roots: readonly Placed[];
-  readonly #names: ProtoNames;
+  readonly #names: ProtoNameResolver;
   readonly #files: readonly ProtoFile[];
   /** Keyed by the message's full name. */
   readonly #fileOf: ReadonlyMap<string, ProtoFile>;
@@ -90,12 +90,12 @@ export class MessageTypes {
    * InvalidSchema.
    */
   constructor(text: string, { isMainFirst = false }: { readonly isMainFirst?: boolean } = {}) {
-    const texts = schemaTexts(text, 'Protobuf');
+    const texts = extractSchemas(text, 'Protobuf');
     this.#files = parseProtoFiles(texts.map((each) => each.text).join('\n'));
     const [first, ...others] = this.#files;
     if (first === undefined) throw new InvalidSchema('there is no message in this file');
-    const wellKnown = parseProtoFiles(wellKnownText);
-    this.#names = new ProtoNames(first, [...wellKnown, ...others]);
+    const wellKnown = parseProtoFiles(wellKnownProtoSource);
+    this.#names = new ProtoNameResolver(first, [...wellKnown, ...others]);
     const placesOf = (file: ProtoFile) =>
       rootsOf(file)
         .flatMap(withGroups)
@@ -201,7 +201,7 @@ export class MessageTypes {
     const file = this.#fileOf.get(scope);
     if (type?.kind !== 'message' || file === undefined) return [];
     const features = fileFeatures(file);
-    const declaredIn = (own: Pick<Message, 'fields' | 'groups'>, oneof: string | null): Declared[] => [
+    const declaredIn = (own: Pick<MessageDeclaration, 'fields' | 'groups'>, oneof: string | null): Declared[] => [
       ...own.fields.map((field) => ({ field, scope, features, oneof, isGroup: false })),
       ...own.groups.map((group) => ({ field: fieldOfGroup(group), scope, features, oneof, isGroup: true })),
     ];
@@ -273,14 +273,14 @@ export class MessageTypes {
 
 /** A field with the context of its declaration. Type names are resolved from `scope`. */
 type Declared = {
-  readonly field: Field;
+  readonly field: FieldDeclaration;
   readonly scope: string;
-  readonly features: Features;
+  readonly features: ProtoEditionFeatures;
   readonly oneof: string | null;
   readonly isGroup: boolean;
 };
 
-type Placed = { readonly fullName: string; readonly message: Message };
+type Placed = { readonly fullName: string; readonly message: MessageDeclaration };
 
 function rootsOf({ packageName, types }: ProtoFile): readonly Placed[] {
   return placed(types, packageName ?? '');

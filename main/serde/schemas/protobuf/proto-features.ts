@@ -3,14 +3,14 @@
 
 import { optionText, type ProtoFile, type ProtoOption } from './proto-file.ts';
 
-export type Features = {
+export type ProtoEditionFeatures = {
   readonly presence: string;
   readonly repeatedEncoding: string;
   readonly messageEncoding: string;
 };
 
-export function fileFeatures({ syntax, options }: ProtoFile): Features {
-  const defaults: Features = {
+export function fileFeatures({ syntax, options }: ProtoFile): ProtoEditionFeatures {
+  const defaults: ProtoEditionFeatures = {
     presence: syntax === 'proto3' ? 'IMPLICIT' : 'EXPLICIT',
     repeatedEncoding: syntax === null || syntax === 'proto2' ? 'EXPANDED' : 'PACKED',
     messageEncoding: 'LENGTH_PREFIXED',
@@ -22,7 +22,10 @@ export function fileFeatures({ syntax, options }: ProtoFile): Features {
  * Applies the feature options of a file or field to the inherited features. They apply in any syntax, because a
  * registry that receives a compiled descriptor drops its edition but keeps its features.
  */
-export function applyFeatureOptions(inherited: Features, options: readonly ProtoOption[]): Features {
+export function applyFeatureOptions(
+  inherited: ProtoEditionFeatures,
+  options: readonly ProtoOption[],
+): ProtoEditionFeatures {
   return {
     presence: featureOf(options, 'field_presence') ?? inherited.presence,
     repeatedEncoding: featureOf(options, 'repeated_field_encoding') ?? inherited.repeatedEncoding,

@@ -8,22 +8,22 @@ export type ProtoFile = {
   readonly publicImports: readonly string[];
   readonly options: readonly ProtoOption[];
   readonly types: readonly ProtoType[];
-  readonly extensions: readonly Extend[];
-  readonly services: readonly Service[];
+  readonly extensions: readonly ExtendDeclaration[];
+  readonly services: readonly ServiceDeclaration[];
 };
 
-export type ProtoType = Message | ProtoEnum;
+export type ProtoType = MessageDeclaration | ProtoEnum;
 
-export type Message = {
+export type MessageDeclaration = {
   readonly kind: 'message';
   readonly name: string;
   readonly reserved: readonly NumberRanges[];
   readonly options: readonly ProtoOption[];
-  readonly fields: readonly Field[];
-  readonly oneofs: readonly Oneof[];
-  readonly groups: readonly Group[];
+  readonly fields: readonly FieldDeclaration[];
+  readonly oneofs: readonly OneofDeclaration[];
+  readonly groups: readonly GroupDeclaration[];
   readonly extensionRanges: readonly ExtensionRange[];
-  readonly extensions: readonly Extend[];
+  readonly extensions: readonly ExtendDeclaration[];
   readonly types: readonly ProtoType[];
 };
 
@@ -37,7 +37,7 @@ export type ProtoEnum = {
 
 export type EnumValue = { readonly name: string; readonly number: number; readonly options: readonly ProtoOption[] };
 
-export type Field = {
+export type FieldDeclaration = {
   readonly label: 'optional' | 'required' | 'repeated' | null;
   /** A scalar, a type name as written in the source, or `map<key, value>`. */
   readonly type: string;
@@ -46,24 +46,25 @@ export type Field = {
   readonly options: readonly ProtoOption[];
 };
 
-export type Oneof = {
+export type OneofDeclaration = {
   readonly name: string;
   readonly options: readonly ProtoOption[];
-  readonly fields: readonly Field[];
-  readonly groups: readonly Group[];
+  readonly fields: readonly FieldDeclaration[];
+  readonly groups: readonly GroupDeclaration[];
 };
 
 /** A proto2 group, which declares a field and its message type together. */
-export type Group = Pick<Field, 'label' | 'name' | 'number'> & Pick<Message, 'fields' | 'groups'>;
-export type Extend = { readonly name: string; readonly fields: readonly Field[] };
+export type GroupDeclaration = Pick<FieldDeclaration, 'label' | 'name' | 'number'> &
+  Pick<MessageDeclaration, 'fields' | 'groups'>;
+export type ExtendDeclaration = { readonly name: string; readonly fields: readonly FieldDeclaration[] };
 export type ExtensionRange = { readonly numbers: NumberRanges; readonly options: readonly ProtoOption[] };
 
-export type Service = {
+export type ServiceDeclaration = {
   readonly name: string;
   readonly options: readonly ProtoOption[];
-  readonly methods: readonly Method[];
+  readonly methods: readonly RpcDeclaration[];
 };
-export type Method = {
+export type RpcDeclaration = {
   readonly name: string;
   readonly input: string;
   readonly output: string;
@@ -112,12 +113,12 @@ export function mapTypeOf(type: string): MapType | null {
   return match === null ? null : { key: match[1] ?? '', value: match[2] ?? '' };
 }
 
-export function fieldOfGroup({ label, name, number }: Group): Field {
+export function fieldOfGroup({ label, name, number }: GroupDeclaration): FieldDeclaration {
   return { label, type: name, name: name.toLowerCase(), number, options: [] };
 }
 
 /** Returns the nested message types that a message's groups define. */
-export function messagesOfGroups({ groups, oneofs }: Message): readonly Message[] {
+export function messagesOfGroups({ groups, oneofs }: MessageDeclaration): readonly MessageDeclaration[] {
   return [...groups, ...oneofs.flatMap((oneof) => oneof.groups)].map(({ name, fields, groups: inside }) => ({
     kind: 'message',
     name,

@@ -34,7 +34,7 @@ function known(fullName: string, kind: NamedType['kind']): [string, NamedType] {
   return [fullName, { fullName, localName, kind, type: null, isForeign: true }];
 }
 
-export class ProtoNames {
+export class ProtoNameResolver {
   readonly #types = new Map<string, NamedType>();
   readonly packageName: string;
 

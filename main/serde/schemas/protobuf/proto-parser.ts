@@ -2,20 +2,20 @@
 
 import {
   fieldNumberMax,
-  type Extend,
+  type ExtendDeclaration,
   type ExtensionRange,
-  type Field,
-  type Group,
-  type Message,
-  type Method,
+  type FieldDeclaration,
+  type GroupDeclaration,
+  type MessageDeclaration,
+  type RpcDeclaration,
   type NumberRanges,
-  type Oneof,
+  type OneofDeclaration,
   type OptionValue,
   type ProtoEnum,
   type ProtoFile,
   type ProtoOption,
   type ProtoType,
-  type Service,
+  type ServiceDeclaration,
 } from './proto-file.ts';
 import { isQuoted, ProtoTokens } from './proto-tokens.ts';
 
@@ -56,8 +56,8 @@ class ProtoParser {
     const [imports, publicImports]: [string[], string[]] = [[], []];
     const options: ProtoOption[] = [];
     const types: ProtoType[] = [];
-    const extensions: Extend[] = [];
-    const services: Service[] = [];
+    const extensions: ExtendDeclaration[] = [];
+    const services: ServiceDeclaration[] = [];
     const beginsNext = (): boolean => {
       const hasContent = packageName !== null || types.length > 0;
       return ['syntax', 'edition'].includes(tokens.peek())
@@ -123,16 +123,16 @@ class ProtoParser {
     return isModifier ? this.#tokens.next() : word;
   }
 
-  #message(): Message {
+  #message(): MessageDeclaration {
     const name = this.#tokens.name('the name of a message');
     if (++this.#depth > depthMax) this.#tokens.fail(`messages are nested more than ${depthMax} deep`);
     const reserved: NumberRanges[] = [];
     const options: ProtoOption[] = [];
-    const fields: Field[] = [];
-    const oneofs: Oneof[] = [];
-    const groups: Group[] = [];
+    const fields: FieldDeclaration[] = [];
+    const oneofs: OneofDeclaration[] = [];
+    const groups: GroupDeclaration[] = [];
     const extensionRanges: ExtensionRange[] = [];
-    const extensions: Extend[] = [];
+    const extensions: ExtendDeclaration[] = [];
     const types: ProtoType[] = [];
     this.#block((first) => {
       const word = this.#withoutVisibility(first);
@@ -180,11 +180,11 @@ class ProtoParser {
     return { kind: 'enum', name, reserved, options, values };
   }
 
-  #oneof(): Oneof {
+  #oneof(): OneofDeclaration {
     const name = this.#tokens.name('the name of a oneof');
     const options: ProtoOption[] = [];
-    const fields: Field[] = [];
-    const groups: Group[] = [];
+    const fields: FieldDeclaration[] = [];
+    const groups: GroupDeclaration[] = [];
     this.#block((word) => {
       if (word === 'option') return void options.push(this.#optionLine());
       const found = this.#fieldOrGroup(word);
@@ -194,9 +194,9 @@ class ProtoParser {
     return { name, options, fields, groups };
   }
 
-  #extend(): Extend {
+  #extend(): ExtendDeclaration {
     const name = this.#tokens.name('the name of a message');
-    const fields: Field[] = [];
+    const fields: FieldDeclaration[] = [];
     this.#block((word) => {
       const found = this.#fieldOrGroup(word);
       if (!('fields' in found)) fields.push(found);
@@ -204,15 +204,15 @@ class ProtoParser {
     return { name, fields };
   }
 
-  #fieldOrGroup(first: string): Field | Group {
+  #fieldOrGroup(first: string): FieldDeclaration | GroupDeclaration {
     const tokens = this.#tokens;
-    const label = labels.includes(first) ? (first as Field['label']) : null;
+    const label = labels.includes(first) ? (first as FieldDeclaration['label']) : null;
     const type = label === null ? first : tokens.next();
     if (type === 'group') {
       const name = tokens.name('the name of a group');
       const number = this.#number();
-      const fields: Field[] = [];
-      const groups: Group[] = [];
+      const fields: FieldDeclaration[] = [];
+      const groups: GroupDeclaration[] = [];
       if (++this.#depth > depthMax) tokens.fail(`groups are nested more than ${depthMax} deep`);
       this.#block((word) => {
         const found = this.#fieldOrGroup(word);
@@ -248,10 +248,10 @@ class ProtoParser {
     return number;
   }
 
-  #service(): Service {
+  #service(): ServiceDeclaration {
     const name = this.#tokens.name('the name of a service');
     const options: ProtoOption[] = [];
-    const methods: Method[] = [];
+    const methods: RpcDeclaration[] = [];
     this.#block((word) => {
       if (word === 'option') options.push(this.#optionLine());
       else if (word === 'rpc') methods.push(this.#method());
@@ -260,7 +260,7 @@ class ProtoParser {
     return { name, options, methods };
   }
 
-  #method(): Method {
+  #method(): RpcDeclaration {
     const tokens = this.#tokens;
     const name = tokens.name('the name of a method');
     const side = (): { type: string; isStream: boolean } => {

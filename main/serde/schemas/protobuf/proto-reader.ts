@@ -156,7 +156,7 @@ export class ProtoReader {
     if (!name.startsWith('google.protobuf.')) return fields;
     const whole = (field: string): bigint => BigInt((fields.get(field) ?? 0) as number | bigint);
     const nanoseconds = (): bigint => whole('seconds') * 1_000_000_000n + whole('nanos');
-    const wrapped = wrappedScalar(name);
+    const wrapped = scalarOfWrapperType(name);
     // A wrapper of a default value is an empty message, which means false, 0 or "".
     if (wrapped !== null) return fields.get('value') ?? scalarDefault(wrapped);
     switch (name) {
@@ -213,7 +213,7 @@ export function hasSpecialJsonForm({ fullName }: MessageType): boolean {
   return /^google\.protobuf\.(?:Any|Duration|FieldMask|Struct|Timestamp|(?!Enum)\w*Value)$/.test(fullName);
 }
 
-export function wrappedScalar(fullName: string): ScalarName | null {
+export function scalarOfWrapperType(fullName: string): ScalarName | null {
   const name = /^google\.protobuf\.(Double|Float|Int64|UInt64|Int32|UInt32|Bool|String|Bytes)Value$/.exec(
     fullName,
   )?.[1];

@@ -5,12 +5,12 @@ import { jsonOfValue } from '../value-json.ts';
 import { MessageTypes } from './message-types.ts';
 import { randomProto } from './proto.test-data.ts';
 import { ProtoReader } from './proto-reader.ts';
-import { protoWriter } from './proto-writer.ts';
+import { createProtoWriter } from './proto-writer.ts';
 
 const head = 'syntax = "proto3"; package a; ';
 const write = (text: string, json: string): Uint8Array => {
   const types = new MessageTypes(text, { isMainFirst: true });
-  return protoWriter(types, types.find(null))(parseJson(json));
+  return createProtoWriter(types, types.find(null))(parseJson(json));
 };
 const hexOf = (fields: string, json: string): string =>
   Buffer.from(write(`${head} message M { ${fields} }`, json)).toString('hex');

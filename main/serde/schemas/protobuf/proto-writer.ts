@@ -19,10 +19,10 @@ import {
   type ValueType,
 } from './message-types.ts';
 import { groupWireTypes } from './proto-guess.ts';
-import { hasSpecialJsonForm, wrappedScalar } from './proto-reader.ts';
+import { hasSpecialJsonForm, scalarOfWrapperType } from './proto-reader.ts';
 
 /** The returned function throws ValueProblem if a value does not match the message type. */
-export function protoWriter(types: MessageTypes, type: MessageType): (value: Json) => Uint8Array<ArrayBuffer> {
+export function createProtoWriter(types: MessageTypes, type: MessageType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => new ProtoWriter(types).message(type, value);
 }
 
@@ -216,7 +216,7 @@ class ProtoWriter {
       return connect.write(text) ?? this.#fail(`a ${connect.words},`, value);
     }
     if (!type.fullName.startsWith('google.protobuf.')) return null;
-    if (wrappedScalar(type.fullName) !== null) return new Map([['value', value]]);
+    if (scalarOfWrapperType(type.fullName) !== null) return new Map([['value', value]]);
     switch (type.fullName) {
       case 'google.protobuf.Timestamp':
         return typeof value === 'string' ? this.#timestamp(value) : null;

@@ -1,7 +1,7 @@
 // Definitions of Google's and Confluent's well-known types, which schemas can import without a registry reference.
 // Pure.
 
-export const wellKnownText = `
+export const wellKnownProtoSource = `
 syntax = "proto3";
 package google.protobuf;
 message Timestamp { int64 seconds = 1; int32 nanos = 2; }

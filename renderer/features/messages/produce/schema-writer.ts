@@ -2,13 +2,13 @@
 
 import type { SchemaForReading, SchemaForWriting } from '../../../../main/contract/endpoints/schemas.ts';
 import { errorMessage } from '../../../../main/core/error-message.ts';
-import { extentOfValue, indentJson, isJson } from '../../../../main/serde/json/exact-json.ts';
+import { findValueRange, indentJson, isJson } from '../../../../main/serde/json/exact-json.ts';
 import type { Random } from '../../../../main/serde/generator/field-values.ts';
 import type { FormType } from '../../../../main/serde/schemas/forms/form-type.ts';
 import type { MessageWriter } from '../../../../main/serde/schemas/message-writer.ts';
 import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
 import { printJson } from '../../../../main/serde/json/json-tree.ts';
-import { framingBytes, pretty, schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
+import { framingBytes, prettyPrintIfJson, schemaIdOf } from '../../../../main/serde/decoders/decoders.ts';
 import { decodeWithSchema } from '../../../../main/serde/decoders/registry-decoder.ts';
 import { withHeaderFraming } from '../../../../main/serde/decoders/schema-reference.ts';
 import {
@@ -53,7 +53,7 @@ export class SchemaWriter {
   private constructor(schema: Schema, modules: Modules) {
     this.schema = schema;
     this.#modules = modules;
-    this.#writer = modules.writing.messageWriter(schema);
+    this.#writer = modules.writing.createMessageWriter(schema);
   }
 
   /** Throws InvalidSchema. */
@@ -105,8 +105,8 @@ export class SchemaWriter {
   named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedPart {
     const { places } = this.#writer.writing(message);
     const { id, guid } = this.schema;
-    const { addConfluentFraming, schemaHeader } = this.#modules.framing;
-    if (naming === 'header' && guid) return { bytes: payload, header: schemaHeader(guid, places) };
+    const { addConfluentFraming, encodeSchemaHeader } = this.#modules.framing;
+    if (naming === 'header' && guid) return { bytes: payload, header: encodeSchemaHeader(guid, places) };
     if (id === null) return { bytes: payload, header: null };
     return { bytes: addConfluentFraming(id, places, payload), header: null };
   }
@@ -119,20 +119,20 @@ export class SchemaWriter {
     } catch (error) {
       const path = (error as { readonly path?: ValuePath }).path ?? [];
       const extent = isJson(json)
-        ? extentOfValue(json, path)
+        ? findValueRange(json, path)
         : { from: placeIn(json, errorMessage(error)), to: json.length };
       return { ...extent, message: errorMessage(error), path };
     }
   }
 
   form(message: string | null): FormType {
-    return this.#modules.forms.valueForm(this.schema, message);
+    return this.#modules.forms.buildFormForSchema(this.schema, message);
   }
 
   /** Generates a random valid value. Throws if none can be found. */
   example(message: string | null): string {
-    const { valueGenerator } = this.#modules.generating;
-    const value = valueGenerator(this.schema, message)(unseededRandom);
+    const { createValueGenerator } = this.#modules.generating;
+    const value = createValueGenerator(this.schema, message)(unseededRandom);
     return indentJson(printJson(value));
   }
 
@@ -147,7 +147,7 @@ export class SchemaWriter {
     if (kind !== 'json') return null;
     const { message, from } = this.#startOf(named);
     const payload = header === null ? bytes.subarray(from) : bytes;
-    return { text: pretty(this.#writer.toEdit(payload) ?? text), message, payload };
+    return { text: prettyPrintIfJson(this.#writer.toEdit(payload) ?? text), message, payload };
   }
 
   #readBare(bytes: Uint8Array): ReadValue | null {
@@ -157,7 +157,7 @@ export class SchemaWriter {
     const saved: SavedSchema = { name, kind: kinds[kind], text, message };
     const read = findDecoder(`schema:${name}`, [saved]).decode(bytes);
     if (read.problem !== null) return null;
-    return { text: pretty(this.#writer.toEdit(bytes) ?? read.text), message, payload: bytes };
+    return { text: prettyPrintIfJson(this.#writer.toEdit(bytes) ?? read.text), message, payload: bytes };
   }
 
   /** Returns the Protobuf message type and the offset at which the payload starts. */
