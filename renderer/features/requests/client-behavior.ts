@@ -11,7 +11,7 @@ export type TimeRange = { readonly fromMs: number; readonly toMs: number };
 export type ClientOutage = { readonly fromMs: number; readonly toMs: number | null };
 
 /** A run of consecutive requests with the same API, broker and outcome. */
-export type ConsecutiveRequestGroup = {
+export type SimilarRequestGroup = {
   readonly atMs: number;
   readonly api: string;
   readonly brokerId: number;
@@ -46,7 +46,7 @@ export type ClientBehavior = {
    */
   readonly gap: { readonly api: string; readonly ms: number } | null;
   /** The client's requests during its outage. */
-  readonly steps: readonly ConsecutiveRequestGroup[];
+  readonly steps: readonly SimilarRequestGroup[];
   readonly lanes: readonly ClientTimelineRow[];
 };
 
@@ -163,8 +163,8 @@ function longestGapMs(requests: readonly RequestView[], api: string, { fromMs, t
   return times.reduce((longest, time, index) => Math.max(longest, time - (times[index - 1] ?? time)), 0);
 }
 
-function stepsOf(requests: readonly RequestView[]): readonly ConsecutiveRequestGroup[] {
-  const steps: ConsecutiveRequestGroup[] = [];
+function stepsOf(requests: readonly RequestView[]): readonly SimilarRequestGroup[] {
+  const steps: SimilarRequestGroup[] = [];
   for (const request of requests) {
     const { wallMs: atMs, api, brokerId } = request;
     const outcome = describeRequestOutcome(request);
@@ -181,8 +181,8 @@ function stepsOf(requests: readonly RequestView[]): readonly ConsecutiveRequestG
  * Groups requests by API, broker and outcome, even if they are not consecutive, since a client alternates between
  * brokers.
  */
-export function summarizeRequests(requests: readonly RequestView[]): readonly ConsecutiveRequestGroup[] {
-  const sums = new Map<string, ConsecutiveRequestGroup>();
+export function summarizeRequests(requests: readonly RequestView[]): readonly SimilarRequestGroup[] {
+  const sums = new Map<string, SimilarRequestGroup>();
   for (const step of requests.flatMap((request) => stepsOf([request]))) {
     const key = `${step.api} ${step.brokerId} ${step.outcome}`;
     const known = sums.get(key);
