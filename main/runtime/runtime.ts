@@ -114,7 +114,7 @@ export type Disk = {
   markPower(path: string): void;
   /**
    * Whether the machine has certainly kept running since `markPower(path)`. If so, every completed write to that disk
-   * is intact, synced or not. Only a write that a kill interrupted can be incomplete.
+   * is intact, synced or not. A write can be incomplete only if its process was killed during that write.
    */
   hasKeptPower(path: string): boolean;
   /** Total and usable bytes of the volume that holds `path`. */
@@ -133,9 +133,9 @@ export type Connection = {
   /** On a TLS connection, this is set before the first bytes are delivered. */
   readonly tlsPeer?: TlsPeer | null;
   /**
-   * Sets the receivers. Call it once, before the end of the event that opened the connection. `onClose` is called
-   * exactly once. A chunk is valid only during `onData`, because its memory is reused, so copy anything that must be
-   * kept.
+   * Sets the callbacks that receive the connection's events. Call this method once, in the same event-loop callback
+   * that provided the connection. `onClose` is called exactly once. A chunk is valid only during `onData`, because its
+   * memory is reused, so copy anything that must be kept.
    */
   handle(receivers: {
     onData(chunk: Buffer): void;
@@ -164,8 +164,8 @@ export type ListenOptions = {
   readonly port: number;
   /**
    * The TLS context, or undefined for plaintext. A TLS connection is passed to `onConnection` as soon as it is
-   * accepted. Its handshake starts once it has receivers and is not paused, and a failed handshake closes it with a
-   * 'handshake' NetworkError.
+   * accepted. The handshake starts once `handle` has been called and the connection is not paused. A failed handshake
+   * closes the connection with a 'handshake' NetworkError.
    */
   readonly tls?: TlsContext | undefined;
 };
@@ -226,7 +226,7 @@ export type Runtime = {
   readonly random: Random;
   readonly disk: Disk;
   readonly network: Network;
-  /** Terminates this process or simulated node after a fatal error. No further code of it runs. */
+  /** Terminates this process or simulated node after a fatal error, and never returns. */
   fatal(error: unknown): never;
   /** The resource usage of this process, for telemetry. All values are zero in the simulation. */
   usage(): ProcessUsage;

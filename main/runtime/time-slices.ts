@@ -1,10 +1,13 @@
-// Runs long work in short time slices (turns), so that the event loop can serve heartbeats, clients and the quorum in
-// between. All work on one clock shares the same time budget, so several tasks block the loop no longer than one.
+// Runs long tasks in short time slices, so that the event loop can serve heartbeats, clients and the quorum in between.
+// The queued tasks on one clock share 8 ms per event-loop iteration. A new task's first slice runs immediately, in
+// addition to those 8 ms.
 
 import type { Clock } from './runtime.ts';
 
 const turnMs = 8;
-/** The length of a task's first time slice if other tasks are already queued. Most tasks finish within it. */
+/**
+ * The length of a new task's first time slice if other tasks are already queued. Most tasks finish within this time.
+ */
 const crowdedTurnMs = 2;
 
 type Work = {
@@ -40,7 +43,7 @@ function wait(clock: Clock, work: Work): void {
   clock.soon(() => takeRound(clock));
 }
 
-/** Runs queued work until the time budget is spent. Unfinished work moves to the back of the queue. */
+/** Runs queued tasks for up to `turnMs` in total. An unfinished task moves to the back of the queue. */
 function takeRound(clock: Clock): void {
   const waiting = waitingOf.get(clock) ?? [];
   const endMs = clock.monotonicMs() + turnMs;

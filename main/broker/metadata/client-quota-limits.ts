@@ -15,7 +15,8 @@ export function resolveQuota(image: ClientQuotasImage, key: string, client: Quot
   const { principal } = client;
   const user = principal.startsWith(principalPrefix) ? principal.slice(principalPrefix.length) : principal;
   const clientId = client.clientId ?? '';
-  // A null name is the default entity. An omitted entity type matches any user or client id.
+  // In a quota entity, a null name stands for the default user or default client id. An entity that omits the user or
+  // the client id matches any value of it.
   const both = (userName: string | null, clientName: string | null): QuotaEntity => [
     { entityType: 'user', entityName: userName },
     { entityType: 'client-id', entityName: clientName },

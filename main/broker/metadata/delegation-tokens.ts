@@ -12,8 +12,9 @@ export function readDelegationTokenSecret(settings: BrokerSettings): string | nu
 }
 
 /**
- * The token APIs require a client that authenticated without a token. That excludes the anonymous principal, which
- * plaintext connections and TLS connections without a client certificate get.
+ * Whether the client may use the delegation token APIs, which requires having authenticated by some means other than a
+ * token. The anonymous principal, used for plaintext connections and for TLS connections without a client certificate,
+ * may not.
  */
 export function mayUseTokenApis({ principal, isByToken }: Requester): boolean {
   return isByToken !== true && principal !== anonymousPrincipal;

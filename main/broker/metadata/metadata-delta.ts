@@ -1,10 +1,10 @@
-// Replays metadata records on top of an image, tracks what they change, and builds the next image. This is the only way
-// to change metadata.
+// Replays metadata records on top of an image, tracks what they change, and builds the next image. All metadata changes
+// go through this class.
 //
-// Replay is deterministic, so every node derives the same image from the same log. It never modifies the previous
-// image, which readers may still hold: a map is copied on its first change, and unchanged parts are shared. A record
-// that changes an unknown broker, topic or partition fails an assertion, because skipping it would let this node's
-// state diverge from the others.
+// Replay is deterministic, so every node derives the same image from the same log. Replay never modifies the previous
+// image, which other components may still be using: a map is copied on its first change, and unchanged parts are
+// shared. A record that changes an unknown broker, topic or partition fails an assertion, because skipping the record
+// would let this node's metadata diverge from that of the other nodes.
 
 import { present, unreachable } from '../../core/assert.ts';
 import type {
@@ -40,7 +40,10 @@ class MapDraft<K, V> {
   #after: Map<K, V> | null = null;
   readonly changed = new Set<K>();
 
-  /** `startsEmpty` is set for a snapshot. The draft then starts empty and marks every key of `before` as changed. */
+  /**
+   * Creates a draft of the map `before`. With `startsEmpty`, which is set when loading a snapshot, the draft starts
+   * empty and every key of `before` counts as changed.
+   */
   constructor(before: ReadonlyMap<K, V>, startsEmpty: boolean) {
     this.#before = before;
     if (!startsEmpty) return;
@@ -78,7 +81,8 @@ export type MetadataDeltaOptions = {
 export class MetadataDelta {
   /** The delta from the empty image to `image`. */
   static fromImage(image: MetadataImage): MetadataDelta {
-    // Add the topics directly. Replaying their records would block the broker for 20 ms with ten thousand partitions.
+    // Replay everything except the topics as records, and add the topics directly. Replaying the topics' records would
+    // block the broker for 20 ms with ten thousand partitions.
     const others = imageToRecords({ ...image, topics: emptyMetadataImage.topics });
     const delta = new MetadataDelta(emptyMetadataImage).replayAll(others);
     for (const topic of image.topics.byId.values()) delta.#topics.addTopic(topic);

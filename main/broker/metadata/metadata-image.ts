@@ -1,8 +1,8 @@
-// The complete cluster metadata at one offset of the metadata log. An image is immutable, so a reader can keep one and
-// get a consistent view. MetadataDelta builds the next image and shares the unchanged parts.
+// The complete cluster metadata at one offset of the metadata log. An image is immutable, so any component can keep one
+// as a consistent view. MetadataDelta builds the next image and shares the unchanged parts.
 //
-// Every record type is kept, even if this broker does not use it. Snapshots are written from the image, so anything
-// omitted here would be lost once the log is trimmed.
+// The image holds the data of every record type, including types that this broker does not use. Snapshots are written
+// from the image, so omitted data would be lost once old log segments are deleted.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { clusterToRecords, emptyClusterImage, type ClusterImage } from './cluster-image.ts';

@@ -1,10 +1,10 @@
 // Replays the committed batches and snapshots of the metadata log into images, and passes each new image to the
 // publishers.
 //
-// Publishers run synchronously and in installation order, so all parts of the broker move to a new image in the same
-// event, and each can rely on those installed before it. The records of a metadata transaction (KIP-868) are withheld
-// until it ends, and discarded if it aborts. Publishing them early could expose a half-applied operation that is later
-// undone.
+// Publishers run synchronously and in installation order, so all parts of the broker switch to a new image together,
+// and each publisher can rely on the ones installed before it. The records of a metadata transaction (KIP-868) are
+// withheld until the transaction ends, and discarded if it aborts. Publishing those records early could expose a
+// half-applied operation that is later undone.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { MetadataDelta } from './metadata-delta.ts';
@@ -49,7 +49,10 @@ export class MetadataLoader {
     return this.#image;
   }
 
-  /** The offset of the last committed record, even if it changed nothing or is part of an open transaction. */
+  /**
+   * The offset of the last committed record that the loader has received, even if that record changed no metadata or
+   * belongs to an open transaction.
+   */
   get lastOffset(): number {
     return this.#lastOffset;
   }
@@ -77,7 +80,8 @@ export class MetadataLoader {
     for (const record of batch.records) {
       switch (record.name) {
         case 'BeginTransactionRecord':
-          // The earlier records of this batch are outside the transaction, so publish them now.
+          // Publish the records that precede BeginTransactionRecord in this batch now, because they are outside the
+          // transaction.
           if (!isOpen) this.#publish(delta, batch);
           delta = new MetadataDelta(this.#image);
           isOpen = true;

@@ -87,8 +87,9 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
 }
 
 /**
- * Applies a PartitionChangeRecord. The record contains no leader or partition epoch, so each node increments them here.
- * Replaying a record twice or skipping one would therefore make the nodes disagree.
+ * Applies a PartitionChangeRecord. The record contains no leader epoch or partition epoch, so each node increments
+ * those epochs here. A node that replayed a record twice or skipped one would therefore have different epochs from the
+ * other nodes.
  */
 export function applyPartitionChangeRecord(
   before: PartitionRegistration,

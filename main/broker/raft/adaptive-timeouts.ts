@@ -1,22 +1,23 @@
 // Extends the configured quorum timeouts when the disk is slow or the machine is busy.
 //
-// A vote is sent only after it is synced, and a follower fetches again only after syncing the previous response. With
-// timeouts shorter than a sync, every epoch would end soon after it began. The same happens when timeouts are shorter
-// than the scheduling delay on a busy machine. Timeouts never drop below their configured values, and they affect only
-// liveness, not safety.
+// A vote is sent only after it is synced to disk, and a follower fetches again only after syncing the previous
+// response. With timeouts shorter than a disk sync, each new leader would be replaced soon after its election. Timeouts
+// shorter than the scheduling delay on a busy machine have the same effect. Timeouts never drop below their configured
+// values, and they affect only liveness, not safety.
 
 import type { QuorumTimeouts } from './quorum-types.ts';
 
 /**
- * The number of disk syncs that an election timeout must allow for: one on each node. The request and fetch timeouts
- * allow for additional syncs as a margin.
+ * The number of consecutive disk syncs that an election timeout must allow for: one on the candidate and one on a
+ * voter. The request and fetch timeouts allow for slightly more, as a margin.
  */
 const syncsPerElection = 2;
 const syncsPerRequest = 2.5;
 const syncsPerFetch = 2.5;
 /**
- * The timeouts are based on the slowest of this many recent syncs. They react to a single slow sync, because an idle
- * cluster syncs only every five seconds and would lose its leader while waiting for a second sample.
+ * The timeouts are based on the slowest of this many recent disk syncs. A single slow sync is enough to extend the
+ * timeouts, because an idle cluster syncs only every five seconds and would lose its leader while waiting for a second
+ * sample.
  */
 const syncsRemembered = 8;
 /** Sync times are capped at this value. A slower disk is considered broken. */
@@ -27,14 +28,14 @@ const syncMsMax = 4000;
  */
 const waitsPerLimit = 3;
 /**
- * The timeouts are based on the third-longest scheduling delay in this window. Ignoring the two longest filters out a
- * process that was frozen or paused in a debugger.
+ * The timeouts are based on the third-longest scheduling delay within this period. The two longest delays are ignored,
+ * so that freezing the process or pausing it in a debugger does not extend the timeouts.
  */
 const waitsRememberedMs = 30_000;
 const waitsThatCount = 3;
-/** Only this many of the longest delays are kept. */
+/** The maximum number of scheduling delays that are remembered. The longest ones are kept. */
 const waitsKept = 32;
-/** Shorter delays are normal on any machine and are ignored. */
+/** Scheduling delays shorter than this are normal on any machine and are ignored. */
 const waitMsMin = 50;
 const waitMsMax = 2000;
 /** A change of the fetch timeout by less than this factor is not reported. */
@@ -64,7 +65,8 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
   }
 
   get fetchTimeoutMs(): number {
-    // An idle leader holds a fetch for up to half the fetch timeout, so add the scheduling delays to that half.
+    // An idle leader holds a fetch for up to half the configured fetch timeout, so the adapted timeout must cover that
+    // wait plus the scheduling delays.
     return this.#adapt(this.#configured.fetchTimeoutMs, syncsPerFetch, this.#configured.fetchTimeoutMs / 2);
   }
 
@@ -85,7 +87,10 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
     return Math.ceil(Math.max(configuredMs, this.#syncMs * syncs, waitsMs));
   }
 
-  /** Records the duration of a sync. Returns the new timeouts if the change should be reported. */
+  /**
+   * Adds the duration of a disk sync to the samples. Returns the new timeouts if they changed enough to be reported,
+   * otherwise null.
+   */
   noteSync(tookMs: number): TimeoutChange | null {
     this.#recent.push(Math.min(tookMs, syncMsMax));
     if (this.#recent.length > syncsRemembered) this.#recent.shift();
@@ -93,7 +98,10 @@ export class AdaptiveTimeouts implements QuorumTimeouts {
     return this.#changeToReport();
   }
 
-  /** Records that a message or timer was `ms` late. Returns the new timeouts if the change should be reported. */
+  /**
+   * Adds a scheduling delay to the samples: a message or timer was handled `ms` late. Returns the new timeouts if they
+   * changed enough to be reported, otherwise null.
+   */
   noteWait(ms: number, nowMs: number): TimeoutChange | null {
     if (ms >= waitMsMin) this.#waits.push({ ms: Math.min(ms, waitMsMax), atMs: nowMs });
     else if (this.#waits.length === 0) return null;

@@ -75,16 +75,17 @@ export type SnapshotReader<R> = {
 };
 
 /**
- * Receives committed state from a RaftNode. Callbacks run from the scheduler, one at a time and in log order. They
- * never run inside a call that the listener makes into the node, and they may call `append`.
+ * Receives committed state from a RaftNode. The callbacks run one at a time and in log order, from a separately
+ * scheduled task. They never run during a call from the listener into the RaftNode, and they may call `append`.
  */
 export type RaftListener<R> = {
   onCommit(batch: CommittedBatch<R>): void;
   /** The listener must discard its state and replace it with the snapshot's contents. */
   onSnapshot(reader: SnapshotReader<R>): void;
   /**
-   * Reports a new leader or epoch. If this node is the leader, the call is delayed until the listener has received
-   * every batch of earlier epochs. Otherwise the listener could make decisions based on incomplete state.
+   * Called when the quorum has a new leader or epoch. If this node is the new leader, the call is delayed until the
+   * listener has received every batch of earlier epochs. Otherwise the listener could make decisions based on
+   * incomplete state.
    */
   onLeaderChange(leader: LeaderAndEpoch): void;
   onShutdown(): void;
@@ -105,8 +106,8 @@ export type RaftApis = {
 export type RaftApiName = keyof RaftApis;
 
 /**
- * Sends a request to another quorum node. Rejects if the request cannot be delivered or no response arrives within
- * `timeoutMs`. A Fetch is a long poll, so the transport must not queue other requests to the same node behind it.
+ * Sends a request to another quorum node, and rejects if the request cannot be delivered or no response arrives within
+ * `timeoutMs`. A Fetch is a long poll, so other requests to the same node must not wait behind a Fetch.
  */
 export type RaftTransport = {
   send<Name extends RaftApiName>(
@@ -181,8 +182,8 @@ export type RaftNodeOptions<R> = {
   /** Name of the controller listener, as advertised to other nodes. */
   readonly listenerName: string;
   /**
-   * The advertised address of this node's controller listener. Defaults to this node's entry in `voters`. Without
-   * either address, the node cannot add itself as a voter.
+   * The advertised address of this node's controller listener. Defaults to this node's entry in `voters`. A node that
+   * has neither address cannot add itself as a voter.
    */
   readonly endpoint?: { readonly host: string; readonly port: number };
   /** `controller.quorum.bootstrap.servers`: queried for the current leader, in addition to the voters. */

@@ -1,8 +1,8 @@
 // Reads and writes the `quorum-state` file, which holds the epoch, leader and vote in Kafka's JSON format (data_version
 // 0 at kraft.version 0, otherwise 1).
 //
-// The file is replaced atomically and synced before a vote is sent. A node that forgot its vote in a crash could vote
-// twice in one epoch and help elect two leaders. For the same reason, an unreadable file is an error and is never
+// A node that forgot its vote in a crash could vote twice in one epoch and help elect two leaders. The file is
+// therefore replaced atomically and synced before a vote is sent, and an unreadable file is an error rather than being
 // treated as missing.
 
 import { errorMessage } from '../../core/error-message.ts';

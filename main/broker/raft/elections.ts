@@ -1,12 +1,12 @@
 // Leader election: requests and grants votes and pre-votes, and handles BeginQuorumEpoch and EndQuorumEpoch. No I/O.
 //
-// Two rules make elections safe. First, a voter grants at most one vote per epoch and persists it before responding.
-// Any two majorities overlap, so an epoch has at most one leader. Second, a voter rejects a candidate whose log is
-// behind its own, comparing the last epoch first and then the end offset. Every committed record is on a majority, so
-// the winner holds all committed records (Raft, §5.4.1).
+// Two rules make elections safe. First, a voter grants at most one vote per epoch and persists the vote before
+// responding. Any two majorities overlap, so an epoch has at most one leader. Second, a voter rejects a candidate whose
+// log is behind the voter's, comparing the last epoch first and then the end offset. Every committed record is on a
+// majority, so the winner holds all committed records (Raft, §5.4.1).
 //
-// A pre-vote (KIP-996) is not binding and is not persisted. It lets a node find out whether it could win before it
-// increments the epoch and forces a working leader to step down.
+// A pre-vote (KIP-996) is not binding and is not persisted. A node uses pre-votes to find out whether it could win,
+// before incrementing the epoch and thereby forcing a working leader to step down.
 
 import { assert } from '../../core/assert.ts';
 import { epochLimit } from './response-validator.ts';
@@ -41,11 +41,12 @@ export class Elections {
   }
 
   /**
-   * Handles a Vote request. A higher epoch is adopted first, even if the vote is then rejected, which deposes an
-   * outdated leader. The current role then decides whether to grant the vote.
+   * Handles a Vote request. If the request has a higher epoch, this node adopts that epoch first, even if it then
+   * rejects the vote. An outdated leader steps down as a result. The node's role then decides whether to grant the
+   * vote.
    *
-   * The log comparison ranks the last epoch above the length. A longer log from an older epoch may consist of records
-   * that were never committed, and electing its owner would overwrite committed ones.
+   * Logs are compared by last epoch first and by length second. A longer log from an older epoch may end in records
+   * that were never committed, and a leader with that log would overwrite committed records.
    */
   onVote(token: ReplyToken, request: QuorumVoteRequest): void {
     const error = this.#voterRequestError(request.epoch, request.candidate, request);
@@ -64,8 +65,8 @@ export class Elections {
   }
 
   /**
-   * Rejects a candidate that has the same node id as the one this node voted for, but another directory id. It is a
-   * different replica, so granting it would be a second vote in the epoch.
+   * Rejects a candidate that has the same node id as the candidate this node voted for, but a different directory id.
+   * The two are different replicas, so granting the request would be a second vote in the same epoch.
    */
   #otherDiskRefusal({ candidate, candidateDirectory, preVote }: QuorumVoteRequest): string | null {
     const { role, votedDirectory } = this.#core;
@@ -164,8 +165,8 @@ export class Elections {
   }
 
   /**
-   * Validates the epoch, sender and recipient of an election request. A request addressed to this id with a different
-   * directory id is meant for another replica.
+   * Validates the epoch, sender and recipient of an election request, and returns the error or null. A request with
+   * this node's id but a different directory id is meant for another replica and gets INVALID_VOTER_KEY.
    */
   #voterRequestError(
     epoch: number,
@@ -181,9 +182,9 @@ export class Elections {
   }
 
   /**
-   * Counts a vote or pre-vote. A response counts only if its request was made in the current epoch and is of the kind
-   * that the current role collects. Counting a pre-vote as a vote could elect two leaders, because a voter may grant
-   * any number of pre-votes.
+   * Counts a vote or pre-vote response. The request must have been sent in the current epoch, and must match the
+   * current role: a pre-vote for a prospective node, a vote for a candidate. Counting a pre-vote as a vote could elect
+   * two leaders, because a voter may grant any number of pre-votes.
    */
   onVoteResponse(from: number, request: QuorumRequest, response: QuorumVoteResponse): void {
     const role = this.#core.role;
@@ -206,7 +207,8 @@ export class Elections {
    * rejected vote is final for the epoch.
    */
   requestVotes(role: Prospective | Candidate): void {
-    // Wait for the flush: the request advertises the log end offset, and the records before it must survive a crash.
+    // Do not request votes while the log is being flushed. A Vote request advertises the log end offset, and the
+    // records before that offset must survive a crash.
     if (this.#core.isFlushing) return;
     const preVote = role.name === 'prospective';
     const { epoch, self } = this.#core;

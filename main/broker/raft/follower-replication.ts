@@ -31,9 +31,9 @@ export class FollowerReplication {
   /**
    * Applies a Fetch response from the current leader: truncates, starts a snapshot download, or appends records.
    *
-   * The leader's high watermark is adopted only from a response that confirms that the logs match. After a diverging
-   * response, the local records below that offset may differ from the leader's, and committing them would deliver
-   * records that were never committed.
+   * The leader's high watermark is adopted only from a response that confirms that the two logs match. If the logs
+   * diverge, the local records below the leader's high watermark may differ from the leader's, and adopting the high
+   * watermark would deliver records that were never committed.
    */
   onFetchResponse(from: number, response: QuorumFetchResponse): void {
     const role = this.#core.role;
@@ -54,8 +54,9 @@ export class FollowerReplication {
   }
 
   /**
-   * Asserts that following the leader discards no committed record. A leader that lacks committed records was elected
-   * incorrectly or lost its disk. Stopping this node preserves its copy of those records.
+   * Asserts that truncating to `endOffset` discards no committed record. If the assertion fails, the leader lacks
+   * committed records because it was elected incorrectly or lost its disk. Stopping this node preserves this node's
+   * copy of those records.
    */
   #requireCommitted(endOffset: number): void {
     const { highWatermark } = this.#core;
@@ -105,7 +106,8 @@ export class FollowerReplication {
   }
 
   fetchFromLeader(role: Follower): void {
-    // The fetch offset acknowledges all earlier records, so they must be synced first.
+    // Do not fetch while the log is being flushed. The fetch offset acknowledges all earlier records to the leader, so
+    // those records must be synced first.
     if (this.#core.isFlushing) return;
     if (role.isLeaderSilent) return this.discoverLeader();
     const { fetchingSnapshot: fetching, epoch, leader } = role;
@@ -134,7 +136,8 @@ export class FollowerReplication {
     const { epoch } = this.#core;
     const { id: replica, directoryId: replicaDirectory } = this.#core.selfKey;
     const { endOffset: fetchOffset, lastEpoch: lastFetchedEpoch } = this.#core.log;
-    // Stay well below the fetch timeout, so that an idle leader responds before this node gives up on it.
+    // Keep the fetch's wait time well below the fetch timeout, so that an idle leader responds before this node
+    // considers the leader dead.
     const maxWaitMs = Math.min(fetchWaitMaxMs, Math.floor(this.#core.timeouts.fetchTimeoutMs / 2));
     const highWatermark = this.#core.highWatermark ?? -1;
     const place = { fetchOffset, lastFetchedEpoch, highWatermark };
@@ -148,8 +151,8 @@ export class FollowerReplication {
   discoverLeader(): void {
     const { role } = this.#core;
     const known = this.#core.others();
-    // The leader may be missing from the local voter set: it is being removed, or this node has not yet replicated its
-    // addition.
+    // Also query the last known leader if it is missing from the local voter set. That happens while the leader is
+    // being removed, or before this node has replicated the record that added the leader.
     const leader = role.name === 'follower' && !known.includes(role.leader) ? [role.leader] : [];
     const others = [...known, ...leader, ...this.#core.options.bootstrapIds];
     if (this.#core.isShuttingDown || this.#core.isFlushing || others.length === 0) return;

@@ -3,10 +3,11 @@
 //
 // A fetch carries the replica's end offset and the epoch of its last record. Only one leader writes in an epoch, so if
 // that pair matches the leader's log, the two logs are identical up to that offset. Only a matching fetch counts
-// towards the high watermark. Counting a diverged replica would commit records that it does not have. Such a replica
-// gets a diverging epoch or a snapshot id instead of records.
+// towards the high watermark, because counting a diverged replica would commit records that the replica does not have.
+// A replica whose log does not match gets a diverging epoch or a snapshot id instead of records.
 //
-// A fetch with nothing to return is parked until records are appended, the high watermark advances or its wait expires.
+// A fetch with nothing to return is parked until records are appended, the high watermark advances or the fetch's
+// maximum wait expires.
 
 import { present } from '../../core/assert.ts';
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
@@ -52,13 +53,14 @@ export class LeaderReplication {
     const place = this.#compareLogs(request.fetchOffset, request.lastFetchedEpoch);
     const replica = { id: request.replica, directoryId: request.replicaDirectory };
     role.noteFetch(replica, place === 'valid' ? request.fetchOffset : null, this.#core.log.endOffset, this.#core.nowMs);
-    // A replica has only one fetch in flight, so it has abandoned any earlier fetch that is still parked. Complete that
-    // one now.
+    // Complete any earlier parked fetch from the same replica. A replica has only one fetch in flight, so a new fetch
+    // means that the replica has abandoned the earlier one.
     const replaced = role.takeDue((parked) => parked.request.replica === request.replica && request.replica >= 0);
     for (const fetch of replaced) this.#replyRecords(role, fetch);
     if (place !== 'valid') return this.#replyMismatch(token, role, place);
     this.advanceCommitOffset(role);
-    // This fetch may have committed the leader's own removal, in which case it has just resigned.
+    // This fetch may have committed the leader's own removal from the voters. In that case the leader has just resigned
+    // and must reject the fetch.
     if (this.#core.role !== role) return this.#core.replyFetchError(token, 'NOT_LEADER_OR_FOLLOWER');
     const mustWait = request.maxWaitMs > 0 && role.parkedCount < parkedFetchesMax;
     if (!mustWait || this.#hasUpdateFor(role, request)) return this.#replyRecords(role, { token, request });
@@ -104,8 +106,8 @@ export class LeaderReplication {
   }
 
   /**
-   * Serves a snapshot chunk. The request also counts as contact for the check-quorum timeout, because a voter sends no
-   * Fetch while it downloads a snapshot.
+   * Serves a snapshot chunk. The request also shows that the voter is alive for the purposes of the check-quorum
+   * timeout, because a voter sends no Fetch while it downloads a snapshot.
    */
   onFetchSnapshot(token: ReplyToken, request: QuorumSnapshotRequest): void {
     const error = this.#leaderRequestError(request.epoch, request.replica);

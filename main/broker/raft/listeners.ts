@@ -1,6 +1,6 @@
 // Delivers committed batches, snapshots and leader changes to the listeners in log order, tracking a position for each
 // listener. Nothing at or above the high watermark is delivered, so a listener never has to undo a record. Delivery
-// runs only from the scheduler, never inside a quorum step, so a listener may call back into the node.
+// runs as a separately scheduled task, never inside `Quorum.step`, so a listener may call back into the RaftNode.
 
 import { toBrokerId, toLeaderEpoch, toOffset } from '../../core/ids.ts';
 import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
@@ -56,7 +56,8 @@ export class RaftListenerDispatcher<R> {
       if (highWatermark !== null && subscription.nextOffset < highWatermark) {
         const before = subscription.nextOffset;
         this.#catchUp(subscription, highWatermark);
-        // If this round made no progress, wait for the next commit instead of spinning.
+        // Request another delivery round only if this round advanced the listener. Otherwise wait for the next commit
+        // instead of looping.
         hasMore ||= subscription.nextOffset > before && subscription.nextOffset < highWatermark;
       }
       this.#announce(subscription, news);
@@ -75,14 +76,15 @@ export class RaftListenerDispatcher<R> {
     const snapshotId = snapshots.latest;
     const isBehindLog = subscription.nextOffset < this.#log.startOffset || subscription.nextOffset === 0;
     if (snapshotId !== null && isBehindLog && snapshotId.offset > subscription.nextOffset) {
-      // Never deliver past the high watermark, even from a snapshot.
+      // Do not deliver a snapshot that ends above the high watermark.
       if (snapshotId.offset > highWatermark) return;
       subscription.listener.onSnapshot(snapshots.reader(snapshotId, this.#codec));
       subscription.nextOffset = snapshotId.offset;
       return;
     }
     for (const batch of batchesIn(this.#readFrom(subscription.nextOffset))) {
-      // A read starts at the beginning of the batch that contains the offset.
+      // Skip batches that the listener has already received. A read may start before the requested offset, at the
+      // beginning of a batch.
       if (batch.lastOffset < subscription.nextOffset) continue;
       if (batch.lastOffset >= highWatermark) return;
       subscription.nextOffset = batch.nextOffset;
@@ -124,8 +126,8 @@ export class RaftListenerDispatcher<R> {
   #announce(subscription: Subscription<R>, news: LeaderStatus): void {
     const { announced } = subscription;
     if (announced !== null && announced.leaderId === news.leaderId && announced.epoch === news.epoch) return;
-    // Announce this node's leadership only after the listener has received the leader-change record, and with it every
-    // record of earlier epochs.
+    // Notify the listener that this node is the leader only after the listener has received the leader-change record,
+    // and therefore every record of earlier epochs.
     if (news.epochStartOffset !== null && subscription.nextOffset <= news.epochStartOffset) return;
     const leaderId = news.leaderId === null ? null : toBrokerId(news.leaderId);
     subscription.announced = { leaderId, epoch: toLeaderEpoch(news.epoch) };

@@ -68,7 +68,8 @@ test('a flipped bit in a snapshot either fails startup with the file name or lea
     try {
       const group = startOn(new Map(files).set(name, corrupted));
       const { listener } = await group.waitForLeader();
-      // Kafka's batch checksum does not cover the base offset or the leader epoch, but a snapshot reader ignores both.
+      // The flipped bit may be in a batch's base offset or leader epoch, which Kafka's checksum does not cover. Loading
+      // a snapshot ignores both fields, so the records stay intact.
       expect([...listener.records.values()].slice(0, 2)).toEqual(['one'.repeat(30), 'two'.repeat(30)]);
     } catch (caught) {
       error = caught;

@@ -1,10 +1,11 @@
-// The metadata log on disk: a partition log plus the snapshots that replace its deleted prefix. The Quorum reads it
-// through the LogView interface.
+// The metadata log on disk: a partition log plus the snapshots that replace its deleted prefix. The Quorum reads the
+// log through the LogView interface.
 //
 // The latest snapshot and the log must together cover every offset from 0 to the log end, without gaps. Metadata
-// records are deltas, so replaying across a gap would silently produce a wrong cluster state. `open` restores this
-// invariant after a crash by truncating at a gap or restarting the log at the snapshot, and it fails if the beginning
-// is missing. `trim` preserves the invariant by deleting only segments that a snapshot covers.
+// records are deltas, so replaying across a gap would silently produce a wrong cluster state. After a crash, `open`
+// restores this invariant by truncating at a gap or restarting the log at the snapshot. `open` fails if no snapshot
+// covers the records before the log start. `trim` preserves the invariant by deleting only segments that a snapshot
+// covers.
 
 import { assert } from '../../core/assert.ts';
 import { metadataTopicId, metadataTopicName, toLeaderEpoch, toOffset, toPartitionId } from '../../core/ids.ts';
@@ -71,7 +72,8 @@ export class MetadataLog implements LogView {
     opened.#restartAtSnapshotIfInconsistent();
     opened.#requireSnapshotBeforeStart(directory);
     opened.flush();
-    // A snapshot contains only committed records, whether it was taken locally or fetched from the leader.
+    // Start the high watermark at the latest snapshot's end offset. A snapshot contains only committed records, whether
+    // it was taken locally or fetched from the leader.
     log.updateHighWatermark(opened.latestSnapshotId?.offset ?? 0);
     return opened;
   }
@@ -179,7 +181,8 @@ export class MetadataLog implements LogView {
     history.clear();
     const latest = this.latestSnapshotId;
     if (latest !== null) {
-      // Register the snapshot's voters at its last offset. For the bootstrap checkpoint, which ends at 0, that is -1.
+      // Add the snapshot's voters to the history at the snapshot's last offset, one below its end offset. The bootstrap
+      // checkpoint ends at offset 0, so its voters get offset -1.
       replayVoterRecords(this.snapshots.readAll(latest), history, listenerName, latest.offset - 1);
     }
     let offset = Math.max(this.startOffset, latest?.offset ?? 0);
@@ -201,9 +204,9 @@ export class MetadataLog implements LogView {
   }
 
   /**
-   * Restarts the log at the latest snapshot if the two are inconsistent. After a snapshot is installed, a power loss
-   * can bring back all or part of the previous log, which then ends before the snapshot or holds records that were
-   * never committed. The snapshot is committed, so it takes precedence.
+   * Restarts the log at the latest snapshot if the log is inconsistent with that snapshot. After a snapshot is
+   * installed, a power loss can bring back all or part of the previous log, which then ends before the snapshot or
+   * holds records that were never committed. The snapshot takes precedence, because it contains only committed records.
    */
   #restartAtSnapshotIfInconsistent(): void {
     const latest = this.latestSnapshotId;
@@ -233,8 +236,8 @@ export class MetadataLog implements LogView {
 
   /**
    * Truncates the log at the first gap in its offsets. The metadata log is never compacted, so a gap means that a
-   * segment is missing or belongs to another log. Later records depend on the missing ones and are discarded, as they
-   * are after a corrupted batch. The node fetches them again from the leader.
+   * segment is missing or belongs to another log. The records after the gap depend on the missing ones, so they are
+   * discarded, like records after a corrupted batch. The node fetches them again from the leader.
    */
   #truncateAtGap({ journal }: LogEnvironment): void {
     const { sizeBytes, endOffset } = this;
@@ -289,8 +292,9 @@ export function replayVoterRecords(
 }
 
 /**
- * Removes a partially written partition.metadata. The file is written without a sync, so a power loss can tear it, and
- * it can be recreated because the metadata topic id is a constant. Throws if the file holds another valid id.
+ * Removes a partially written partition.metadata, which a power loss can leave because the file is written without a
+ * sync. The file can be recreated, because the metadata topic id is a constant. Throws if the file holds a valid but
+ * different topic id.
  */
 function removeTornTopicId(disk: Disk, directory: string): void {
   const path = `${directory}/partition.metadata`;

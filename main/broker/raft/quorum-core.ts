@@ -69,8 +69,8 @@ export class QuorumCore {
   /** Records before this offset are synced and survive a power loss. */
   syncedEndOffset: number;
   /**
-   * The sequence number of the latest flush. The completion of any earlier flush is ignored, because the log may have
-   * been truncated since it started.
+   * The sequence number of the latest log flush. When an earlier flush completes, its result is ignored, because the
+   * log may have been truncated since that flush started.
    */
   flush = 0;
   isFlushing = false;
@@ -80,8 +80,8 @@ export class QuorumCore {
   /** The earliest time at which a postponed request becomes due. Recomputed in every step. */
   wakeMs = 0;
   /**
-   * The directory id of the candidate that this node voted for, and the epoch of that vote. The role holds the
-   * candidate's node id.
+   * The directory id of the candidate that this node voted for, and the epoch of that vote. The candidate's node id is
+   * in `role.votedFor`.
    */
   vote: { readonly epoch: number; readonly directory: string | null } | null;
   effects: QuorumEffect[] = [];
@@ -102,7 +102,7 @@ export class QuorumCore {
     this.persisted = options.election;
     this.vote = options.election && { epoch: options.election.epoch, directory: options.election.votedDirectory };
     this.syncedEndOffset = options.log.endOffset;
-    // A snapshot contains only committed records, so its end offset is a lower bound for the high watermark.
+    // Start the high watermark at the latest snapshot's end offset, because a snapshot contains only committed records.
     this.highWatermark = options.log.latestSnapshotId?.offset ?? null;
     this.role = this.initialRole(options.election);
   }
@@ -124,10 +124,10 @@ export class QuorumCore {
   }
 
   /**
-   * Whether this node may start an election. Every voter may, and so may a removed voter whose removal is not yet known
-   * to be committed. That node may be the only one with the removal record. It would then reject every other candidate
-   * for having a shorter log, and no leader could be elected unless it became a candidate itself (Raft dissertation,
-   * §4.2.2).
+   * Whether this node may start an election. Every voter may, and so may a removed voter that does not yet know whether
+   * its removal is committed. The removed voter may be the only node with the removal record. It would then reject
+   * every other candidate for having a shorter log, so no leader could be elected unless the removed voter became a
+   * candidate itself (Raft dissertation, §4.2.2).
    */
   get mayStartElection(): boolean {
     if (this.isVoter) return true;
@@ -158,8 +158,8 @@ export class QuorumCore {
       return new Unattached(Math.max(election?.epoch ?? 0, logEpoch), null, null, this.newElectionDeadline());
     }
     const { epoch, leader, votedFor } = election;
-    // A restarted leader must not resume its epoch. It may have lost unsynced records that followers have already
-    // fetched, and would then write different records with the same offset and epoch.
+    // A leader that restarts must not keep leading in the same epoch. It may have lost unsynced records that followers
+    // have already fetched, and would then write different records with the same offset and epoch.
     if (leader === this.self) {
       return new Resigned(epoch, votedFor, this.newResignedDeadline(), this.others(), this.others());
     }
@@ -171,8 +171,8 @@ export class QuorumCore {
 
   becomeUnattached(epoch: number, leader: number | null): void {
     const before = this.role;
-    // Keep a running election deadline, so that a peer that keeps raising the epoch cannot postpone this node's
-    // election forever.
+    // If this node is already unattached, keep its election deadline. Otherwise a peer that keeps raising the epoch
+    // could postpone this node's election forever.
     const deadlineMs = before.name === 'unattached' ? before.electionDeadlineMs : this.newElectionDeadline();
     const votedFor = before.epoch === epoch ? before.votedFor : null;
     this.enter(new Unattached(epoch, leader, votedFor, deadlineMs));
@@ -203,8 +203,9 @@ export class QuorumCore {
   }
 
   /**
-   * Becomes the leader and appends a leader-change record. Records of earlier epochs can commit only together with a
-   * record of this epoch, so without it the high watermark would stall until the next append.
+   * Becomes the leader and appends a leader-change record. Records of earlier epochs can be committed only together
+   * with a record of the new epoch, so without the leader-change record the high watermark would stall until the next
+   * append.
    */
   becomeLeader(tally: VoteTally): void {
     const epoch = this.role.epoch;
@@ -217,7 +218,8 @@ export class QuorumCore {
     this.enter(new Leader({ epoch, selfKey, voterSet, epochStartOffset, grantingVoters, nowMs, timeouts, ownVoter }));
     this.lostElections = 0;
     this.record({ kind: 'quorum.leaderElected', epoch, leader: self });
-    // After performing this effect, RaftNode sends an `appended` input, which starts the flush.
+    // RaftNode appends the leader-change record and then passes an `appended` input to the quorum, which starts the log
+    // flush.
     this.emit({ type: 'appendLeaderChange', epoch, leader: self, voters, grantingVoters });
   }
 
@@ -281,8 +283,8 @@ export class QuorumCore {
       const { epoch, leader, votedFor } = role;
       this.role = new Unattached(epoch, leader, votedFor, this.newElectionDeadline());
     }
-    // Restart the fetch timeout, because this node may have disabled it while it was an observer with an unresponsive
-    // leader.
+    // Restart the fetch timeout after a voter change. If this node was an observer whose leader had stopped responding,
+    // the timeout is disabled and must be enabled again.
     if (role.name === 'follower') role.restartFetchTimeout(this.nowMs);
   }
 
@@ -334,8 +336,8 @@ export class QuorumCore {
   }
 
   /**
-   * Sends the request and returns true, unless the node has a request in flight or is backing off. During a backoff, a
-   * tick is scheduled so that the caller can try again.
+   * Sends the request and returns true. Returns false if a request to node `to` is already in flight, or if requests to
+   * that node are backing off. During a backoff, a tick is scheduled so that the caller can try again.
    */
   send(to: number, request: QuorumRequest): boolean {
     if (!this.isDue(this.peers.readyAtMs(to))) return false;
@@ -357,8 +359,8 @@ export class QuorumCore {
   /** Queues a `persist` effect if the epoch, leader or vote differs from the stored state. */
   persist(): void {
     const role = this.role;
-    // A resigned leader is still stored as the leader of its epoch, so that it restarts as resigned and grants no vote
-    // in that epoch.
+    // Store a resigned leader as still being the leader of its epoch. After a restart, the node then takes the resigned
+    // role again and grants no vote in that epoch.
     const leader = role.name === 'resigned' ? this.self : role.leader;
     const { epoch, votedFor } = role;
     const before = this.persisted;
@@ -383,9 +385,9 @@ export class QuorumCore {
   }
 
   /**
-   * Returns the election deadline for a node that has never known a leader. It can be short, because a new cluster has
-   * no leader to wait for. A new node cannot disrupt an existing quorum with an early election, because its log is
-   * behind and its pre-votes are rejected.
+   * Returns the election deadline for a node that has never known a leader. The wait can be short, because a new
+   * cluster has no leader to wait for. An early election cannot disrupt an existing quorum, because a new node's log is
+   * behind and the voters reject its pre-vote requests.
    */
   firstElectionDeadline(): number {
     if (!this.isVoter) return Infinity;
@@ -401,8 +403,8 @@ export class QuorumCore {
   }
 
   /**
-   * Returns the time until which a resigned leader waits for a successor. The deadline is finite even if the node is no
-   * longer a voter.
+   * Returns the time until which a resigned leader waits for a new leader before moving to the next epoch. The deadline
+   * is finite even if this node is no longer a voter.
    */
   newResignedDeadline(): number {
     const { electionTimeoutMs } = this.timeouts;
@@ -443,8 +445,9 @@ export class QuorumCore {
   }
 
   /**
-   * Queues an effect, preceded by `persist` if the epoch, leader or vote has changed. No other node may observe a state
-   * that this node could forget in a crash. Journal entries are exempt, because they are only diagnostic.
+   * Queues an effect. If the epoch, leader or vote has changed, a `persist` effect is queued first, so that other nodes
+   * never observe election state that this node could forget in a crash. Journal entries need no `persist`, because
+   * they are only diagnostic.
    */
   emit(effect: QuorumEffect): void {
     if (effect.type !== 'persist' && effect.type !== 'journal') this.persist();
@@ -456,8 +459,8 @@ export class QuorumCore {
   }
 
   /**
-   * Starts a new flush after a truncation or a snapshot install. It supersedes any flush in progress, whose end offset
-   * is no longer valid.
+   * Starts a new log flush after a truncation or a snapshot install. The new flush supersedes any flush in progress,
+   * whose end offset is no longer valid.
    */
   restartFlush(endOffset: number): void {
     this.syncedEndOffset = Math.min(this.syncedEndOffset, endOffset);
@@ -471,7 +474,8 @@ export class QuorumCore {
   }
 
   onFailed(id: number): void {
-    // Back off longer while searching for a leader, to give the other node time to learn of one.
+    // While this node knows no leader, use a longer backoff, which gives the queried node time to find out who the
+    // leader is.
     const pauseMs = this.role.name === 'unattached' ? this.electionRetryMs : this.timeouts.retryBackoffMs;
     this.peers.pause(id, this.nowMs + pauseMs);
     this.noteUnreachable(id);

@@ -63,8 +63,8 @@ export type QuorumFetchRequest = {
   readonly fetchOffset: number;
   readonly lastFetchedEpoch: number;
   /**
-   * The high watermark known to the replica, or -1 if it knows none. Fetch versions before 18 lack this field, and it
-   * is then effectively infinite.
+   * The high watermark known to the replica, or -1 if it knows none. Fetch versions before 18 lack this field. The
+   * value is then effectively infinite, so that a higher high watermark alone never completes the fetch.
    */
   readonly highWatermark: number;
   readonly maxWaitMs: number;
@@ -149,7 +149,7 @@ export type QuorumResponse =
 export type ReplyToken = number;
 
 export type QuorumInput =
-  /** A deadline has passed, or work may have become due for another reason. */
+  /** Makes the quorum handle its expired deadlines and send any requests that are due. */
   | { readonly type: 'tick' }
   | { readonly type: 'request'; readonly token: ReplyToken; readonly request: QuorumRequest }
   /** `correlation` comes from the `send` effect. A response to an abandoned request is ignored. */
@@ -160,7 +160,7 @@ export type QuorumInput =
       readonly response: QuorumResponse;
     }
   | { readonly type: 'failed'; readonly to: number; readonly correlation: number }
-  /** The leader appended to its log. The records are written but not yet synced. */
+  /** The leader appended records to its log. The records are written but not yet synced. */
   | { readonly type: 'appended' }
   /** A `flush` effect has completed: all records before `endOffset` survive a power loss. */
   | { readonly type: 'flushed'; readonly flush: number; readonly endOffset: number }
@@ -217,7 +217,7 @@ export type QuorumEffect =
     }
   /** Syncs the downloaded snapshot, makes it the latest one, and restarts the log at its end offset. */
   | { readonly type: 'installSnapshot'; readonly snapshotId: OffsetAndEpoch }
-  /** Everything before `offset` is committed. */
+  /** Advances the high watermark: all records before `offset` are committed. */
   | { readonly type: 'commit'; readonly offset: number }
   | { readonly type: 'send'; readonly to: number; readonly correlation: number; readonly request: QuorumRequest }
   | { readonly type: 'reply'; readonly token: ReplyToken; readonly response: QuorumResponse }

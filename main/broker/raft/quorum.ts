@@ -70,8 +70,8 @@ export class Quorum {
   /** The time of the next tick, or Infinity if none is needed before the next input. */
   get deadlineMs(): number {
     const { role, peers, wakeMs, isShuttingDown, isFlushing } = this.#core;
-    // Ignore the role's deadline in two cases. During shutdown, no election may start. While a follower is syncing, it
-    // has no fetch in flight that could time out.
+    // Ignore the role's election or fetch deadline in two cases: during shutdown, when no election may start, and while
+    // a follower is flushing its log, when it has no fetch in flight that could time out.
     const isIdle = isShuttingDown || (role.name === 'follower' && isFlushing);
     return Math.min(isIdle ? Infinity : role.deadlineMs, peers.deadlineMs, wakeMs);
   }
@@ -84,10 +84,10 @@ export class Quorum {
 
   /**
    * Processes one input and returns the effects to perform, in order. The caller must perform all of them before the
-   * next step, because the quorum reads the log and the voters as those effects leave them.
+   * next step, because the next step expects the log and the voter history to reflect those effects.
    *
    * Every step also handles expired deadlines and sends the requests that are due, so any input can serve as a tick.
-   * Time never moves backwards within the quorum, even if `nowMs` does.
+   * The quorum's internal time never moves backwards, even if `nowMs` does.
    */
   step(input: QuorumInput, nowMs: number): readonly QuorumEffect[] {
     const core = this.#core;
@@ -169,7 +169,8 @@ export class Quorum {
         return;
       case 'resigned':
         if (core.isShuttingDown || (core.nowMs < role.electionDeadlineMs && !core.isSoleVoter)) return;
-        // Move to the next epoch, as Kafka does. This node cannot vote in the epoch that it led.
+        // A resigned leader moves to the next epoch after its timeout, as in Kafka, because it cannot vote in the epoch
+        // that it led.
         core.becomeUnattached(role.epoch + 1, null);
         if (core.isSoleVoter) this.#startElection('it is the only voter');
         return;
@@ -223,9 +224,9 @@ export class Quorum {
   }
 
   /**
-   * Handles a completed flush. This is the only point at which appended records start to count: a leader adds them to
-   * its own progress, and a follower may commit them and fetch again. The result of a superseded flush is ignored,
-   * because a truncation may have replaced the records that it covered.
+   * Handles a completed log flush. Only now do the appended records count as stored on this node: a leader counts them
+   * towards the majority, and a follower may advance its high watermark over them and fetch again. The result of a
+   * superseded flush is ignored, because a truncation may have replaced the records that the flush covered.
    */
   #onFlushed(flush: number, endOffset: number): void {
     const core = this.#core;
@@ -244,8 +245,9 @@ export class Quorum {
     core.beginFlush();
   }
 
-  // Handles a response. Stale and implausible responses are dropped first. If the response's epoch or leader changes
-  // this node's role, the rest of it belongs to the old role and is ignored.
+  // Handles a response from another node. Responses to abandoned requests and responses that fail validation are
+  // dropped first. If the response's epoch or leader changes this node's role, the response's other fields are ignored,
+  // because the request was sent in the previous role.
 
   #onResponse(from: number, correlation: number, response: QuorumResponse): void {
     const core = this.#core;
@@ -275,8 +277,8 @@ export class Quorum {
         return core.role.heardFromLeader(core.nowMs);
       case 'addVoter':
       case 'removeVoter':
-        // Ignore the response, because only a voters record in the log confirms the change. If none arrives, the
-        // request is repeated after a fetch timeout.
+        // Ignore AddRaftVoter and RemoveRaftVoter responses, because only a voters record in the log confirms the
+        // change. If no such record arrives, this node repeats the request after a fetch timeout.
         return;
       default:
         unreachable(response);
@@ -291,7 +293,8 @@ export class Quorum {
     if (request.api === 'apiVersions') this.#changes.onVersions(to, null);
   }
 
-  // Sends the requests that the current role needs. It runs after every input, so retries need no separate path.
+  // Sends the requests that are due in the current role. This method runs after every input, so it also performs all
+  // retries.
 
   #sendDueRequests(): void {
     const { role } = this.#core;

@@ -69,7 +69,10 @@ export type RaftGroupOptions = {
   readonly prepareDisk?: (disk: Disk, nodeId: number) => void;
   /** Called when a node stops on a fatal error. If unset, such an error fails the test. */
   readonly onFailure?: (nodeId: number, error: unknown) => void;
-  /** Set if the disks hold records from an earlier run. Records in the initial snapshot are then not checked. */
+  /**
+   * Set if the disks hold records from an earlier simulation run. The invariant checks then skip the records in the
+   * initial snapshot.
+   */
   readonly isContinued?: boolean;
 };
 

@@ -74,7 +74,7 @@ describe('a quorum of three', () => {
     const before = group.sentCount;
     const events = group.world.eventCount;
     await group.world.runFor(10_000);
-    // Two followers, each with one long poll per 500 ms.
+    // The expected requests are the long polls of two followers, each of which sends one every 500 ms.
     expect(group.sentCount - before).toBeLessThanOrEqual(42);
     expect(group.world.eventCount - events).toBeLessThan(600);
   });
@@ -227,7 +227,7 @@ describe('snapshots', () => {
 });
 
 describe('a crash after persisting a vote and before sending it', () => {
-  it('does not make the node forget its vote', async () => {
+  it('does not make the node forget that vote after it restarts', async () => {
     const group = new RaftGroup({ seed: 16, voterCount: 3, delayMaxMs: 1 });
     let crashed = 0;
     group.beforeSend = (from, _to, api, request) => {

@@ -1,10 +1,10 @@
-// One node of the metadata quorum, and the entry point of raft. It feeds disk, network and clock events to the Quorum
-// state machine, performs the resulting effects and delivers committed records to the listeners.
+// One node of the metadata quorum, and the entry point of the raft module. RaftNode feeds disk, network and clock
+// events to the Quorum state machine, performs the resulting effects and delivers committed records to the listeners.
 //
-// The Quorum's safety depends on two rules that this class keeps. First, steps never overlap: an input that arises
-// while effects are being performed is queued until they are done, so every step sees the results of all earlier steps.
-// Second, a disk error or failed assertion stops the node. After a failed write, the Quorum's state no longer matches
-// the disk, and the node could acknowledge records or votes that it does not have.
+// The Quorum's safety depends on two rules that RaftNode enforces. First, steps never overlap: an input that arises
+// while effects are being performed is queued until those effects are done, so every step sees the results of all
+// earlier steps. Second, a disk error or failed assertion stops the node. After a failed write, the Quorum's state no
+// longer matches the disk, and the node could acknowledge records or votes that it has not stored.
 
 import { assert, present, unreachable } from '../../core/assert.ts';
 import { toBrokerId, toLeaderEpoch, toOffset, type BrokerId, type LeaderEpoch, type Offset } from '../../core/ids.ts';
@@ -155,8 +155,8 @@ export class RaftNode<R> {
 
   report(): QuorumReport {
     const { role, highWatermark, isVoter } = this.#quorum;
-    // For a leader, report the time at which it would resign. Its `deadlineMs` also covers the deadlines of parked
-    // fetches.
+    // For a leader, report the check-quorum deadline, at which the leader would resign. `role.deadlineMs` is
+    // unsuitable, because it also includes the deadlines of parked fetches.
     const deadlineMs = role.name === 'leader' ? role.checkQuorumDeadlineMs : role.deadlineMs;
     return {
       role: isVoter ? role.name : 'observer',
@@ -311,7 +311,8 @@ export class RaftNode<R> {
   }
 
   /**
-   * Stops the node if `action` throws. After a disk error or a failed assertion, it must not take part in the quorum.
+   * Runs `action` and stops the node if it throws. After a disk error or a failed assertion, the node must not take
+   * part in the quorum.
    */
   #guard<T>(action: () => T): T {
     try {
@@ -328,8 +329,8 @@ export class RaftNode<R> {
   }
 
   /**
-   * The final rejection handler of a promise chain. It ignores rejections after a fatal error, which has already been
-   * reported.
+   * The final rejection handler for this node's promise chains. Rejections that follow a fatal error are ignored,
+   * because the fatal error has already been reported.
    */
   readonly #ignoreAfterFailure = (error: unknown): void => {
     if (!this.#hasFailed) throw error;
@@ -337,8 +338,8 @@ export class RaftNode<R> {
 
   #armTimer(): void {
     const { deadlineMs } = this.#quorum;
-    // Keep an existing timer that fires earlier. It will find nothing due and be set again, which is cheaper than
-    // resetting it each time a deadline moves later.
+    // Keep the existing timer if it fires no later than the new deadline. The early tick finds nothing due and sets the
+    // timer again, which is cheaper than resetting the timer each time a deadline is postponed.
     if (deadlineMs === Infinity || (this.#timer !== null && this.#timer.atMs <= deadlineMs)) return;
     this.#timer?.timer.cancel();
     const { clock } = this.#options.runtime;
@@ -441,9 +442,9 @@ export class RaftNode<R> {
   }
 
   /**
-   * Returns the voters that a new leader must write with its leader-change record, or null if it need not write any.
-   * The first leader copies the bootstrap checkpoint's voters into the log. A later leader rewrites them if its own
-   * endpoints or supported versions have changed.
+   * Returns the voter set that a new leader must write together with its leader-change record, or null if none is
+   * needed. The first leader copies the bootstrap checkpoint's voters into the log. A later leader writes the voter set
+   * again if that leader's own endpoints or supported versions have changed.
    */
   #votersToWrite(): DynamicVoters | null {
     const { kraftVersion, last, lastEntry } = this.#voterHistory;

@@ -177,8 +177,8 @@ export class RaftRequestHandlers {
   }
 
   /**
-   * Handles a voter's report of its endpoints and supported versions. Voters also send it at kraft.version 0, to
-   * prepare for an upgrade.
+   * Handles UpdateRaftVoter, in which a voter reports its endpoints and supported kraft.version range. Voters also send
+   * this request at kraft.version 0, to prepare for an upgrade.
    */
   updateRaftVoter(request: UpdateRaftVoterRequest): HandlerResult<UpdateRaftVoterResponse> {
     const respond = (errorCode: number): Writable<UpdateRaftVoterResponse> => ({

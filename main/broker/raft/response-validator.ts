@@ -1,9 +1,9 @@
 // Filters out responses that contradict raft's invariants. No I/O.
 //
 // A single corrupted field must not crash this node or push the epoch so high that no further election is possible. An
-// implausible response is therefore treated as a failed request and retried. If a peer sends the same implausible value
-// ten times in a row, it is not random corruption. The response is then accepted, and the quorum's assertions stop the
-// node if an invariant really is violated. An out-of-range epoch is never accepted.
+// implausible response is therefore treated as a failed request, and the request is retried. If a peer sends the same
+// implausible value ten times in a row, the cause cannot be random corruption. The response is then accepted, and the
+// quorum's assertions stop the node if an invariant really is violated. An out-of-range epoch is never accepted.
 
 import { computeTruncationOffset } from './follower-replication.ts';
 import type { QuorumCore } from './quorum-core.ts';
@@ -47,8 +47,8 @@ export class ResponseValidator {
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
     }
-    // If this node has never fetched from its leader, the leader id may have come from a corrupted response. Accept a
-    // correction from either the presumed leader or the newly named one.
+    // If this node has never fetched from the leader that it follows, that leader's id may have come from a corrupted
+    // response. Switch to the leader named in this response if the sender is either of the two leaders.
     const isLeaderUnconfirmed = role.name === 'follower' && !role.hasFetchedFromLeader;
     if (isLeaderUnconfirmed && (from === leader || from === role.leader)) {
       this.#core.becomeFollower(epoch, leader);

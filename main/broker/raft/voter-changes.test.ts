@@ -141,7 +141,7 @@ describe('a quorum at kraft.version 1', () => {
     expect(votersOf(group.member(away))).not.toContain(nodeId);
   });
 
-  it('elects a leader when only the removed node has the record of its removal', async () => {
+  it('elects a leader when the voters record that removes a node exists only on that node', async () => {
     const { group, leader } = await settled({ seed: 20, observerCount: 0 });
     const { nodeId } = leader.node;
     const [gone = 0, stays = 0] = [1, 2, 3].filter((id) => id !== nodeId);
@@ -385,7 +385,8 @@ describe('UpdateRaftVoter', () => {
     await group.converge();
     const follower = group.member([1, 2, 3].find((each) => each !== id && each !== leader.node.nodeId) ?? 0);
     expect(follower.node.voters.find((voter) => Number(voter.id) === id)?.port).toBe(9099);
-    // The voter notices that its entry is wrong and sends an UpdateRaftVoter request of its own.
+    // The voter notices that its entry in the voter set has the wrong port, and corrects the entry with its own
+    // UpdateRaftVoter request.
     const isCorrected = () => follower.node.voters.find((voter) => Number(voter.id) === id)?.port === 9093;
     await group.world.runUntil(isCorrected, 30_000);
   });
@@ -466,11 +467,12 @@ describe('voter changes under random faults', () => {
 
   it.each(seeds)('no committed record is lost while voters are added and removed, seed %i', async (seed) => {
     const group = await runWithFaults(seed, false);
-    // Another change must still be possible once any pending change has finished or timed out.
+    // Wait until any pending voter change has finished or timed out. A new voter change must then succeed.
     await group.world.runFor(group.config.requestTimeoutMs);
     const leader = await group.waitForLeader();
     const voters = votersOf(leader);
-    // The last voter cannot be removed.
+    // Remove node 5 if it is a voter, and otherwise add it. If node 5 is the only voter, add node 1 instead, because
+    // the last voter cannot be removed.
     const added = voters.includes(5) ? 1 : 5;
     const change = voters.length > 1 && added === 1 ? remove(group, leader, 5) : add(group, leader, added);
     expect(await awaitResponse(group, change)).toEqual({ ...done, errorMessage: null });

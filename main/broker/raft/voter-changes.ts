@@ -35,8 +35,8 @@ export class VoterChangeHandler {
   }
 
   /**
-   * Starts adding a voter. The change stays pending, and blocks other changes, while the leader queries the new voter's
-   * versions and until the voters record is committed or the request times out.
+   * Starts adding a voter. The change stays pending, and blocks other voter changes, until the new voters record is
+   * committed or the request fails or times out. The leader first queries the new voter's supported versions.
    */
   onAddVoter(token: ReplyToken, request: AddVoterRequest): void {
     const ready = this.#readyToChange('adding');
@@ -70,9 +70,10 @@ export class VoterChangeHandler {
   }
 
   /**
-   * Completes an AddRaftVoter request: checks that the new voter supports the current kraft.version and has caught up,
-   * then appends the voters record. A lagging voter would raise the majority without helping to reach it, which could
-   * stall commits. The response is null if the new voter was unreachable.
+   * Continues an AddRaftVoter request with the new voter's ApiVersions response, which is null if that node was
+   * unreachable. Checks that the new voter supports the current kraft.version and has caught up, then appends the
+   * voters record. A lagging voter would increase the majority size without acknowledging records, which could stall
+   * commits.
    */
   onVersions(from: number, response: KraftVersionsResponse | null): void {
     const { role, nowMs } = this.#core;
@@ -114,8 +115,8 @@ export class VoterChangeHandler {
   }
 
   /**
-   * Appends a voters record without the voter and responds once it is committed. A leader that removes itself keeps
-   * leading until then, because it must replicate that record.
+   * Appends a voters record without the voter, and responds once that record is committed. A leader that removes itself
+   * keeps leading until the commit, because it must replicate the record.
    */
   onRemoveVoter(token: ReplyToken, request: RemoveVoterRequest): void {
     const ready = this.#readyToChange('removing');
@@ -154,8 +155,8 @@ export class VoterChangeHandler {
     if (range === undefined || range.min > kraftVersion || range.max < kraftVersion) return refuse('INVALID_REQUEST');
     const { voterSet } = this.#core;
     const key = { id: voter.id, directoryId: voter.directoryId ?? null };
-    // At kraft.version 0 the voters come from the configuration, so the update is kept in memory for a later upgrade to
-    // write.
+    // At kraft.version 0, the voters come from the configuration, so the leader keeps the updated entry only in memory.
+    // A later upgrade to kraft.version 1 writes the entry to the log.
     const updated = isReconfigurable
       ? voterSet.withUpdatedVoter(voter)
       : role.reportedVoters.withUpdatedVoterOfId(voter);
@@ -173,8 +174,8 @@ export class VoterChangeHandler {
     if (pending !== null && pending.lastOffset !== null && isCommitted(pending.lastOffset)) {
       this.#core.finishChange(role, 'NONE', null);
     }
-    // A leader resigns once its own removal is committed, even if the RemoveRaftVoter request has already timed out. In
-    // Kafka, it would remain the leader in that case.
+    // A leader resigns once its own removal is committed, even if the RemoveRaftVoter request has already timed out.
+    // Kafka's leader does not resign after such a timeout.
     const { lastEntry } = this.#core.options.voters;
     if (!role.isVoter && lastEntry !== null && isCommitted(lastEntry.offset)) {
       this.#core.becomeResigned('it was removed from the voters');
@@ -202,7 +203,8 @@ export class VoterChangeHandler {
       return listed === null || isSameVoter(listed, ownVoter) ? null : { api: 'updateVoter', epoch, voter: ownVoter };
     }
     if (!autoJoins) return null;
-    // This id is listed with the directory id of a lost disk. That entry must be removed before this node can join.
+    // The voter set lists this node's id with the directory id of a lost disk. That entry must be removed before this
+    // node can join.
     if (listed !== null) return { api: 'removeVoter', voter: { id: self, directoryId: listed.directoryId ?? null } };
     return { api: 'addVoter', voter: ownVoter, ackWhenCommitted: false };
   }

@@ -2,7 +2,7 @@
 // KRaftControlRecordStateMachine and VoterSetHistory. No I/O.
 //
 // A voter set takes effect as soon as its record is in the log, committed or not. A node cannot always know whether a
-// change is committed, and if it kept using an older set, its majority might not overlap the current one. Because an
+// change is committed, and a majority of an older set might not overlap a majority of the current set. Because an
 // uncommitted record can be truncated, earlier sets are kept so that they can be restored.
 
 import { assert } from '../../core/assert.ts';
@@ -44,7 +44,7 @@ export class VoterHistory {
     return this.#versions.at(-1)?.value ?? 0;
   }
 
-  /** Records a voter set. `offset` must be greater than that of every earlier set. */
+  /** Adds a voter set to the history. `offset` must be greater than the offset of every earlier set. */
   addVoters(offset: number, voters: VoterSet): void {
     this.#voters = appended(this.#voters, offset, voters);
   }
@@ -60,8 +60,8 @@ export class VoterHistory {
   }
 
   /**
-   * Drops the entries before `startOffset`, except the last of them. That one becomes current again if the log is
-   * truncated back to `startOffset`.
+   * Drops the history entries before `startOffset`, except the latest such entry. That entry becomes current again if
+   * the log is truncated back to `startOffset`.
    */
   forgetBefore(startOffset: number): void {
     this.#voters = from(this.#voters, startOffset);

@@ -2,8 +2,8 @@
 // version 1 on (KIP-853). No I/O.
 //
 // From version 1 on, a voter is identified by its node id and its directory id. A node that returns with a new disk has
-// lost its votes and its acknowledged records. It must count as a different replica, or it could vote twice in an epoch
-// or help elect a leader that lacks committed records.
+// lost its votes and its acknowledged records. That node must count as a different replica. Otherwise it could vote
+// twice in an epoch, or help elect a leader that lacks committed records.
 
 import { assert } from '../../core/assert.ts';
 import { toBrokerId } from '../../core/ids.ts';

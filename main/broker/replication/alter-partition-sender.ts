@@ -1,8 +1,8 @@
 // Sends proposed ISR changes to the controller in AlterPartition requests. At most one request is in flight, and
-// proposals made meanwhile are batched into the next.
+// proposals made in the meantime are batched into the next request.
 //
-// A proposal whose outcome is unknown is retried, never rolled back. The controller may have applied it, so the
-// partition must stay in its pending state until a response or newer metadata decides the ISR.
+// A proposal whose outcome is unknown is retried, never rolled back. The controller may have applied the proposal, so
+// the ISR change must stay pending until a response or newer metadata determines the ISR.
 
 import {
   toBrokerId,
@@ -44,7 +44,10 @@ export type AlterPartitionOutcome = {
   readonly partitionEpoch: number;
 };
 
-/** Limits a request to a few milliseconds of controller time. Further proposals follow in the next request. */
+/**
+ * The maximum number of ISR changes per AlterPartition request, which limits a request to a few milliseconds of
+ * controller time. Further changes follow in the next request.
+ */
 const perRequestMax = 1000;
 /** The same retry backoff as Kafka's. */
 const retryBackoffMs = 50;
@@ -78,7 +81,8 @@ export class AlterPartitionSender {
 
   submit(item: AlterPartitionItem): void {
     this.pending.set(item.partition, item);
-    // Defer the send, so that all partitions that change in this event share one request.
+    // Defer the send, so that the ISR changes of all partitions that change in the current event-loop callback share
+    // one request.
     if (!this.isInFlight && this.timer === null && !this.isClosed) this.arm(null);
   }
 

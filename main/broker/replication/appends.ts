@@ -1,9 +1,9 @@
-// The leader's side of a Produce request: appends to each partition, then, for acks=all, waits until every high
-// watermark has passed the appended records. A request that must wait gets one promise for all its partitions. Other
-// requests complete synchronously.
+// The leader's side of a Produce request: appends to each partition, then, for acks=all, waits until each partition's
+// high watermark has passed the appended records. A request that must wait gets one promise for all its partitions. A
+// request that need not wait completes synchronously.
 //
-// A timeout or a leader change fails the request but does not remove the records. They may still be committed, so such
-// an error means that the outcome is unknown.
+// A timeout or a leader change fails the request but does not remove the appended records. The records may still be
+// committed, so these errors mean that the outcome is unknown.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { LogError } from '../log/log-error.ts';
@@ -138,7 +138,10 @@ export class LeaderAppender {
   }
 }
 
-/** The errors that Kafka returns without a log start offset and does not count as failed produce requests. */
+/**
+ * Whether the error is one that Kafka returns without a log start offset and excludes from the failed produce request
+ * metric.
+ */
 function isExpectedError(errorCode: number): boolean {
   switch (errorCode) {
     case ErrorCode.UNKNOWN_TOPIC_OR_PARTITION:

@@ -58,7 +58,7 @@ test('applies a large set in order and in chunks, but urgent topics immediately'
   );
 });
 
-test("applies only a partition's latest change, and applies removals before creations", async () => {
+test("applies only a partition's latest change, and applies replica removals before replica creations", async () => {
   const { world, applied, turns: queue } = setUp();
   queue.take({ removed: [], changed: many('orders', 60) });
   queue.take({ removed: [], changed: [assignment('orders', 59, 4)] });

@@ -2,9 +2,9 @@
 // partitions mean thousands of files, and creating them at once would stall clients, followers and the controller for a
 // second.
 //
-// Until its change is applied, a partition keeps its previous state or is unknown here. That is safe, because it is the
-// same as a broker that lags behind the metadata log. If a partition changes several times while queued, only the
-// latest change is applied.
+// Until its change is applied, a partition keeps its previous state on this broker, and a new partition is unknown to
+// it. The delay is safe, because it is indistinguishable from a broker that lags behind the metadata log. If a
+// partition changes several times while queued, only the latest change is applied.
 
 import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -19,7 +19,10 @@ export type AssignmentQueueOptions = {
   readonly clock: Clock;
   /** Applies one chunk. The second argument is true if more chunks follow. */
   readonly apply: (changes: AssignmentChanges, hasMore: boolean) => void;
-  /** Selects the topics whose changes must apply synchronously, because a coordinator reads them in the same event. */
+  /**
+   * Whether a topic's changes must be applied synchronously instead of being queued. True for internal topics, whose
+   * partitions a coordinator reads while handling the same metadata update.
+   */
   readonly isUrgent: (topic: string) => boolean;
 };
 

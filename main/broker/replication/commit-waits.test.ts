@@ -15,7 +15,7 @@ class Wait implements HighWatermarkWaiter {
 }
 
 describe('HighWatermarkWaitQueue', () => {
-  test('release settles exactly the waits at or below the high watermark', () => {
+  test('release() completes only the waiters whose offset is at or below the high watermark', () => {
     const waits = new HighWatermarkWaitQueue();
     const [a, b, c] = [new Wait(5), new Wait(10), new Wait(11)];
     for (const wait of [a, b, c]) waits.add(wait);
@@ -24,7 +24,7 @@ describe('HighWatermarkWaitQueue', () => {
     expect(waits.size).toBe(1);
   });
 
-  test('a wait that timed out is not settled again', () => {
+  test('a waiter that has timed out is not completed a second time', () => {
     const waits = new HighWatermarkWaitQueue();
     const wait = new Wait(5);
     waits.add(wait);
@@ -33,7 +33,7 @@ describe('HighWatermarkWaitQueue', () => {
     expect(wait.code).toBe(7);
   });
 
-  test('failAll fails every wait that is still pending', () => {
+  test('failAll() fails every waiter that is still pending', () => {
     const waits = new HighWatermarkWaitQueue();
     const [a, b] = [new Wait(5), new Wait(6)];
     waits.add(a);
@@ -44,7 +44,7 @@ describe('HighWatermarkWaitQueue', () => {
     expect(waits.size).toBe(0);
   });
 
-  test('timed-out waits do not accumulate while the high watermark is stalled', () => {
+  test('timed-out waiters do not accumulate while the high watermark is stalled', () => {
     const waits = new HighWatermarkWaitQueue();
     for (let i = 0; i < 100_000; i++) {
       const wait = new Wait(i);

@@ -3,9 +3,9 @@
 
 /** One partition of an acks=all request, waiting for the high watermark. */
 export type HighWatermarkWaiter = {
-  /** The high watermark that releases this wait: the last appended offset plus one. */
+  /** The high watermark at which this waiter completes: the last appended offset plus one. */
   readonly requiredOffset: number;
-  /** True once the wait has ended, for example by a timeout. Settled entries are dropped when they reach the front. */
+  /** True once the waiter has completed or timed out. The queue drops such a waiter when it reaches the front. */
   readonly isSettled: boolean;
   settle(errorCode: number): void;
 };
@@ -26,7 +26,7 @@ export class HighWatermarkWaitQueue {
     this.waits.push(wait);
   }
 
-  /** Settles the waits whose required offset is at most `highWatermark`. */
+  /** Completes, with `errorCode`, the waiters whose required offset is at most `highWatermark`. */
   release(highWatermark: number, errorCode: number): void {
     for (;;) {
       const first = this.waits[this.head];
@@ -43,7 +43,7 @@ export class HighWatermarkWaitQueue {
     for (const wait of waits) if (wait !== undefined && !wait.isSettled) wait.settle(errorCode);
   }
 
-  /** Drops timed-out waits, which would otherwise accumulate while the high watermark is stalled. */
+  /** Drops timed-out waiters, which would otherwise accumulate while the high watermark is stalled. */
   private dropSettled(): void {
     while (this.waits[this.head]?.isSettled === true) this.shift();
   }

@@ -68,7 +68,10 @@ export type ClusterMetadata = {
   endpoint(brokerId: BrokerId, listenerName?: string): BrokerEndpoint | null;
 };
 
-/** Sends ISR changes to the active controller. Rejects if none responds in time, and the sender then retries. */
+/**
+ * Sends ISR changes to the active controller. The promise rejects if no controller responds in time, and
+ * AlterPartitionSender then retries.
+ */
 export type AlterPartitionChannel = {
   alterPartition(request: AlterPartitionRequest): Promise<AlterPartitionResponse>;
 };
@@ -112,8 +115,8 @@ export type CoordinatorReadResult = {
 export type TransactionalAppendOptions = Pick<AppendAsLeaderOptions, 'verificationGuard' | 'transactionVersion'>;
 
 /**
- * The coordinators' access to their internal partitions, which they read in full when loading and append to with
- * acks=all.
+ * The interface through which coordinators access the partitions of their internal topics. A coordinator reads a whole
+ * partition when loading its state, and appends with acks=all.
  */
 export type PartitionHost = {
   /**

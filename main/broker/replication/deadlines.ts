@@ -80,7 +80,7 @@ export class DeadlineQueue {
         if (tick < this.armedTick) this.arm(tick);
         return;
       }
-      // Take one action at a time, because it may cancel or add others in the same bucket.
+      // Remove and run one action at a time, because an action may cancel or add other deadlines in the same bucket.
       const action = first.action;
       this.cancel(first);
       if (action !== null) action();

@@ -226,7 +226,7 @@ describe('idle follower fetches', () => {
       await cluster.world.runFor(130);
     }
     await cluster.world.runUntil(() => answeredMs.length === 2, 1000);
-    // The remaining difference is network latency.
+    // Allow the two response times to differ by the network latency.
     expect(Math.abs((answeredMs[1] ?? 0) - (answeredMs[0] ?? 0))).toBeLessThan(5);
     expect(Math.max(...waitedMs)).toBeLessThan(505);
     expect(Math.min(...waitedMs)).toBeGreaterThan(10);
@@ -271,7 +271,8 @@ describe('a fetch session', () => {
     const position = (fetchOffset: number) => at(0, fetchOffset, { lastFetchedEpoch: 0 });
     const { sessionId, ...opened } = await fetch(cluster, request([position(5)], { sessionEpoch: 0 }), undefined, 2);
     expect(rows({ sessionId, ...opened })[0]?.divergingEpoch).toMatchObject({ epoch: 0, endOffset: 2 });
-    // A follower ignores everything in that response except the diverging epoch.
+    // A follower ignores the watermarks in a response with a diverging epoch, so the next response must include them
+    // again.
     const next = await fetch(cluster, request([position(2)], { sessionId, sessionEpoch: 1 }), undefined, 2);
     expect(rows(next)).toMatchObject([{ partitionIndex: 0, logStartOffset: 0 }]);
   });
@@ -375,7 +376,7 @@ describe('an unauthorized topic', () => {
     expect(cluster.world.nowMs - startMs).toBeLessThan(100);
   });
 
-  test('does not make the fetch return early, even when records are appended to it', async () => {
+  test('does not complete a waiting fetch early when records are appended to that topic', async () => {
     const cluster = await twoTopics();
     const waiting = guardedFetch(cluster, { ...request([], { maxWaitMs: 5000 }), topics: both });
     let isAnswered = false;

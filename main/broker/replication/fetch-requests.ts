@@ -1,9 +1,10 @@
-// Serves Fetch requests: finds or creates the session, reads the ready partitions, and parks the request if they hold
-// less than `minBytes`.
+// Serves Fetch requests: finds or creates the fetch session, reads the partitions that have something to send, and
+// parks the request if they hold less than `minBytes`.
 //
-// A partition change only marks a parked fetch as woken. `wakeAll` completes it at the end of the event, so one
-// response covers all partitions of a Produce request and never sees a half-applied change. Every event that can make
-// records readable must therefore end with `wakeAll`, or fetches would wait for their timeout.
+// A change to a partition only flags the parked fetches that include that partition. `wakeAll` completes the flagged
+// fetches afterwards, so that one response covers all partitions of a Produce request and never sees a half-applied
+// change. Every operation that can make records readable must therefore end with `wakeAll`. Otherwise fetches would
+// wait until their timeout.
 
 import { nextAlignedTickMs } from '../../core/aligned-ticks.ts';
 import { toTopicId, zeroTopicId, type TopicId } from '../../core/ids.ts';
@@ -33,8 +34,9 @@ import {
 import type { Partition, PartitionChange } from './partition.ts';
 
 /**
- * How long a follower's waiting fetch is still held after only a watermark has changed. Under load, new records arrive
- * within this time and the update is sent with them. On an idle partition, the delay is too short to notice.
+ * How long the leader keeps holding a follower's parked fetch when a watermark has changed but there are no new
+ * records. Under load, new records arrive within this time, and the watermark is sent together with them. On an idle
+ * partition, the delay is too short to notice.
  */
 export const watermarkUpdateDelayMs = 10;
 
@@ -108,8 +110,8 @@ export class FetchRequestHandler {
   }
 
   /**
-   * Completes the woken fetches that are now satisfied. Called once at the end of every event that may change a
-   * partition.
+   * Completes each parked fetch that a partition change has satisfied. Called once at the end of every operation that
+   * may change a partition.
    */
   wakeAll(): void {
     if (this.woken.length === 0) return;
@@ -165,7 +167,8 @@ export class FetchRequestHandler {
     if (session === null) return ErrorCode.FETCH_SESSION_ID_NOT_FOUND;
     if (session.epoch !== sessionEpoch) return ErrorCode.INVALID_FETCH_SESSION_EPOCH;
     if (session.usesTopicIds !== usesTopicIds) return ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
-    // The fetcher sent this request to interrupt its own long poll, so complete the earlier fetch now.
+    // If the session still has a parked fetch, the fetcher sent this request to interrupt that long poll. Complete the
+    // parked fetch now.
     if (session.wait instanceof FetchWait) this.finish(session.wait);
     this.updateEntries(session, request);
     for (const topic of request.forgottenTopicsData) {
@@ -212,14 +215,17 @@ export class FetchRequestHandler {
     let bytes = 0;
     let isUrgent = false;
     const isWhole = mode !== 'incremental';
-    // Read the limit again, because other responses may have lowered it while this fetch was parked.
+    // Query the broker's response size limit on every read, because other responses may have lowered the limit while
+    // this fetch was parked.
     const bytesMax = Math.min(fetch.maxBytes, this.responseBytesMax());
-    // In a full fetch every entry is ready, in request order, so earlier partitions get the byte budget first.
+    // Read the partitions in the order of the session's ready queue. In a full fetch, the queue holds every partition
+    // in request order, so earlier partitions have priority within the response size limit.
     let entry = session.readyHead;
     while (entry !== null) {
       const remaining = Math.max(0, bytesMax - bytes);
       const following: FetchEntry | null = entry.nextReady;
-      // The budget is used up. The remaining entries stay at the front of the ready queue for the next fetch.
+      // Stop an incremental fetch once the response size limit is reached. The unread partitions stay at the front of
+      // the ready queue for the next fetch.
       if (!isWhole && remaining === 0 && bytes > 0) break;
       const fetched = this.readEntry(entry, fetch, remaining, bytes === 0, isFirstRead, nowMs);
       bytes += fetched.sizeBytes;
@@ -255,7 +261,8 @@ export class FetchRequestHandler {
     }
     partition.counters.fetchRequests++;
     const { isRackAwareReads } = this.config;
-    // A throttled follower gets no records, but its fetch offset is still recorded.
+    // While the replication quota is exceeded, a throttled follower gets no records, but the leader still updates the
+    // follower's progress from its fetch offset.
     const mustWait = this.isThrottled(entry, fetch.replicaId) && this.throttle?.waitMs() !== 0;
     try {
       return fetchPartition(
@@ -310,8 +317,9 @@ export class FetchRequestHandler {
 
   private markSent(session: FetchSession, fetch: FetchParameters, reading: FetchRead): void {
     for (const { entry, fetched } of reading.rows) {
-      // After an error or a diverging epoch, force the partition into the next response. The fetcher ignores the
-      // watermarks in such a response, including the log start offset.
+      // After an error or a diverging epoch, force the partition into the next response too. The fetcher ignores the
+      // high watermark and log start offset in a response with an error or a diverging epoch, so they must be sent
+      // again.
       const isTaken = fetched.errorCode === ErrorCode.NONE && fetched.divergingEpoch === undefined;
       entry.sentHighWatermark = isTaken ? fetched.highWatermark : -1;
       entry.sentLogStartOffset = fetched.logStartOffset;
@@ -338,7 +346,10 @@ export class FetchRequestHandler {
     wait.hurry = () => this.hurry(wait);
   }
 
-  /** Moves the deadline up when only a watermark has changed, so that the response follows shortly. */
+  /**
+   * Brings a parked fetch's deadline forward when a watermark has changed but there are no new records, so that the
+   * fetcher learns the watermark soon.
+   */
   private hurry(wait: FetchWait): void {
     const soonMs = this.clock.monotonicMs() + watermarkUpdateDelayMs;
     wait.isHurried = true;
@@ -459,8 +470,8 @@ function requiresImmediateResponse(fetched: FetchedPartition): boolean {
 }
 
 /**
- * Whether the partition has readable records at the fetch offset. Such an entry must stay in the ready queue, because
- * no notification will arrive for records that already exist.
+ * Whether the partition has readable records at the fetch offset. If so, the partition must stay in the session's ready
+ * queue, because existing records trigger no further change notification.
  */
 function hasUnsent({ partition, fetchOffset }: FetchEntry, fetch: FetchParameters): boolean {
   return partition !== null && !partition.isClosed && fetchOffset < readableEndOffset(partition, fetch.limit);

@@ -1,6 +1,7 @@
-// The broker's cache of fetch sessions, bounded by `slotsMax`. When it is full, a session that has been idle for two
-// minutes is evicted first. Otherwise a follower's session may evict a consumer's, and a larger session may evict a
-// smaller one that is over two minutes old. If neither applies, the new fetcher gets no session.
+// The broker's cache of fetch sessions, bounded by `slotsMax`. When the cache is full, a session that has been idle for
+// two minutes is evicted first. If there is no idle session, a follower's session may evict a consumer's, and a session
+// with more partitions may evict a smaller one that is over two minutes old. If no session can be evicted, the new
+// fetcher gets no session.
 
 import type { Random } from '../../runtime/runtime.ts';
 import { noSessionId, type FetchSession } from './fetch-session.ts';

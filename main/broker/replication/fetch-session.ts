@@ -1,9 +1,9 @@
 // Incremental fetch sessions (KIP-227). The broker remembers each fetcher's partitions, so requests and responses list
-// only those that changed.
+// only the partitions that changed.
 //
-// Partitions notify their session entries, which join a ready queue, and a fetch reads only that queue. An idle poll
-// therefore costs the same for any number of partitions. In return, an entry must stay in the queue as long as it has
-// something to send, or the fetcher would not receive it until the partition changes again.
+// When a partition changes, its session entry joins a ready queue, and a fetch reads only that queue. An idle fetch
+// therefore costs the same for any number of partitions. An entry must stay in the queue as long as its partition has
+// unsent data. Otherwise the fetcher would not receive that data until the partition changes again.
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
 import { markPollEvaluated, type FollowerLastFetchTime } from './in-sync-replicas.ts';
@@ -204,8 +204,9 @@ export class FetchSession {
 
   private leave(entry: FetchEntry): void {
     entry.unwatch();
-    // This session no longer fetches the partition, so its polls must stop counting as the follower's progress. Also
-    // mark the last poll as evaluated, so that it cannot bring a replica that has since gone offline back into the ISR.
+    // The session no longer includes this partition, so detach the follower's progress from the session's last fetch
+    // time. Also mark the last fetch as already evaluated for ISR expansion, so that it cannot add a replica that has
+    // since gone offline back to the ISR.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };

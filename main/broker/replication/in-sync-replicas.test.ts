@@ -48,7 +48,7 @@ describe('follower progress', () => {
     expect(progress).toMatchObject({ logEndOffset: 10, lastCaughtUpMs: 500, brokerEpoch: 7 });
   });
 
-  test('a follower that reaches the log end offset of its previous fetch was caught up at the time of that fetch', () => {
+  test('a follower that reaches the log end offset seen at its previous fetch counts as caught up as of that previous fetch', () => {
     const progress = follower(2, -1, -Infinity);
     updateFollowerProgress(progress, 5, 0, 10, 500, 7);
     expect(progress.lastCaughtUpMs).toBe(-Infinity);
@@ -56,7 +56,7 @@ describe('follower progress', () => {
     expect(progress.lastCaughtUpMs).toBe(500);
   });
 
-  test("a follower at the log end is caught up as of its session's last idle poll", () => {
+  test("a follower at the log end counts as caught up as of its fetch session's last empty fetch", () => {
     const progress = follower(2, -1);
     updateFollowerProgress(progress, 10, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };

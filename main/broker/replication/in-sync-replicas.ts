@@ -1,26 +1,26 @@
 // The leader's view of a partition's followers and of its ISR. No I/O; the caller passes in the time.
 //
-// Only the controller changes the ISR, because it elects leaders from it. The leader proposes one change at a time and
-// keeps the committed set until the change is accepted, so the only transitions are committed → expanding → committed
-// and committed → shrinking → committed. A leader that dropped a follower on its own could commit records without it,
-// while the controller could still elect that follower.
+// Only the controller changes the ISR, because the controller elects leaders from the ISR. The leader proposes one
+// change at a time and keeps the committed ISR until the change is accepted, so the only transitions are committed →
+// expanding → committed and committed → shrinking → committed. If the leader dropped a follower on its own, it could
+// commit records that the follower lacks while the controller could still elect that follower.
 
 import type { BrokerId } from '../../core/ids.ts';
 
 /**
- * The time of a follower's last poll. All partitions of a fetch session share one object, so an idle poll is a single
- * update.
+ * The time of a follower's last Fetch request. All partitions of a fetch session share one such object, so a fetch that
+ * lists no partitions needs only a single update.
  */
 export type FollowerLastFetchTime = { lastFetchMs: number };
 
-/** The leader's record of one follower. Offsets are -1 until its first fetch. */
+/** The leader's view of one follower's replication progress. The offsets are -1 until the follower's first fetch. */
 export type FollowerProgress = {
   readonly brokerId: BrokerId;
   logStartOffset: number;
   logEndOffset: number;
   /**
-   * The leader's log end offset at the follower's last fetch. Once the follower reaches this offset, it is considered
-   * to have been caught up at the time of that fetch.
+   * The leader's log end offset at the time of the follower's last fetch. Once the follower reaches this offset, the
+   * follower counts as having been caught up at the time of that fetch.
    */
   lastFetchLeaderLogEndOffset: number;
   lastFetchMs: number;
@@ -29,8 +29,8 @@ export type FollowerProgress = {
   brokerEpoch: number;
   contact: FollowerLastFetchTime | null;
   /**
-   * The time of the follower's latest fetch that cannot add it to the ISR, because that fetch was already evaluated or
-   * was sent while the follower was in the ISR. Only a later fetch can add the follower.
+   * The time of the follower's latest fetch that has already been considered for ISR expansion, or that was sent while
+   * the follower was still in the ISR. Only a fetch after this time can add the follower to the ISR.
    */
   evaluatedPollMs: number;
 };
@@ -65,8 +65,9 @@ export function resetForNewLeader(follower: FollowerProgress, isInSync: boolean,
 }
 
 /**
- * Records a fetch. `leaderLogEndOffset` is the log end offset when the fetch was read. Under constant appends a
- * follower is rarely at the log end, so reaching the log end of its previous fetch also counts as catching up.
+ * Updates a follower's progress after a fetch. `leaderLogEndOffset` is the leader's log end offset when the fetch was
+ * read. Under constant appends a follower is rarely at the log end, so a follower also counts as caught up if it
+ * reaches the log end offset that the leader had at the previous fetch.
  */
 export function updateFollowerProgress(
   follower: FollowerProgress,
@@ -89,9 +90,9 @@ export function updateFollowerProgress(
 }
 
 /**
- * If the follower is at the log end, marks it as caught up at the time of its session's last fetch. Call this before an
- * append. Idle fetches are not recorded per partition, so the follower would otherwise appear to have lagged since the
- * last write.
+ * If the follower is at the log end, marks it as caught up at the time of its fetch session's last fetch. Call this
+ * function before an append. Fetches that list no partitions do not update per-partition progress, so the follower
+ * would otherwise appear to have lagged since the previous append.
  */
 export function markCaughtUpIfIdle(follower: FollowerProgress, leaderLogEndOffset: number): void {
   const contact = follower.contact;
@@ -122,8 +123,8 @@ export function markPollEvaluated(follower: FollowerProgress): void {
 }
 
 /**
- * Marks the latest fetch of each ISR member as evaluated, so that it cannot bring the member back into the ISR after a
- * removal.
+ * Marks the latest fetch of each ISR member as already evaluated for ISR expansion. If a member is removed later, only
+ * a new fetch can add it back.
  */
 export function markMemberPollsEvaluated(followers: readonly FollowerProgress[], state: InSyncState): void {
   for (const follower of followers) if (state.inSync.includes(follower.brokerId)) markPollEvaluated(follower);
@@ -143,8 +144,8 @@ export type InSyncProposal = {
 export type InSyncState = { readonly kind: 'committed'; readonly inSync: readonly BrokerId[] } | InSyncProposal;
 
 /**
- * The committed ISR plus any joining replica. The high watermark waits for all of them, because the controller may hold
- * either set.
+ * The committed ISR plus any replica whose addition is pending. The high watermark waits for all of these replicas,
+ * because the controller may already have accepted the addition.
  */
 export function maximalIsr(state: InSyncState): readonly BrokerId[] {
   return state.kind === 'expanding' ? state.proposed : state.inSync;

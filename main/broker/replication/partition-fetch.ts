@@ -1,9 +1,9 @@
-// Serves one partition of a Fetch: runs Kafka's checks in Kafka's order, records a follower's progress and reads the
+// Serves one partition of a Fetch: runs Kafka's checks in Kafka's order, updates a follower's progress and reads the
 // records.
 //
-// The order matters. A follower's offset is recorded only after its leader epoch and last fetched epoch have been
-// checked. A diverged follower holds different records at those offsets, and counting it would commit records that it
-// does not have.
+// A follower's progress must be updated only after its leader epoch and last fetched epoch have been checked. A
+// diverged follower holds different records below its fetch offset, and counting that offset would commit records that
+// the follower does not have.
 
 import { unreachable } from '../../core/assert.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -70,8 +70,9 @@ export function failedPartitionFetch(partitionIndex: number, errorCode: number):
 }
 
 /**
- * Reads one partition for a Fetch. A follower's progress is recorded only when `isFirstRead` is set, which is when the
- * request arrives. A later read of a waiting fetch does not show that the follower is still alive. Throws DiskError.
+ * Reads one partition for a Fetch. A follower's progress is updated only if `isFirstRead` is set, which means that the
+ * request has just arrived. Reading again for a parked fetch does not show that the follower is still alive. Throws
+ * DiskError.
  */
 export function fetchPartition(
   entry: FetchEntry,
@@ -170,9 +171,11 @@ function recordFollowerProgress(
   nowMs: number,
 ): number {
   const follower = partition.follower(fetch.replicaId);
-  // The fetcher is not a replica in this leader's metadata. One of the two brokers has stale metadata.
+  // According to this leader's metadata, the fetching broker has no replica of the partition. Either the leader or the
+  // fetching broker has stale metadata.
   if (follower === null) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
-  // Reject a delayed fetch from before the follower restarted. It may have lost those records since (KIP-903).
+  // Reject a delayed fetch that was sent before the follower restarted (KIP-903). The follower may since have lost the
+  // records that the fetch offset acknowledges.
   if (fetch.brokerEpoch !== -1 && fetch.brokerEpoch < follower.brokerEpoch) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
   const { fetchOffset, logStartOffset } = entry;
   const { brokerEpoch, replicaId } = fetch;

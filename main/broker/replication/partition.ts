@@ -63,7 +63,7 @@ import type { IsrCounters, TopicCounters } from './replication-counters.ts';
  */
 export type PartitionChange = 'data' | 'news' | 'state';
 
-/** A fetch session entry that is notified when this partition changes. */
+/** A fetch session entry, which is notified when its partition changes. */
 export type PartitionWatcher = {
   readonly isFollower: boolean;
   notify(change: PartitionChange): void;
@@ -162,8 +162,8 @@ export class Partition {
     const { clock, nodeId, journal } = this.context;
     const nowMs = clock.monotonicMs();
     const before = this.role;
-    // An AlterPartition response has already delivered this partition epoch. Keep any ISR change proposed since then,
-    // because the controller may still accept it.
+    // Ignore the metadata if an AlterPartition response has already delivered the same partition epoch. Applying it
+    // would discard any ISR change proposed since that response, which the controller may still accept.
     if (before.kind === 'leader' && assignment.partitionEpoch === this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || before.kind !== 'leader';
     const known = before.kind === 'leader' ? before.followers : [];
@@ -173,7 +173,8 @@ export class Partition {
       .map((id) => known.find((follower) => follower.brokerId === id) ?? newFollowerProgress(id));
     let epochStartOffset = before.kind === 'leader' ? before.epochStartOffset : 0;
     if (isNewEpoch) {
-      // Record the new epoch before serving any fetch, because followers use it to find their truncation point.
+      // Store the new leader epoch's start offset before serving any fetch, because followers use that offset to find
+      // their truncation point.
       epochStartOffset = this.log.logEndOffset;
       this.log.assignEpoch(assignment.leaderEpoch, this.log.logEndOffset);
       for (const follower of followers) {
@@ -184,8 +185,8 @@ export class Partition {
         }
       }
     }
-    // Update the ISR expand and shrink metrics if the metadata confirms a proposal before its AlterPartition response
-    // arrives. Kafka does not count the change in that case.
+    // If the metadata confirms a proposed ISR change before the AlterPartition response arrives, count the change in
+    // the ISR expand and shrink metrics now. Kafka leaves such a change uncounted.
     if (before.kind === 'leader' && matchesProposal(before.inSync, assignment.inSyncReplicas)) {
       this.countAccepted(before.inSync);
     }
@@ -211,7 +212,8 @@ export class Partition {
   }
 
   /**
-   * Becomes a follower of the assignment's leader and fails all pending waits. Returns true if the leader epoch is new.
+   * Becomes a follower of the assignment's leader, and fails the requests that were waiting on this partition. Returns
+   * true if the leader epoch is new.
    */
   becomeFollower(assignment: PartitionAssignment): boolean {
     if (assignment.partitionEpoch < this.partitionEpoch) return false;
@@ -236,7 +238,7 @@ export class Partition {
     return true;
   }
 
-  /** Stops serving the partition and fails all pending waits with `errorCode`. */
+  /** Stops serving the partition, and fails the requests that were waiting on it with `errorCode`. */
   close(errorCode: number): void {
     this.isClosed = true;
     this.role = { kind: 'unassigned' };
@@ -318,8 +320,8 @@ export class Partition {
   }
 
   /**
-   * Records a validated follower fetch. The fetch offset acknowledges all earlier records, so it may expand the ISR and
-   * advance the high watermark.
+   * Updates a follower's progress from a validated fetch. The fetch offset acknowledges all earlier records, so the
+   * update may expand the ISR and advance the high watermark.
    */
   recordFollowerFetch(role: LeaderRole, follower: FollowerProgress, fetch: FollowerFetch, nowMs: number): void {
     const endBefore = follower.logEndOffset;
@@ -339,9 +341,9 @@ export class Partition {
   }
 
   /**
-   * The periodic ISR check. It proposes removing members that lag. It also proposes adding idle followers that could
-   * not join at their last recorded fetch, for example because they were fenced. As in Kafka, each fetch is evaluated
-   * only once, so a fetch sent before a follower was removed or died cannot bring it back.
+   * The periodic ISR check. It proposes removing members that lag, and adding idle followers that could not join when
+   * they last fetched this partition, for example because they were fenced. As in Kafka, each fetch is evaluated for
+   * ISR expansion only once, so a fetch sent before a follower was removed or died cannot add that follower back.
    *
    * Returns the milliseconds until the next check, or Infinity if every follower is in the ISR and at the log end.
    */
@@ -363,8 +365,8 @@ export class Partition {
     for (const follower of role.followers) {
       const isMember = role.inSync.inSync.includes(follower.brokerId);
       if (isMember && follower.logEndOffset === end) continue;
-      // An idle follower's incremental fetches list no partitions, so they never trigger an ISR expansion. Run this
-      // check again within one fetch interval instead.
+      // An idle follower's incremental fetches list no partitions, so they never trigger an ISR expansion. While such a
+      // follower is outside the ISR, run `checkInSync` again within `replica.fetch.wait.max.ms`.
       const isPolling = follower.contact !== null && nowMs - follower.contact.lastFetchMs <= pollAgeMaxMs;
       againMs = Math.min(againMs, isPolling && !isMember ? replicaFetchWaitMaxMs : lagMaxMs / 2);
     }
@@ -396,7 +398,8 @@ export class Partition {
     role.inSync = { kind: 'committed', inSync: outcome.inSyncReplicas };
     this.partitionEpoch = outcome.partitionEpoch;
     this.context.changed.add(this);
-    // A follower outside the ISR may have caught up while the proposal was in flight, so check again.
+    // Schedule another ISR check for this partition, because a follower outside the ISR may have caught up while the
+    // AlterPartition request was in flight.
     this.context.lagging.add(this);
     this.raiseHighWatermark();
     return true;
@@ -408,16 +411,17 @@ export class Partition {
   }
 
   /**
-   * Handles a rejected proposal and returns false if it must be retried. The proposal is reverted only if the
-   * controller certainly did not apply it. Reverting an expansion that was applied would let the high watermark pass an
-   * ISR member.
+   * Handles an AlterPartition error, and returns false if the proposed ISR change must be sent again. The proposal is
+   * reverted only if the controller certainly did not apply it. Reverting an expansion that was applied would let the
+   * high watermark pass the log end offset of an ISR member.
    */
   private alterPartitionFailed(role: LeaderRole, errorCode: number): boolean {
     this.context.isrCounters.failedUpdates++;
     switch (errorCode) {
       case ErrorCode.OPERATION_NOT_ATTEMPTED:
       case ErrorCode.INELIGIBLE_REPLICA:
-        // The change was definitely not applied, so it is safe to revert. The next fetch or check proposes it again.
+        // These errors mean that the controller did not apply the ISR change, so reverting to the committed ISR is
+        // safe. The next follower fetch or periodic ISR check proposes the change again.
         role.inSync = { kind: 'committed', inSync: role.inSync.inSync };
         this.context.lagging.add(this);
         return true;
@@ -427,7 +431,8 @@ export class Partition {
       case ErrorCode.INVALID_UPDATE_VERSION:
       case ErrorCode.INVALID_REQUEST:
       case ErrorCode.NEW_LEADER_ELECTED:
-        // The controller has newer state, which may include this change. Stay pending until its metadata arrives.
+        // The controller has newer partition state, which may include the proposed ISR change. Keep the change pending
+        // until the controller's metadata arrives.
         return true;
       default:
         return false;
@@ -435,14 +440,14 @@ export class Partition {
   }
 
   /**
-   * Proposes adding the follower to the ISR if it has every record that may be committed. Reaching the high watermark
-   * is not enough: a new leader's high watermark can lag its predecessor's, so any record before the start of this
-   * epoch may already have been acknowledged.
+   * Proposes adding the follower to the ISR if the follower has every record that may be committed. The follower must
+   * have reached both the high watermark and the start of this leader's epoch. A new leader's high watermark can lag
+   * its predecessor's, so any record before the start of the epoch may already have been acknowledged.
    */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isIsrChangePending(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
-    // If the follower is not eligible (for example, fenced), leave its fetch unevaluated, so that the fetch can add it
-    // to the ISR once it is eligible.
+    // If the follower may not join the ISR yet, for example because it is fenced, do not mark its last fetch as
+    // evaluated. That fetch can then add the follower once it becomes eligible.
     if (!this.isEligible(follower)) return;
     markPollEvaluated(follower);
     const hasCaughtUp =
@@ -531,7 +536,7 @@ export class Partition {
   }
 
   /**
-   * Raises the leader's log start offset and calls `settle` once all live replicas have done the same. Throws
+   * Raises the leader's log start offset, and calls `settle` once all live replicas have raised theirs. Throws
    * ReplicationError or LogError.
    */
   deleteRecordsBefore(offset: number, settle: (errorCode: number, lowWatermark: number) => void): void {

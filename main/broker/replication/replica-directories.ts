@@ -79,7 +79,8 @@ export class ReplicaDirectories {
   checkAssignment(partition: Partition, directoryId: string): void {
     const actual = this.logs.directoryOf(partition.log)?.meta.directoryId;
     if (actual === undefined || actual === directoryId) return;
-    // The metadata already names the target of a move that is about to complete. That needs no correction.
+    // Do not report the current directory if the metadata already names the target directory of a move that is about to
+    // complete.
     if (this.#futureDirectory(partition)?.meta.directoryId === directoryId) return;
     this.#options.assignments.assign(partition.topicId, partition.partition, actual, () => undefined);
   }
@@ -97,8 +98,8 @@ export class ReplicaDirectories {
   }
 
   /**
-   * The failed directory if the broker can continue without it. Null if the error is in the metadata directory or
-   * outside all online directories.
+   * Returns the log directory in which the disk error occurred, if the broker can continue without that directory.
+   * Returns null if the error is in the metadata log's directory or outside all online directories.
    */
   survivableDirectory(error: DiskError): LogDirectory | null {
     const directory = this.logs.online.find(({ path }) => error.path === path || error.path.startsWith(`${path}/`));
@@ -110,7 +111,8 @@ export class ReplicaDirectories {
     if (!this.logs.online.includes(directory)) return;
     for (const partition of [...this.#options.partitions()]) {
       const future = this.moves.futureOf(partition);
-      // Also take a replica offline if its log is in no directory. A move has just deleted that log and then failed.
+      // Also take a replica offline if no directory holds its log. That happens when a move between directories deleted
+      // the old log and then failed.
       const isHere = directory.holds(partition.log) || this.logs.directoryOf(partition.log) === null;
       if (isHere || (future !== null && directory.holds(future))) this.moves.cancel(partition);
       if (!isHere) continue;
@@ -145,7 +147,8 @@ export class ReplicaDirectories {
       currentTarget.deleteFuture(topic, index);
     }
     if (directory.logs.has(partitionName(topic, index)) || currentTarget === directory) return ErrorCode.NONE;
-    // An offline directory may already hold a future log for this partition.
+    // Refuse to start a move while any log directory is offline, because that directory may already hold a future log
+    // for this partition.
     if (this.logs.offlinePaths.length > 0) return ErrorCode.KAFKA_STORAGE_ERROR;
     const future = directory.createFuture(topic, index, partition.topicId, this.#options.logConfig(topic));
     if (future === null) return ErrorCode.INVALID_TOPIC_EXCEPTION;

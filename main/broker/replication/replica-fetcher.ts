@@ -67,7 +67,9 @@ export type ReplicaFetcherOptions = {
   readonly onBytes: (count: number) => void;
   /** Called when a disk error prevents writing to a replica. */
   readonly onStorageError: (partition: Partition, error: DiskError) => void;
-  /** Called after replicas may have changed, so that waiting consumer fetches can complete. */
+  /**
+   * Called after the fetcher may have changed a replica, so that consumer fetches waiting on that replica can complete.
+   */
   readonly afterEvent: () => void;
 };
 
@@ -84,7 +86,9 @@ export class ReplicaFetcher {
   private readyCount = 0;
   private sessionId: number = noSessionId;
   private sessionEpoch = initialSessionEpoch;
-  /** True if the leader declined to create a session. Every fetch is then a full one and must long-poll. */
+  /**
+   * True if the leader declined to create a fetch session. Every fetch is then a full fetch, and must be a long poll.
+   */
   private wasRefusedSession = false;
   private inFlight = 0;
   private requestCount = 0;
@@ -101,7 +105,8 @@ export class ReplicaFetcher {
   /** Starts following a partition, or restarts it under a newer leader epoch. Call `kick` afterwards. */
   add(partition: Partition): void {
     const { log } = partition;
-    // Without a leader epoch, divergence cannot be detected, so keep only the committed records.
+    // A log without leader epochs cannot detect where it diverges from the leader, so truncate it to its high
+    // watermark.
     if (log.latestEpoch === null && log.logEndOffset > log.highWatermark) partition.truncateTo(log.highWatermark);
     this.removeEntry(partition);
     const entry: Followed = {
@@ -126,8 +131,9 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Sends a fetch if none is in flight, or interrupts the long poll if the set of partitions changed. Removals also
-   * interrupt it, because the leader treats each fetch as progress on every partition in the session.
+   * Sends a fetch if none is in flight, or interrupts the long poll if the set of partitions changed. Removing a
+   * partition also interrupts the long poll, because the leader treats each fetch as progress on every partition in the
+   * session.
    */
   kick(): void {
     if (this.isClosed || this.pause !== null || this.readyCount === 0) return;
@@ -231,8 +237,8 @@ export class ReplicaFetcher {
     this.changed.clear();
     return {
       replicaState: { replicaId: nodeId, replicaEpoch: brokerEpoch() },
-      // Use no wait time for the fetch that opens a session. It could not be interrupted, because that requires an
-      // existing session.
+      // The fetch that opens a session must return immediately. A long poll can be interrupted only by another fetch in
+      // the same session, and the session does not exist yet.
       maxWaitMs: sent.isFull && !this.wasRefusedSession ? 0 : config.replicaFetchWaitMaxMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
@@ -251,8 +257,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Cancels a pending removal. The leader applies removals last, so a request must not both fetch and forget a
-   * partition.
+   * Cancels a partition's pending removal from the fetch session. The leader applies a request's forgotten partitions
+   * last, so a request must not both fetch and forget the same partition.
    */
   private cancelForget({ topicId, partition }: Partition): void {
     const indexes = this.forgotten.get(topicId);
@@ -313,8 +319,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Called once the whole response is appended. Only then is the next fetch sent, so that it acknowledges those
-   * records.
+   * Called once all records of a Fetch response are appended. The next fetch is sent only now, so that its fetch
+   * offsets acknowledge those records.
    */
   private onResponseApplied(sent: SentRequest): void {
     if (this.isClosed) return;
@@ -324,8 +330,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Applies the response one partition at a time. A thousand new partitions open a thousand files, so other work must
-   * be able to run in between.
+   * Applies a Fetch response, yielding after each partition. A thousand new partitions open a thousand files, so the
+   * event loop must be able to run other work in between.
    */
   private *applyPartitions(sent: SentRequest, response: FetchResponse): Generator {
     const { generation } = this;
@@ -353,7 +359,8 @@ export class ReplicaFetcher {
 
   private applyPartition(sent: SentRequest, entry: Followed, row: FetchedRow): void {
     const { partition } = entry;
-    // Ignore the result if a later request carried a newer position, or if the leader epoch has changed since.
+    // Ignore this partition's response if the partition is no longer being fetched, if a later request carried a newer
+    // fetch offset, or if the leader epoch has changed since the request was sent.
     if (entry.state !== 'ready' || entry.sentIn > sent.number || entry.sentEpoch !== partition.leaderEpoch) return;
     if (partition.isClosed || partition.role.kind !== 'follower') return;
     try {
@@ -418,8 +425,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Truncates at the leader's diverging epoch. If that changes neither the log end nor the last epoch, the partition
-   * backs off, because the same fetch would get the same response.
+   * Truncates the log at the leader's diverging epoch. If the truncation changes neither the log end offset nor the
+   * last epoch, the partition backs off, because the same fetch would get the same response.
    */
   private truncate(entry: Followed, row: FetchedRow): void {
     const { partition } = entry;
@@ -433,8 +440,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Syncs a truncation asynchronously before fetching resumes. Otherwise the next append would sync it and block the
-   * whole broker.
+   * Syncs a truncation asynchronously before fetching resumes. Otherwise the next append would perform a blocking sync
+   * and stall the whole broker.
    */
   private async syncTruncation(entry: Followed): Promise<void> {
     this.leaveReady(entry, 'syncing');
@@ -453,8 +460,9 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Handles OFFSET_OUT_OF_RANGE. If the leader's log ends before the local one (unclean election), truncates to its
-   * end. If it starts after the local log end (retention), restarts the log at its start.
+   * Handles OFFSET_OUT_OF_RANGE. If the leader's log ends before the local log (after an unclean election), truncates
+   * to the leader's log end offset. If the leader's log starts after the local log ends (because of retention),
+   * restarts the local log at the leader's log start offset.
    */
   private async searchOffset(entry: Followed): Promise<void> {
     this.leaveReady(entry, 'searching');
@@ -474,8 +482,8 @@ export class ReplicaFetcher {
       } else {
         const earliest = await this.listOffset(partition, epoch, -4);
         if (!isCurrent()) return;
-        // The offset is within the leader's range after all. Back off, because an immediate retry could fail the same
-        // way.
+        // The local log end offset is within the leader's log after all. Back off before fetching again, because an
+        // immediate retry could return OFFSET_OUT_OF_RANGE again.
         if (earliest <= partition.log.logEndOffset) return this.delayEntry(entry);
         partition.truncateFullyAndStartAt(earliest);
       }

@@ -87,7 +87,8 @@ describe('replication', () => {
     cluster.world.cutBoth(1, 2);
     cluster.world.cutBoth(1, 3);
     await cluster.world.settle(cluster.produce(1, ['b'], { acks: 1 }));
-    // Record one last fetch from each follower. Both have all committed records but remain unreachable.
+    // Give the leader one last fetch from each follower. Both followers have all committed records but remain
+    // unreachable.
     const leader = cluster.node(1).partition();
     await cluster.world.runFor(700);
     const { clock } = cluster.world.runtimeFor(1);
@@ -214,7 +215,7 @@ describe('replication', () => {
     cluster.world.isolate(1);
     cluster.world.heal(900, 1);
     cluster.world.heal(1, 900);
-    // The controller replaces the leader, which receives no metadata about it.
+    // The controller elects another leader, and the old leader (node 1) never receives that metadata.
     const deaf = cluster.node(1);
     deaf.hearsController = false;
     cluster.controller.fence(toBrokerId(1));
@@ -246,7 +247,8 @@ describe('replication', () => {
     cluster.world.healAll();
     cluster.controller.unfence(toBrokerId(1));
     await cluster.world.runUntil(() => !cluster.values(1).includes('stale'), 30_000);
-    // A blocking sync takes no simulated time. If the follower had used one, it would already have the new record.
+    // Check that the follower is still waiting for its sync. A blocking sync takes no simulated time, so a follower
+    // that used one would already have the new record.
     await cluster.world.runFor(2000);
     expect(cluster.values(1)).toEqual(['first']);
     await cluster.world.runUntil(() => cluster.values(1).length === 2, 30_000);

@@ -1,9 +1,10 @@
-// All partitions hosted by this broker, and the entry point of replication. It applies metadata changes, serves appends
-// and fetches, and runs one fetcher per leader broker.
+// All partitions hosted by this broker, and the entry point of replication. ReplicaManager applies metadata changes,
+// serves appends and fetches, and runs one fetcher per leader broker.
 //
-// Each change is applied synchronously, and each event that can change a partition finishes with `endEvent`, which
-// completes the fetches that the change has satisfied. A partition is in at most one fetcher, and is removed from it
-// before this broker becomes its leader. Otherwise fetched and produced records could be appended to the same log.
+// Each change is applied synchronously. Every operation that can change a partition finishes with `endEvent`, which
+// completes the parked fetches that the change has satisfied. A partition is in at most one fetcher, and is removed
+// from that fetcher before this broker becomes the partition's leader. Otherwise fetched and produced records could be
+// appended to the same log.
 
 import {
   metadataTopicName,
@@ -222,7 +223,7 @@ export class ReplicaManager implements PartitionHost {
     for (const partition of partitions.values()) {
       partition.log.updateConfig(config);
       this.directories.moves.futureOf(partition)?.updateConfig(config);
-      // min.insync.replicas may have changed.
+      // Recompute the high watermark, because a lower min.insync.replicas may let it advance.
       partition.raiseHighWatermark();
       this.reports.changed.add(partition);
     }
@@ -410,8 +411,8 @@ export class ReplicaManager implements PartitionHost {
   }
 
   /**
-   * Raises a leader partition's log start offset. Calls `settle` once all live replicas have done the same, or with an
-   * error or timeout.
+   * Raises a leader partition's log start offset. Calls `settle` once all live replicas have raised theirs, or when the
+   * operation fails or times out.
    */
   deleteRecords(
     partition: Partition,
@@ -547,8 +548,8 @@ export class ReplicaManager implements PartitionHost {
   }
 
   /**
-   * Must run at the end of every event that can change a partition. Completes the satisfied fetches and schedules the
-   * ISR check.
+   * Completes the parked fetches that are now satisfied, and schedules the ISR check. Must be called at the end of
+   * every operation that can change a partition.
    */
   private endEvent(): void {
     this.fetches.wakeAll();
@@ -589,7 +590,7 @@ export class ReplicaManager implements PartitionHost {
     return this.reports.take(max);
   }
 
-  /** Marks every replica as changed, so that a new telemetry reader gets the full state. */
+  /** Marks every replica as changed, so that a new telemetry subscriber gets the full state. */
   reportAll(): void {
     for (const partition of this.partitions()) this.reports.changed.add(partition);
   }

@@ -70,7 +70,8 @@ export class LogDirectoryMover {
     move.timer?.cancel();
     this.#moves.delete(partition);
     if (move.state === 'copying') return;
-    // The controller may already have recorded the new directory, so report the current one again.
+    // The controller may already have assigned the replica to the move's target directory, so report the replica's
+    // current directory again.
     const directory = this.#options.logs.directoryOf(partition.log);
     const { topicId, partition: index } = partition;
     if (directory !== null && !partition.isClosed) {
@@ -147,8 +148,8 @@ export class LogDirectoryMover {
     this.#moves.delete(partition);
     const { epochEntries } = partition.log;
     const log = this.#options.logs.replaceByFuture(partition.log, future);
-    // Copy the leader epochs that have no records, which the batch copy missed. A leader whose log lacks its own epoch
-    // would reject its followers' fetches.
+    // Copy the leader epochs that have no records yet, which copying the batches cannot transfer. A leader whose log
+    // lacks its own epoch would reject its followers' fetches.
     for (const { epoch, startOffset } of epochEntries) {
       if (epoch > (log.latestEpoch ?? -1)) log.assignEpoch(toLeaderEpoch(epoch), toOffset(startOffset));
     }

@@ -1,5 +1,5 @@
-// Cumulative counters per broker and per topic, named after Kafka's BrokerTopicMetrics. Their readers compute the
-// rates.
+// Cumulative counters per broker and per topic, named after Kafka's BrokerTopicMetrics. The code that reads the
+// counters computes the rates.
 
 /**
  * The traffic counters of one topic. As in Kafka, a produce or fetch request counts once for each of its partitions.

@@ -13,9 +13,9 @@ import type { PartitionLog } from '../log/partition-log.ts';
 export type DivergingEpoch = { readonly epoch: number; readonly endOffset: number };
 
 /**
- * Returns the offset to truncate to: the highest offset up to which the two logs can match. It may still be too high if
- * the local log lacks the leader's epoch. The next fetch then carries an older last epoch, and the leader reports an
- * earlier divergence.
+ * Returns the offset to truncate to: the highest offset up to which the follower's and the leader's logs can match. If
+ * the follower's log lacks the leader's epoch, the logs may diverge below the returned offset. The next fetch then
+ * carries an older last epoch, and the leader reports the earlier divergence.
  */
 export function truncationOffset(
   log: Pick<PartitionLog, 'logEndOffset' | 'highWatermark' | 'endOffsetForEpoch'>,

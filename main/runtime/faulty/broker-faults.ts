@@ -5,10 +5,11 @@ import type { DiskOperation, FaultPeer, MessagePart } from '../../core/faults.ts
 import type { LinkCondition, LinkEnd } from '../../core/link-conditions.ts';
 
 /**
- * Faults on the link to a peer broker or to clients. `out` affects what this broker sends, and `in` what it receives.
+ * Faults on the link to a peer broker or to clients. `out` affects the data that this broker sends, and `in` the data
+ * that it receives.
  *
- * Faults for a peer apply only to the connections that this broker opened, and the peer applies them to the connections
- * that it opened. Faults for clients apply to the connections that clients opened to this broker.
+ * Between two brokers, each broker applies the faults only to the connections that it opened itself. Faults on the link
+ * to clients apply to the connections that clients opened to this broker.
  */
 export type LinkFaults = {
   readonly peer: LinkEnd;

@@ -1,6 +1,6 @@
-// A connection over a link that may have faults. On a healthy link it costs one comparison per call. Otherwise, data in
-// each direction passes through a `InFlightDataQueue`. As on a real network, a fault shows up as delay or silence, not
-// as an error.
+// A connection over a link that may have faults. While the link is healthy, calls go straight to the underlying
+// connection. While it has faults, the data in each direction passes through an `InFlightDataQueue`. As on a real
+// network, a fault shows up as delay or silence, not as an error.
 
 import type { Clock, Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
@@ -35,8 +35,8 @@ export class FaultyConnection implements Connection {
   #endWatch: () => void = () => undefined;
 
   /**
-   * `lines` is either the link to a known peer, or a function that selects the link from the first bytes received and
-   * returns null if no faults apply.
+   * `lines` is the link to the peer if the peer is already known. Otherwise `lines` is a function that selects the link
+   * from the first bytes received, or returns null if no faults apply.
    */
   constructor(clock: Clock, base: Connection, lines: DuplexLink | ((firstBytes: Buffer) => DuplexLink | null)) {
     this.#clock = clock;
@@ -56,8 +56,8 @@ export class FaultyConnection implements Connection {
     this.#receivers = receivers;
     this.#base.handle({
       onData: (chunk) => this.#onData(chunk, receivers),
-      // Do not read into the receiver's buffer while incoming data is delayed. The receiver may store delayed data in
-      // that buffer first, and the socket read would overwrite it.
+      // While incoming data is delayed, do not let the socket read into the receiver's buffer. The receiver may copy
+      // delayed data into that buffer before the read completes, and the read would overwrite that data.
       roomForNext: () => (this.#in?.isOpen === false ? null : (receivers.roomForNext?.() ?? null)),
       onClose: (reason) => this.#onBaseClose(reason),
       onDrain: () => {
@@ -108,7 +108,7 @@ export class FaultyConnection implements Connection {
       this.#base.destroy();
       return;
     }
-    // The connection closes locally right away. The peer finds out only when the reset gets through.
+    // Close the local end immediately. The peer notices only once the TCP reset has crossed the faulty link.
     out.clear();
     out.sendClose('reset', null);
     this.#clock.soon(() => this.#reportClose(null));
@@ -141,7 +141,7 @@ export class FaultyConnection implements Connection {
     this.#out?.stop();
     const incoming = this.#in;
     if (incoming === null || this.#isAbandoned || incoming.isOpen) this.#reportClose(reason);
-    // The peer's close also has to travel over the faulty link.
+    // Queue the peer's close behind the delayed incoming data, so that the close is also subject to the link's faults.
     else incoming.sendClose('end', reason);
   }
 

@@ -1,5 +1,5 @@
-// A disk that can be full, slow or failing, or can lose power. Unsynced data is tracked at all times, because tracking
-// that began only with the fault would miss earlier writes. This costs one comparison per write (see the README).
+// A disk that can be full, slow or failing, or can lose power. Unsynced data is tracked even while no fault is active,
+// because a power loss must also discard unsynced writes made before the fault was injected.
 
 import type { DiskOperation } from '../../core/faults.ts';
 import type { Clock, Disk, File, OpenMode, Random } from '../runtime.ts';
@@ -137,8 +137,8 @@ export class FaultyDisk implements Disk {
     const contents = this.#base.isDirectory(path) ? null : this.#safeContents(path);
     this.#base.remove(path);
     this.#files.delete(path);
-    // A directory or a large file cannot be restored, so treat this change as durable. Directory changes become durable
-    // in order, so all earlier ones do too.
+    // A simulated power loss cannot restore a removed directory or large file, so treat this removal as durable.
+    // Directory changes become durable in order, so all earlier changes become durable too.
     if (contents === null) this.#names.settle(this.#names.mark);
     else this.#names.add({ kind: 'removed', path, contents });
   }
@@ -157,7 +157,7 @@ export class FaultyDisk implements Disk {
     if (!this.#base.exists(path)) return;
     const contents = this.#base.isDirectory(path) ? null : this.#safeContents(path);
     this.#files.delete(path);
-    // Record the removal before awaiting it, so that it is ordered before any later rename.
+    // Track the removal before awaiting it, so that a simulated power loss orders the removal before any later rename.
     if (contents === null) this.#names.settle(this.#names.mark);
     else this.#names.add({ kind: 'removed', path, contents });
     await this.#base.discard(path);

@@ -13,7 +13,10 @@ export type FaultyFileDependencies = {
   syncDelay(): { block(): void; wait(): Promise<void> | null };
   beginNames(): number;
   finishNames(mark: number): void;
-  /** Reports the memory used to save the original contents of synced bytes before they are overwritten. */
+  /**
+   * Tells the disk how many more bytes of memory this file uses for copies of synced data that was overwritten or
+   * truncated.
+   */
   noteKept(bytes: number): void;
 };
 
@@ -65,7 +68,8 @@ export class FaultyFile implements File {
     this.#host.check('write', this.path);
     const unsynced = this.#unsynced;
     if (unsynced !== null) {
-      // Extending a file creates a hole, which uses no disk space.
+      // Do not check the free space for a truncation. Even extending a file uses no disk space, because it only creates
+      // a hole.
       const keptBefore = unsynced.keptBytes;
       unsynced.beforeTruncate(length, this.#read);
       this.#host.noteKept(unsynced.keptBytes - keptBefore);
@@ -98,7 +102,10 @@ export class FaultyFile implements File {
     this.#base.close();
   }
 
-  /** Checks faults and records a write before it happens. Returns how many of its bytes fit on the disk. */
+  /**
+   * Prepares a write: throws if an active fault fails it, and tracks it as unsynced. Returns how many of the write's
+   * bytes fit on the disk.
+   */
   #prepare(position: number, length: number): number {
     this.#host.check('write', this.path);
     const unsynced = this.#unsynced;

@@ -205,7 +205,8 @@ describe('a cut link', () => {
     const virtual = world.runtimeFor(1).clock;
     network = faultyNetworkOn(virtual);
     const side = await connect();
-    // The phases follow a clock that only the test advances, so a stalled machine can't skip one.
+    // The link goes up and down on a virtual clock that only the test advances, so a slow machine cannot miss a period
+    // in which the link is down.
     link({ out: { flapping: [{ everyMs: 200, sinceMonotonicMs: virtual.monotonicMs() - 100 }] } });
     side.say('one');
     await sleep(quietMs);
@@ -256,7 +257,7 @@ describe('a slow link', () => {
     network = faultyNetworkOn(world.runtimeFor(1).clock);
     const side = await connect();
     link({ out: { loss: 0.9 } });
-    // Ten segments, of which almost certainly at least one is lost.
+    // Send ten TCP segments' worth of data, so that at least one segment is almost certainly lost.
     side.say('x'.repeat(14_600));
     await world.runFor(150);
     await sleep(quietMs);

@@ -1,6 +1,6 @@
 // The network of a broker whose links may have faults. Each broker injects faults, in both directions, into the
-// connections that it opened and those that clients opened to it. The two ends of an inter-broker link therefore cover
-// it together, without root privileges or a proxy process.
+// connections that it opened and into those that clients opened to it. Every connection between two brokers is
+// therefore handled by the broker that opened it, so fault injection needs neither root privileges nor a proxy process.
 
 import { faultFreeLink } from '../../core/link-conditions.ts';
 import type { Clock, Connection, ConnectOptions, Listener, ListenOptions, Network, Random } from '../runtime.ts';
@@ -96,7 +96,7 @@ export class FaultyNetwork implements Network {
           endIn();
           resolve(isDone);
         };
-        // Restart the handshake when the link changes, as a TCP retransmission would.
+        // Restart the simulated TCP handshake whenever the link's faults change, as a retransmitted SYN would.
         const endOut = out.watch(() => end(false));
         const endIn = incoming.watch(() => end(false));
       });

@@ -21,7 +21,7 @@ export type FaultyRuntime = {
   apply(faults: BrokerFaults): void;
   /** Replaces the ports of the other brokers. */
   setNeighbours(neighbours: PeerBrokerPorts): void;
-  /** Drops the held message and breaks its connection. */
+  /** Drops the message that the given `hold` fault has intercepted, and breaks that message's connection. */
   dropMessage(holdId: string): void;
   /** Discards all unsynced data. The process must then exit without doing anything else. */
   losePower(how: { readonly torn: boolean }): { lostFiles: number; lostBytes: number };

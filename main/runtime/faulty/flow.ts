@@ -1,5 +1,5 @@
-// The data that one connection has in flight in one direction of a faulty link: an ordered queue of pieces, each with
-// an arrival time. As in TCP, pieces never overtake each other, and all of them wait while the link is cut.
+// The data that one connection has in flight in one direction of a faulty link: an ordered queue of segments, each with
+// an arrival time. As in TCP, segments never overtake each other, and all of them wait while the link is cut.
 
 import type { Clock, Timer } from '../runtime.ts';
 import type { LinkDirection } from './link-direction.ts';
@@ -30,7 +30,7 @@ export class InFlightDataQueue {
     this.#endWatch = line.watch(() => this.#replan());
   }
 
-  /** True if nothing is in flight and the link has no faults, so that data may bypass the flow. */
+  /** True if nothing is in flight and the link has no faults, so that data may bypass this queue. */
   get isOpen(): boolean {
     return this.#line.isClear && this.#inFlight.length === 0;
   }
@@ -55,7 +55,7 @@ export class InFlightDataQueue {
     this.#push({ kind, error }, 1);
   }
 
-  /** Discards the pieces that have not arrived yet. */
+  /** Discards the segments that have not arrived yet. */
   clear(): void {
     this.#inFlight = [];
     this.#heldBytes = 0;

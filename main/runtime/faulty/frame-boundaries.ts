@@ -22,8 +22,8 @@ export class FrameBoundaryTracker {
   #lengthBytes = 0;
 
   /**
-   * Advances to the end of the chunk, or to the first frame for which `stopsAt` returns true. Returns the position
-   * reached.
+   * Scans the chunk for frame boundaries, and calls `stopsAt` with the start position of each frame. Returns the
+   * position of the first frame for which `stopsAt` returns true, or else the end of the chunk.
    */
   pass(chunk: Buffer, stopsAt: ((from: number) => boolean) | null): number {
     let at = this.#left;

@@ -1,4 +1,5 @@
-// Tests GatedConnection on real sockets, with clients and brokers that send requests to a server with active holds.
+// Tests GatedConnection on real sockets: clients and brokers send requests to a server on which `hold` faults intercept
+// messages.
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
@@ -41,7 +42,7 @@ afterEach(async () => {
 
 /** Responds to each request with its correlation id. */
 function serve(connection: Connection): void {
-  // Capture this test's array, so that a late disconnect is not recorded in the next test.
+  // Capture the current test's event list, so that a late disconnect is not added to the next test's list.
   const told = heard;
   let unread = Buffer.alloc(0);
   let name = '';
@@ -123,7 +124,7 @@ test('a held request delays later requests on its connection, but not those on o
   await until(() => caught.length === 1 && heard.length === 1);
   expect(caught[0]).toMatchObject({ holdId: 'one', from: 'clients', request: { clientId: 'shop', correlationId: 2 } });
   expect(caught[0]?.frame.length).toBe(caught[0]?.frameBytes);
-  // A hold catches only one message.
+  // Each `hold` fault intercepts only one message, so this request passes.
   billing.ask(fetch, 4);
   await until(() => billing.answers.length === 1);
   expect(heard).toEqual(['shop:1', 'billing:4']);
@@ -164,7 +165,7 @@ test('a dropped message never arrives, and its connection breaks', async () => {
   gate.drop('one');
   await until(() => shop.isClosed && heard.length === 1);
   expect(heard).toEqual([' left']);
-  // The hold is used up, so the next request passes.
+  // The `hold` fault has already intercepted its one message, so the next request passes.
   const again = await dial('shop');
   again.ask(fetch, 2);
   await until(() => again.answers.length === 1);
@@ -182,7 +183,7 @@ test('a held request is still delivered after its sender has disconnected', asyn
   expect(heard).toEqual(['shop:1', 'shop left']);
 });
 
-test('a hold matches by peer or client id, and skips Highwater’s own clients unless it names their client id', async () => {
+test('a hold fault matches by peer or client id, and matches Highwater’s own clients only by their client id', async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
   gate.apply([wanted({ holdId: 'broker', peer: 2 }), wanted({ holdId: 'shop', clientId: 'shop' })]);
   app.ask(fetch, 1);

@@ -1,5 +1,6 @@
-// An accepted connection on which individual messages can be held. Like TCP, it preserves order, so everything behind a
-// held message waits too. When no hold is waiting for a message, it only tracks frame boundaries.
+// An accepted connection on which a `hold` fault can intercept an individual request or response. Like TCP, the
+// connection preserves order, so all data behind a held message waits too. While no `hold` fault is waiting for a
+// message, the connection only tracks frame boundaries.
 
 import type { Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
@@ -11,8 +12,8 @@ const unreadBytesMax = 8 * 1024 * 1024;
 /** Beyond this many bytes queued behind a held response, `write` signals backpressure. */
 const unsentBytesMax = 64 * 1024;
 /**
- * The limit on remembered requests whose responses may be held. Requests that get no response would otherwise
- * accumulate.
+ * The maximum number of requests that are remembered so that their responses can be held. Without a limit, requests
+ * that never get a response would accumulate.
  */
 const awaitedRequestsMax = 100;
 const prefixBytes = 4;
@@ -148,7 +149,7 @@ export class GatedConnection implements Connection {
     if (this.#heldRequest === null) return;
     this.#heldRequest = null;
     this.#deliver(true);
-    // A later request may have been caught by another hold.
+    // Stay paused if another `hold` fault has intercepted one of the requests that were just delivered from the queue.
     if (this.#heldRequest !== null) return;
     if (this.#closed !== null) this.#reportClose(this.#closed.reason);
     else if (!this.#isPaused) this.#base.resume();
@@ -188,7 +189,8 @@ export class GatedConnection implements Connection {
     this.#unsent = [];
     const isTaken = this.#base.write(unsent);
     if (this.#mustEnd) this.#base.end();
-    // If the write hit backpressure, the underlying connection signals drain later.
+    // Signal drain now if the underlying connection accepted the write without backpressure. Otherwise that connection
+    // signals drain itself later.
     else if (isTaken) this.#receivers?.onDrain();
   }
 
@@ -199,7 +201,8 @@ export class GatedConnection implements Connection {
 
   #onClose(reason: Error | null, receivers: Receivers): void {
     for (const holdId of [this.#heldRequest, this.#heldResponse]) if (holdId !== null) this.#gate.givenUp(holdId);
-    // Data sent before the close must still be delivered on release, so defer the close event.
+    // If a request is held, defer the close event. The data that the peer sent before closing must still be delivered
+    // when the request is released.
     if (this.#heldRequest !== null) this.#closed = { reason };
     else receivers.onClose(reason);
   }

@@ -1,5 +1,5 @@
-// One direction of the link to one peer. It computes when bytes sent now will arrive. All connections to that peer
-// share it, and therefore share any bandwidth limit.
+// One direction of the link to one peer, which computes when bytes sent now will arrive. All connections to that peer
+// share this object, and therefore share any bandwidth limit.
 
 import { faultFreeLink, type LinkCondition } from '../../core/link-conditions.ts';
 import type { Clock, Random, Timer } from '../runtime.ts';
@@ -17,7 +17,7 @@ export class LinkDirection {
   #condition: LinkCondition = faultFreeLink;
   #isClear = true;
   #isCut = false;
-  /** While the link is flapping, the timer for its next phase. */
+  /** While the link is flapping, the timer that next cuts or restores it. */
   #turn: Timer | null = null;
   /** The time until which earlier data occupies the bandwidth. */
   #busyUntilMs = 0;
@@ -42,7 +42,10 @@ export class LinkDirection {
     this.#settle();
   }
 
-  /** Recomputes the link's state and notifies the watchers. A flapping link does this at the start of every phase. */
+  /**
+   * Recomputes the link's state and notifies the watchers. For a flapping link, this method runs each time the link is
+   * cut or restored.
+   */
   #settle(): void {
     const { isCut, delayMs, jitterMs, loss, bytesPerSecond, flapping } = this.#condition;
     const nowMs = this.#clock.monotonicMs();
@@ -84,16 +87,17 @@ export class LinkDirection {
   }
 
   /**
-   * The delay that packet loss causes: a lost segment is resent after a timeout, and everything behind it waits. Fast
-   * retransmit, which takes only one round trip, is not modeled because it does not occur on a quiet link.
+   * Returns the delay that packet loss causes: a lost segment is resent after a timeout, and all later data waits for
+   * it. TCP fast retransmit, which takes only one round trip, is not modeled because it does not occur on a link with
+   * little traffic.
    */
   #retransmissionMs(byteCount: number, loss: number): number {
     if (loss === 0) return 0;
     const segments = Math.ceil(byteCount / segmentBytes);
     let delayMs = 0;
     let timeoutMs = retransmissionMs;
-    // The probability that any of the segments is lost. On later attempts, it is the probability that the retransmitted
-    // segment is lost again.
+    // The probability that at least one of the segments is lost. After the first loss, `chance` is the probability that
+    // the retransmitted segment is lost too.
     let chance = 1 - (1 - loss) ** segments;
     while (this.#random.next() < chance && delayMs < retransmissionMsMax) {
       delayMs += timeoutMs;

@@ -19,8 +19,8 @@ export type InterceptedMessage = {
 
 export type MessageGateOptions = {
   /**
-   * Maps a client id to its sender. Returns null for Highwater's own clients, whose requests are held only if a hold
-   * names their client id.
+   * Maps a client id to the broker or client that sent the request. Returns null for Highwater's own clients, whose
+   * requests are intercepted only by a `hold` fault that names their client id.
    */
   readonly senderOf: (clientId: string | null) => LinkEnd | null;
   readonly onCaught: (message: InterceptedMessage) => void;
@@ -46,7 +46,7 @@ export class MessageGate {
     return this.#isWaiting;
   }
 
-  /** Replaces the set of holds, and releases the messages of those that were removed. */
+  /** Replaces the set of active `hold` faults, and releases the messages that the removed faults had intercepted. */
   apply(wanted: readonly BrokerMessageHold[]): void {
     const released = [...this.#holders].filter(([id]) => !wanted.some(({ holdId }) => holdId === id));
     for (const [id] of released) this.#holders.delete(id);
@@ -54,7 +54,7 @@ export class MessageGate {
     for (const [, holder] of released) holder.release();
   }
 
-  /** Drops the held message and breaks its connection. */
+  /** Drops the message that the given `hold` fault has intercepted, and breaks that message's connection. */
   drop(holdId: string): void {
     const holder = this.#holders.get(holdId);
     if (holder === undefined) return;
@@ -63,12 +63,17 @@ export class MessageGate {
     holder.drop();
   }
 
-  /** Whether a hold is waiting for this request or for its response, as selected by `message`. */
+  /**
+   * Whether a `hold` fault is waiting to intercept this request or its response. `message` selects which of the two.
+   */
   wants(request: RequestHeaderFields, message: MessagePart): boolean {
     return this.#holdFor(request, message) !== null;
   }
 
-  /** Offers a message to the waiting holds. Returns the id of the hold that caught it, or null if none matches. */
+  /**
+   * Offers a message to the `hold` faults that have not intercepted one yet. Returns the id of the fault that
+   * intercepts the message, or null if none matches.
+   */
   catch(
     request: RequestHeaderFields,
     message: MessagePart,

@@ -1,6 +1,6 @@
-// Tracks what a power loss would do to one file: how much of it is synced, and the original contents of synced ranges
-// that have since been overwritten or truncated. An append costs two comparisons, because only synced bytes are ever
-// read and saved.
+// Tracks what a power loss would do to one file: how much of the file is synced, and the original contents of synced
+// ranges that have since been overwritten or truncated. Tracking an append is cheap, because an append overwrites no
+// synced bytes and so nothing must be read or saved.
 
 import type { Random } from '../runtime.ts';
 
@@ -19,8 +19,9 @@ export type RollbackTarget = {
 };
 
 /**
- * The most original data that is saved for one overwrite or truncation. A larger change is treated as durable. An index
- * file preallocates ten megabytes that are never written, and saving them would force recovery to read them.
+ * The maximum number of original bytes that are saved for one overwrite or truncation. A larger change is treated as
+ * durable. Index files preallocate ten megabytes that are never written, and without this limit, truncating one during
+ * recovery would read all of those bytes.
  */
 const keptBytesMax = 1024 * 1024;
 
@@ -96,8 +97,8 @@ export class UnsyncedFile {
   }
 
   finishSync(mark: FileStateAtSyncStart): void {
-    // If the file was overwritten or truncated during the sync, either version may have reached the device. Assume the
-    // later one.
+    // If the file was overwritten or truncated during the sync, either the old or the new contents may have reached the
+    // device. Assume the new contents.
     this.#syncedSize = mark.changeCount === this.#changeCount ? Math.max(this.#syncedSize, mark.size) : this.size;
     this.#kept = nothing;
     this.#keptBytes = 0;
@@ -116,7 +117,8 @@ export class UnsyncedFile {
     if (torn !== null && size > end) end += torn.below(size - end + 1);
     file.truncate(end);
     if (torn !== null && end - this.#syncedSize > pageBytes && torn.below(4) === 0) {
-      // The new file size reached the device but one of the pages did not, so that page reads as zeros.
+      // Simulate a power loss in which the new file size reached the device but one of the appended pages did not, so
+      // that the page reads as zeros.
       const firstPage = Math.ceil(this.#syncedSize / pageBytes);
       const pages = Math.floor(end / pageBytes) - firstPage;
       if (pages > 0) file.write(Buffer.alloc(pageBytes), (firstPage + torn.below(pages)) * pageBytes);

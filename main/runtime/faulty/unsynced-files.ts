@@ -6,19 +6,25 @@ import { PathTree } from './path-tree.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
 
 /**
- * The limit on saved copies of overwritten or truncated bytes. Beyond it, the OS is assumed to have written everything
- * back.
+ * The memory limit for saved copies of overwritten or truncated bytes. Beyond this limit, all files are treated as
+ * synced, as if the OS had flushed its page cache.
  */
 const keptBytesMax = 64 * 1024 * 1024;
-/** The number of tracked files at which the entries of closed files are first compacted. */
+/**
+ * The number of tracked files at which `#tidy` first runs. It drops closed files that are fully synced, and reduces
+ * closed files that were never synced to a byte count.
+ */
 const tidyFilesMin = 1024;
-/** The entries are compacted again whenever the number of tracked files has grown by this factor. */
+/**
+ * `#tidy`, which shrinks or drops the entries of closed files, runs again whenever the number of tracked files has
+ * grown by this factor.
+ */
 const tidyGrowth = 1.25;
 
 export class UnsyncedFiles {
   /** The tracked files. A file that was never synced may be stored as just its number of written bytes. */
   readonly #files = new PathTree<UnsyncedFile | number>();
-  /** An upper bound on the number of files. Removed files are counted until the next compaction. */
+  /** An upper bound on the number of tracked files. Removed files stay in the count until `#tidy` next runs. */
   #count = 0;
   #tidyAt = tidyFilesMin;
   /** An upper bound on the saved bytes of all files. */
@@ -38,7 +44,7 @@ export class UnsyncedFiles {
   }
 
   add(path: string, file: UnsyncedFile): void {
-    // Compact before adding. The new file has no writes yet, so compaction would discard it as safe.
+    // Run `#tidy` before adding the file. The new file has no unsynced writes yet, so `#tidy` would drop it again.
     if (++this.#count >= this.#tidyAt) this.#tidy();
     this.#files.set(path, file);
   }
@@ -56,7 +62,10 @@ export class UnsyncedFiles {
     for (const [path, file] of this.#files.entries()) if (typeof file === 'number' || !file.isSafe) yield path;
   }
 
-  /** Accounts for saved bytes. If the limit is exceeded, all files are treated as synced. */
+  /**
+   * Adds to the total size of the saved copies of overwritten or truncated bytes. If the total exceeds `keptBytesMax`,
+   * all files are treated as synced.
+   */
   noteKept(addedBytes: number): void {
     this.#keptBytes += addedBytes;
     if (this.#keptBytes <= keptBytesMax) return;

@@ -9,7 +9,10 @@ type NameChange =
   | { readonly kind: 'renamed'; readonly from: string; readonly to: string; readonly replaced: Uint8Array | null }
   | { readonly kind: 'removed'; readonly path: string; readonly contents: Uint8Array };
 
-/** Beyond these limits, the OS is assumed to have written the pending changes back. */
+/**
+ * Beyond this many unsynced directory changes, or `keptBytesMax` bytes of saved file contents, all pending changes are
+ * treated as durable, as if the OS had flushed them.
+ */
 const changesMax = 10_000;
 const keptBytesMax = 16 * 1024 * 1024;
 
@@ -29,7 +32,7 @@ export class UnsyncedDirectoryChanges {
     if (this.#changes.length > changesMax || this.#keptBytes > keptBytesMax) this.settle(this.mark);
   }
 
-  /** Makes all changes before the mark durable. */
+  /** Makes all changes before `mark`, a position in the list of changes, durable. */
   settle(mark: number): void {
     const count = mark - this.#settledCount;
     if (count <= 0) return;

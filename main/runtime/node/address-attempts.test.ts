@@ -12,7 +12,7 @@ test('each address of a host name gets enough time for a high-latency link', asy
     connection.destroy();
     const [options] = connect.mock.calls[0] as unknown as [{ autoSelectFamilyAttemptTimeout: number }];
     expect(options.autoSelectFamilyAttemptTimeout).toBe(2000);
-    // Node's default is much shorter.
+    // Node's default timeout per address is much shorter than the 2000 ms used here.
     expect(getDefaultAutoSelectFamilyAttemptTimeout()).toBeLessThan(1000);
   } finally {
     connect.mockRestore();

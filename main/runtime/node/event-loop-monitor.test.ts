@@ -17,7 +17,8 @@ test.each(['at', 'soon'] as const)(
       if (how === 'soon') clock.soon(work(done));
       else clock.at(clock.monotonicMs(), work(done));
     });
-    // The event-loop iteration ends only after this continuation.
+    // Wait for the next event-loop iteration, because the monitor records an iteration's duration only after the
+    // iteration has ended.
     await new Promise((resolve) => setImmediate(resolve));
     expect(before).toBe(0);
     expect(turns.longestMs).toBeGreaterThanOrEqual(59);

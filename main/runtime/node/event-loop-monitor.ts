@@ -32,8 +32,8 @@ export class EventLoopMonitor {
           this.begin();
           action();
         }),
-      // Measure `soon` actions directly. They run at the end of an event-loop iteration, so calling `begin` here would
-      // also count the next iteration.
+      // Time each `soon` action directly instead of calling `begin`. These actions run at the end of an event-loop
+      // iteration, so a measurement started by `begin` would include the next iteration too.
       soon: (action) =>
         clock.soon(() => {
           const beganMs = performance.now();

@@ -1,6 +1,6 @@
 // Detects whether a file is stored on a local device or on a server (FUSE, 9P, NFS, or a folder shared with a virtual
-// machine). A server may lose what this machine has written, and a file-system-wide sync does not guarantee that the
-// data has reached its device. Linux only.
+// machine). A server may lose data that this machine has written, and syncing the whole file system does not guarantee
+// that the data has reached the server's disk. Linux only.
 
 import { statfsSync } from 'node:fs';
 

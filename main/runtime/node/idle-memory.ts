@@ -9,19 +9,25 @@ const checkIntervalMs = 3000;
 const idleCpuShare = 0.05;
 const growthBytesMin = 4 * 1024 * 1024;
 /**
- * Memory use must grow by this factor before the next forced collection. A collection is expensive with a large heap:
- * 0.25 CPU seconds with ten thousand partitions.
+ * Memory use must grow by this factor before the next forced garbage collection. A collection is expensive with a large
+ * heap: 0.25 CPU seconds with ten thousand partitions.
  */
 const growthMin = 1.25;
-/** V8 shrinks the young generation only in a collection that follows five seconds of low allocation. */
+/**
+ * The number of idle checks between a forced full garbage collection and the minor collection that shrinks V8's young
+ * generation. V8 shrinks it only in a collection that follows five seconds of low allocation.
+ */
 const shrinkAfterChecks = 2;
 /**
- * The memory use below which the supervisor forces no collection. With few topics it stays below this and has nothing
- * to release.
+ * The memory use below which the supervisor forces no garbage collection. A supervisor with few topics stays below this
+ * threshold and has no memory worth releasing.
  */
 export const supervisorIdleGcThresholdBytes = 48 * 1024 * 1024;
 
-/** Starts the periodic check. No collection is forced while the process holds less than `floorBytes`. */
+/**
+ * Periodically checks whether the process is idle, and if so forces a garbage collection once memory use has grown. No
+ * collection is forced while the process holds less than `floorBytes`.
+ */
 export function releaseMemoryWhenIdle(floorBytes = 0): void {
   let keptBytes = 0;
   let checksUntilShrink = 0;

@@ -1,5 +1,6 @@
-// An exclusive lock, implemented as a file that identifies the process holding it. A stale lock is taken over
-// (lock-holder.ts decides which locks are stale). It is separate from Kafka's `.lock` file, which stays empty.
+// An exclusive lock, implemented as a file that identifies the process holding the lock. A stale lock is taken over
+// (lock-holder.ts decides which locks are stale). This lock file is separate from Kafka's `.lock` file, which stays
+// empty.
 
 import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { DiskError } from '../runtime.ts';
@@ -18,8 +19,8 @@ import { cachedProcessStartMs, processStartMs } from './process-table.ts';
 
 const takeOverTriesMax = 5;
 /**
- * How long to wait for an empty lock file to get its content. Without hard links, the file is created first and written
- * second. If it stays empty, its creator has crashed.
+ * How long to wait for an empty lock file to get its content. On a file system without hard links, a lock file is
+ * created empty and then written. A lock file that stays empty for this long was left by a process that crashed.
  */
 const fillingMs = 300;
 
@@ -59,12 +60,12 @@ export function takeLock(path: string, replaced: Partial<LockOperations> = {}): 
   const guardId = Math.random().toString(16).slice(2);
   let guard: { release(): void } | null = null;
   try {
-    // Lock the guard file (see lock-guard.ts) before the lock file refers to it. The guard stays locked until the lock
-    // file is removed.
+    // Lock the guard file, whose OS-level lock proves that this process is alive (see lock-guard.ts), before writing
+    // the lock file that refers to it. The guard file stays locked until the lock file is removed.
     guard = means.guards.hold(guardFilePath(path, guardId));
     const content = lockContentForThisProcess(guard === null ? null : guardId);
-    // Remove any leftover temporary file from a killed process with the same pid. It may be a hard link to that
-    // process's stale lock, and writing through it would make the stale lock look like this process's.
+    // Remove any temporary file left by a killed process with the same pid. That file may be a hard link to the killed
+    // process's stale lock file, so writing to it would make the stale lock appear to belong to this process.
     remove(own);
     // Write the content to a temporary file and hard-link that into place, so that the lock file never appears empty.
     writeFileSync(own, content, { mode: 0o600 });
@@ -121,8 +122,8 @@ function removeIfStale(path: string, means: LockOperations): void {
   if (content === null) return;
   const pid = liveLockHolderPid(content, path, means);
   if (pid !== null) throw new DiskError('busy', path, `${path}: locked by process ${pid}, which is running`);
-  // Another process may take over the stale lock at the same time. Rename the file first, and restore it if it turns
-  // out to be that process's new lock.
+  // Another process may be taking over the same stale lock concurrently. Move the lock file aside instead of deleting
+  // it, and put it back if its content shows that it is the other process's new lock.
   const aside = `${path}.stale.${process.pid}`;
   try {
     retryWhileInUse(() => renameSync(path, aside));

@@ -1,6 +1,7 @@
-// A file that the operating system keeps locked for as long as its process exists, even while that process is frozen.
-// It proves whether the holder of a lock is alive without relying on its pid, which Windows reuses within seconds. Node
-// can take such a lock only through the flags of `open`, on Windows and macOS. Linux identifies processes in /proc.
+// A guard file is a file that the operating system keeps locked for as long as the locking process exists, even while
+// that process is frozen. The guard file shows whether the holder of a lock is alive without relying on the holder's
+// pid, which Windows reuses within seconds. Node can take such a lock only on Windows and macOS, through the flags of
+// `open`. On Linux, processes are identified through /proc instead.
 
 import { closeSync, constants, openSync, rmSync } from 'node:fs';
 import { systemErrorCode } from './disk-errors.ts';
@@ -44,10 +45,11 @@ function hold(path: string): { release(): void } | null {
   try {
     descriptor = openSync(path, constants.O_CREAT | constants.O_RDWR | system.holdFlags, 0o600);
   } catch {
-    // The file system does not support locks. If the error has another cause, writing the lock file in the same
-    // directory will report it.
+    // Assume that the file system does not support file locks, and continue without a guard file. If the error has
+    // another cause, writing the lock file in the same directory will report that cause.
   }
-  // A file system that accepts the flag without locking would make a live holder look dead.
+  // Verify that the guard file really is locked. On a file system that accepts the lock flag but ignores it, the guard
+  // file would make a live lock holder look dead.
   if (descriptor !== null && stateOf(path) === 'held') return { release };
   release();
   return null;

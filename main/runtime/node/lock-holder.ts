@@ -11,8 +11,8 @@ import type { GuardFileLocks } from './lock-guard.ts';
 import { bootId, isRunning, lookUpProcess, processStartTicks } from './process-table.ts';
 
 /**
- * A process whose start time is more than this after the one in the lock file is not the holder. The tolerance is
- * needed because `ps` reports whole seconds.
+ * A process that started more than this long after the start time stored in the lock file is not the lock's holder. The
+ * tolerance is needed because `ps` reports whole seconds.
  */
 const startToleranceMs = 1000;
 const wallClockPrefix = '@';
@@ -63,7 +63,10 @@ function namedField(content: string, name: 'guard' | 'boot'): string | null {
   return new RegExp(` ${name}=([0-9a-f-]+)\\s`).exec(content)?.[1] ?? null;
 }
 
-/** Whether the process that has the pid now started after the one that wrote the lock. */
+/**
+ * Whether the process that now has this pid started later than the process that wrote the lock file, which means that
+ * the pid was reused.
+ */
 function hasStartedLater(pid: number, start: string, path: string, checks: LockHolderChecks): boolean {
   const isWallClock = start.startsWith(wallClockPrefix);
   const ticksNow = start === '-' || isWallClock ? null : processStartTicks(pid);

@@ -22,8 +22,8 @@ function makeOne(path: string, mode: number): string | null {
     mkdirSync(path, mode);
     return path;
   } catch (error) {
-    // EEXIST is not the only error for an existing directory. A drive root or a read-only volume fails with other codes
-    // first.
+    // Check whether the directory exists after any error, not only EEXIST. For an existing drive root or a directory on
+    // a read-only volume, mkdir fails with other error codes.
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return null;
     throw error;
   }

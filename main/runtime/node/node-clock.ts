@@ -1,6 +1,6 @@
 // The real clock. A Node timer may fire up to a millisecond early relative to the monotonic clock. An action must never
-// run before its deadline, so such a timer is set again. Long timers get an extra millisecond up front instead, which
-// is imperceptible and cuts an idle broker's wake-ups by a quarter.
+// run before its deadline, so a timer that fires early is set again. Timers of 50 ms or more are set a millisecond late
+// so that they need no second attempt. That delay is imperceptible and cuts an idle broker's wake-ups by a quarter.
 
 import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '../runtime.ts';
@@ -22,8 +22,8 @@ function sampleOriginMs(): number {
 }
 
 export function nodeClock(): Clock {
-  // performance.now() counts from the start of the process. This clock orders events across processes, so it uses the
-  // origin of the machine's monotonic clock instead.
+  // performance.now() counts from the start of the process. Add the process's start time on the machine's monotonic
+  // clock, so that times from different processes can be compared.
   const originMs = Math.max(...Array.from({ length: originSamples }, sampleOriginMs));
   const monotonicMs = (): number => originMs + performance.now();
   return {

@@ -72,8 +72,7 @@ export class NodeConnection implements Connection {
       for (const chunk of chunks) socket.write(chunk);
       socket.uncork();
     }
-    // Check the buffered length instead of the result of `socket.write`. That result counts the bytes before the kernel
-    // accepts them, which usually happens immediately.
+    // `socket.write` can return false even when the kernel accepts the bytes immediately, so check `writableLength`.
     if (socket.writableLength < writeBufferBytesMax) return true;
     this.#isDrainAwaited = true;
     return false;

@@ -152,7 +152,8 @@ describe('directories', () => {
 
   it('modification times can be set, and volume sizes read', () => {
     const path = join(directory, 'f');
-    // Write real data, because an in-memory volume may otherwise be empty.
+    // Write real data, so that the volume's usable size is below its total size even on an otherwise empty in-memory
+    // volume.
     disk.writeFileAtomic(path, Buffer.alloc(64 * 1024, 1));
     disk.setModifiedMs(path, 1_700_000_000_000);
     expect(disk.modifiedMs(path)).toBe(1_700_000_000_000);
@@ -187,7 +188,7 @@ describe('lock', () => {
 
   it('is stale if its pid now belongs to another process', () => {
     const path = join(directory, 'node.lock');
-    // This can be detected only where /proc provides process start times.
+    // A reused pid can be detected here only if /proc provides process start times.
     const isKnown = existsSync(`/proc/${process.pid}/stat`);
     writeFileSync(path, `${process.pid} 1\n`);
     if (isKnown) disk.lock(path).release();
@@ -196,7 +197,8 @@ describe('lock', () => {
 
   it.skipIf(process.platform === 'win32')('is stale if the process with its pid started after the holder', () => {
     const path = join(directory, 'node.lock');
-    // This is the format used on Windows and macOS. The current process has the same pid but started later.
+    // Write a lock file in the format used on Windows and macOS. It names the current process's pid, but a start time
+    // one minute before this process started.
     writeFileSync(path, `${process.pid} @${Math.round(performance.timeOrigin) - 60_000}\n`);
     disk.lock(path).release();
     writeFileSync(path, `${process.pid} @${Math.round(performance.timeOrigin)}\n`);

@@ -114,7 +114,10 @@ async function discard(path: string, isWindows: boolean): Promise<void> {
   }
 }
 
-/** Does nothing on Windows, which cannot open a directory and journals name changes itself. */
+/**
+ * Syncs a directory's entries. Does nothing on Windows, which cannot open a directory and journals file creations,
+ * renames and removals itself.
+ */
 function syncDirectory(path: string): void {
   if (process.platform === 'win32') return;
   const descriptor = openSync(path, constants.O_RDONLY);
@@ -148,7 +151,7 @@ function writeFileAtomic(path: string, bytes: Uint8Array): void {
   const temporary = `${path}.tmp`;
   const descriptor = retryWhileInUse(() => openSync(temporary, openFlags.create, privateFile));
   try {
-    // A leftover temporary file would otherwise keep its old mode.
+    // Set the mode explicitly, because a leftover temporary file would otherwise keep its old mode.
     if (process.platform !== 'win32') fchmodSync(descriptor, privateFile);
     ftruncateSync(descriptor, 0);
     writeFully(descriptor, bytes, 0);

@@ -19,8 +19,8 @@ import { systemSyncBatcher } from './sync-batcher.ts';
 const chunkCountMax = 1024;
 
 /**
- * Tracks the files with a sync in progress, which keeps them open after their owner has released them. Windows cannot
- * rename a directory that contains an open file.
+ * Tracks the files that have a sync in progress. Such a file stays open even after its owner has released it, and
+ * Windows cannot rename a directory that contains an open file.
  */
 export class PendingSyncTracker {
   readonly #files = new Set<NodeFile>();

@@ -83,8 +83,9 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
 }
 
 /**
- * Sends the request once. Resolves to null if the server had just closed the reused connection, and the caller then
- * retries. A new connection never resolves to null, so the retries always end.
+ * Sends the request once. Resolves to null if the request failed because the server had just closed a reused keep-alive
+ * connection, in which case the caller retries. A request on a new connection never resolves to null, so the number of
+ * retries is bounded.
  */
 function sendOnce({ url, timeoutMs, bytesMax, body, connections, ...rest }: HttpRequest): Promise<HttpResponse | null> {
   const options: RequestOptions = {

@@ -129,8 +129,8 @@ async function listen(
 }
 
 function close(server: Server): Promise<void> {
-  // Stop accepting immediately. The callback of `server.close` would also wait for open connections, which their owners
-  // close.
+  // Stop accepting connections, and resolve without waiting for the callback of `server.close`. That callback also
+  // waits for the open connections, which their owners close separately.
   return new Promise((resolve) => {
     if (server.listening) server.close();
     setImmediate(resolve);

@@ -12,9 +12,9 @@ const v8Major = Number.parseInt(process.versions.v8);
 
 /**
  * V8 flags for broker processes. V8 triggers a full garbage collection when Buffer memory exceeds a limit derived from
- * the heap size. A broker has a small heap and many Buffers, so that happened about every 20 MB and took a third of the
- * CPU under load. A larger initial old space raises the limit. Idle memory is unchanged, and a loaded broker uses about
- * 40 MB more.
+ * the heap size. A broker has a small heap and many Buffers, so a full collection ran about every 20 MB and took a
+ * third of the CPU under load. A larger initial old space raises the limit. Idle memory is unchanged, and a loaded
+ * broker uses about 40 MB more.
  */
 const engineFlags = [
   '--max-semi-space-size=4',
@@ -26,37 +26,38 @@ const engineFlags = [
 ];
 
 /**
- * Returns the flags that raise V8's optimization threshold on Node 20. By default, it fully optimizes any code that has
+ * Returns the flags that raise V8's optimization threshold on Node 20. By default, V8 fully optimizes any code that has
  * run a few hundred times, which took a fifth of the CPU for a cluster's first gigabyte. A four times higher threshold
- * cut the cost from 12.4 to 10.5 CPU seconds per GB. Later versions have a cheaper mid-tier compiler, and refuse to
- * start with this flag.
+ * cut the cost from 12.4 to 10.5 CPU seconds per GB. Later Node versions have a cheaper mid-tier compiler, and refuse
+ * to start with this flag.
  */
 function optimizerFlags(): readonly string[] {
   return process.versions.node.startsWith('20.') ? ['--interrupt-budget=270336'] : [];
 }
 
 /**
- * Returns the flags that disable V8's memory reducer. It collects garbage in an idle process up to three times, which
- * took a third of the CPU in a cluster's first 30 seconds. A broker forces one collection instead (idle-memory.ts).
- * From V8 12 on, the reducer stays enabled, because only its collections release emptied pages (13 MB per broker).
+ * Returns the flags that disable V8's memory reducer. The reducer collects garbage in an idle process up to three
+ * times, which took a third of the CPU in a cluster's first 30 seconds. A broker forces one collection instead
+ * (idle-memory.ts). From V8 12 on, the reducer stays enabled, because only the reducer's collections release emptied
+ * pages (13 MB per broker).
  */
 function withoutMemoryReducer(): readonly string[] {
   return v8Major < 12 ? ['--no-memory-reducer'] : [];
 }
 
 /**
- * Returns the flags that disable V8's parallel scavenging. With a 4 MB young generation it gains nothing, and its
- * helper threads used 6% of the CPU while creating ten thousand partitions. An unknown flag prevents V8 from starting,
- * so only tested V8 versions get it.
+ * Returns the flags that disable V8's parallel scavenging. Parallel scavenging gains nothing with a 4 MB young
+ * generation, and its helper threads used 6% of the CPU while creating ten thousand partitions. An unknown flag
+ * prevents V8 from starting, so the flag is passed only to tested V8 versions.
  */
 function serialScavengeFlags(): readonly string[] {
   return v8Major <= 13 ? ['--no-parallel-scavenge'] : [];
 }
 
 /**
- * Allocator settings that reduce a broker's memory use. Each of the two native codecs bundles mimalloc, which would
- * request a 2 MB huge page for 300 KB of data. glibc would give each Node thread its own arena, which keeps the memory
- * that V8's compiler used briefly.
+ * Allocator settings that reduce a broker's memory use. Each of the two native codecs bundles mimalloc, which by
+ * default requests a 2 MB huge page for 300 KB of data. By default, glibc gives each Node thread its own arena, and
+ * those arenas retain memory that V8's compiler needed only briefly.
  */
 const engineEnvironment = { MIMALLOC_ALLOW_THP: '0', MALLOC_ARENA_MAX: '1' };
 

@@ -69,14 +69,16 @@ export function performTlsHandshake(
  */
 export function wrapTlsSocket(socket: TLSSocket): Connection {
   const connection = new EncryptedConnection(socket, lossOf);
-  // The caller attaches its receivers before the next event-loop iteration.
+  // Start reading only in the next event-loop iteration, by which time the caller has attached its receivers to the
+  // connection.
   setImmediate(() => socket.on('data', (chunk: Buffer) => connection.receive(chunk)));
   return connection;
 }
 
 /**
- * Reports a close before the first response as a handshake error. A server that rejects the client certificate may
- * close silently after the handshake, as Node's servers (including Highwater's) do.
+ * A TLS client connection that reports a handshake error if the server closes it after a request and before any
+ * response. A server that rejects the client certificate may close silently after the handshake, as Node's servers
+ * (including Highwater's) do.
  */
 class EncryptedConnection extends NodeConnection {
   #hasWritten = false;
@@ -110,7 +112,10 @@ function silentCloseError(): NetworkError {
   return new NetworkError('handshake', message);
 }
 
-/** In TLS 1.3, the server rejects a client certificate only after the client's handshake has completed. */
+/**
+ * Converts a socket error into a NetworkError. A TLS error counts as a handshake error, because in TLS 1.3 the server
+ * rejects a client certificate only after the client's side of the handshake has completed.
+ */
 function lossOf(error: Error): NetworkError {
   const { code } = error as { code?: unknown };
   if (typeof code !== 'string' || !code.startsWith('ERR_SSL_')) return connectionLostError(error);

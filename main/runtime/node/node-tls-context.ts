@@ -38,13 +38,14 @@ export class NodeTlsContext implements TlsContext {
     this.clientAuth = tls.clientAuth;
     this.options = {
       ...identityOptions(tls.identity),
-      // Without client authentication, trust nothing, which avoids loading the platform's authorities.
+      // Without client authentication, pass an empty list of certificate authorities, which avoids loading the
+      // platform's list.
       ...(tls.clientAuth === 'none' ? { ca: [] } : tls.trusted === null ? {} : { ca: tls.trusted }),
       // As in Java, any trusted certificate can anchor a chain, not only a self-signed one.
       allowPartialTrustChain: true,
       requestCert: tls.clientAuth !== 'none',
-      // With 'required', OpenSSL sends an alert to clients without a certificate. With 'requested', the listener does
-      // the checking itself.
+      // With 'required', OpenSSL itself rejects a client that has no certificate, with a TLS alert. With 'requested',
+      // TlsAcceptor verifies any presented certificate after the handshake.
       rejectUnauthorized: tls.clientAuth === 'required',
       ...versionsAndCiphers(tls),
       // Kafka's SslTransportLayer does not support renegotiation either.
@@ -64,7 +65,8 @@ export class NodeTlsContext implements TlsContext {
     if (trusted === null) return true;
     const nowMs = Date.now();
     let last = this.#chain[0];
-    // Each step moves to an issuer in the chain, so the chain's length bounds the loop.
+    // Walk from this node's certificate through its issuers until one is trusted or is signed by a trusted certificate.
+    // The chain's length bounds the loop.
     for (let depth = 0; last !== undefined && depth <= this.#chain.length; depth++) {
       if (Date.parse(last.validTo) < nowMs) return false;
       const signed = last;

@@ -1,6 +1,6 @@
-// Accepts TLS connections. A connection is handed to its owner as soon as it is accepted, so connection limits also
-// limit handshakes. It delivers data once the handshake completes. Slow, failing or numerous handshakes affect only the
-// clients involved.
+// Accepts TLS connections. A connection is passed to the listener's callback as soon as it is accepted, before the
+// handshake, so connection limits also limit handshakes. The connection delivers data once the handshake completes.
+// Slow, failing or numerous handshakes affect only the clients involved.
 
 import type { Socket } from 'node:net';
 import type { Server, TLSSocket } from 'node:tls';
@@ -72,8 +72,8 @@ export class TlsAcceptor {
   }
 
   /**
-   * Finds the connection of a TLS socket. Node has no public link to the underlying socket, and the remote port may be
-   * unavailable after a failure.
+   * Returns the handshaking connection that a TLS socket belongs to. Prefers Node's private `_parent` link to the TCP
+   * socket, because there is no public equivalent and the remote port may be unavailable after a failure.
    */
   #of(socket: TLSSocket): NodeTlsConnection | null {
     const { _parent: raw } = socket as unknown as { _parent?: Socket | null };
@@ -116,7 +116,8 @@ class NodeTlsConnection implements Connection {
     this.remoteAddress = raw.remoteAddress ?? '';
     this.remotePort = raw.remotePort ?? 0;
     raw.on('error', () => undefined);
-    // Defer, because Node reports a handshake error just after the socket has closed.
+    // Handle the socket's close in the next event-loop iteration, because Node reports a handshake error just after the
+    // socket has closed.
     raw.on('close', () => setImmediate(() => this.#ended()));
   }
 
@@ -180,8 +181,8 @@ class NodeTlsConnection implements Connection {
   }
 
   /**
-   * Reports that the connection closed during the handshake. After the handshake, the inner connection reports a close
-   * instead.
+   * Notifies the receivers that the connection closed before its TLS handshake completed. After the handshake, the
+   * wrapped NodeConnection reports the close instead.
    */
   #ended(): void {
     if (this.#state === 'secured' || this.#state === 'ended') return;

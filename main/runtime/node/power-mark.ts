@@ -32,7 +32,10 @@ export function isPowerMarkValid(path: string): boolean {
   }
 }
 
-/** Identifies the current boot and the file itself, so that a copy of the mark is invalid. */
+/**
+ * Returns the contents of the power mark file. They identify the current boot, the device and the file's inode, so that
+ * a copy of the file is invalid.
+ */
 function markOf(descriptor: number): string | null {
   const run = runOfMachine();
   if (run === null) return null;
@@ -69,7 +72,8 @@ function connectionOf(device: number): string | null {
     try {
       return readFileSync(`/sys/dev/block/${major}:${minor}/${place}diskseq`, 'latin1').trim();
     } catch {
-      // Not Linux, or not a block device.
+      // The sysfs file does not exist, for example because this system is not Linux or the device is not a block
+      // device.
     }
   }
   return null;

@@ -9,7 +9,7 @@ export type ProcessEntry = {
   readonly commandLine: string;
 };
 
-/** Whether /proc is available. On Windows, the path could belong to the Linux host under Wine. */
+/** Whether /proc is available. Never used on Windows, because under Wine /proc could belong to the Linux host. */
 const hasFiles = process.platform !== 'win32' && existsSync('/proc/self/stat');
 
 /** Whether a process with this pid exists. A killed process that its parent has not reaped does not count. */
@@ -75,7 +75,10 @@ export function processStartMs(pid: number): number | null {
 
 const cachedStarts = new Map<number, { readonly startMs: number | null; readonly expiresMs: number }>();
 const cachedStartsMax = 100;
-/** Entries must expire, because the pid may pass to another process. */
+/**
+ * How long a cached process start time stays valid. Entries must expire, because the pid may be reused by another
+ * process.
+ */
 const cachedStartMaxAgeMs = 10_000;
 
 /** A cached version of `processStartMs` for callers that poll, because each lookup takes half a second on Windows. */

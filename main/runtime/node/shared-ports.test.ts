@@ -30,7 +30,7 @@ test.each([
 ] as const)(
   'on %s, listening on %s fails while another program holds the port on %s',
   async (platform, host, taken) => {
-    // These systems report a conflict only between equal addresses.
+    // Simulate macOS or Windows, where binding fails only if another program holds exactly the same address and port.
     const isBound = (address: string, port: number) => Promise.resolve(address === taken && port === 19_092);
     await expect(requireUnsharedPort(host, 19_092, { platform, isBound })).rejects.toThrow(':19092 is in use');
     await expect(requireUnsharedPort(host, 19_093, { platform, isBound })).resolves.toBeUndefined();

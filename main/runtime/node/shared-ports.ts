@@ -19,9 +19,9 @@ const systemChecks: PortChecks = { platform: process.platform, isBound: isAddres
 /** Call before listening on `host`. Throws 'address-in-use' if the port is held on a wildcard or loopback address. */
 export async function requireUnsharedPort(host: string, port: number, checks = systemChecks): Promise<void> {
   if (port === 0) return;
-  // Linux rejects overlapping addresses itself, so check only ::1 there, which detects an IPv6-only listener on :: or
-  // ::1. Checking a wildcard address would also fail for a harmless listener on one external address, such as a port
-  // forwarder.
+  // On Linux, check only ::1, which detects an IPv6-only listener on :: or ::1. Linux itself rejects all other
+  // overlapping addresses. Checking a wildcard address would also report a conflict with a harmless listener on one
+  // external address, such as a port forwarder.
   const addresses = checks.platform === 'linux' ? ['::1'] : ['0.0.0.0', '::', '127.0.0.1', '::1'];
   // Check the addresses one at a time, because concurrent checks would conflict with each other. Skip `host`, which the
   // actual listen call checks.
@@ -41,7 +41,8 @@ function isAddressBound(address: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = new Socket();
     let isBound = false;
-    // Other errors, such as on a machine without IPv6, mean that no program holds the address.
+    // Only EADDRINUSE from `bind` means that another program holds the address. Any other error, such as missing IPv6
+    // support, means that none does.
     socket.on('error', (error) => {
       isBound = 'syscall' in error && error.syscall === 'bind' && systemErrorCode(error) === 'EADDRINUSE';
     });
@@ -52,7 +53,8 @@ function isAddressBound(address: string, port: number): Promise<boolean> {
       localAddress: address,
       localPort: port,
     });
-    // The bind happens in the next tick. The outcome of the connection attempt is irrelevant.
+    // Destroy the socket only after Node has bound it, which happens in the next tick. The outcome of the connection
+    // attempt is irrelevant.
     setImmediate(() => socket.destroy());
   });
 }

@@ -1,6 +1,6 @@
 // Batches file syncs. Each individual sync waits for the device to flush its cache, so one sync of the whole file
-// system is faster for many files. A stopping broker syncs several files per partition. With 300 partitions, that took
-// 12 s individually and takes 3 s batched.
+// system is faster for many files. A stopping broker syncs several files per partition. With 300 partitions, those
+// syncs took 12 s individually and take 3 s batched.
 
 import { spawn } from 'node:child_process';
 import { fstatSync } from 'node:fs';
@@ -19,11 +19,11 @@ export type FileSystemSyncOperations = {
   deviceOf(descriptor: number): number;
 };
 
-/** The size of Node's thread pool. */
+/** The maximum number of concurrent individual file syncs, which equals the size of Node's thread pool. */
 const atOnceMax = 4;
 /**
- * From this many queued syncs on, the whole file system is synced instead. That spawns the `sync` program, which blocks
- * this process for a few milliseconds.
+ * When at least this many file syncs are queued, the whole file system is synced instead. A file system sync spawns the
+ * `sync` program, which blocks this process for a few milliseconds.
  */
 const manyMin = 200;
 
@@ -72,15 +72,16 @@ export class SyncBatcher {
   }
 
   /**
-   * Syncs a batch. Syncs requested in the meantime wait for the next one, because their writes may have missed this
-   * one.
+   * Syncs a batch of files by syncing their file systems. A sync requested in the meantime is not added to this batch,
+   * because the running file system sync may not cover that file's latest writes.
    */
   async #syncAll(files: readonly Waiting[]): Promise<void> {
     this.#isGathering = true;
     const unsafe = await this.#syncFileSystems(files).catch(() => files);
     this.#mayGather = unsafe.length === 0;
     this.#isGathering = false;
-    // Sync the rest individually, so that each file gets its own result.
+    // Individually sync the files that the file system sync did not make durable, so that each of them gets its own
+    // result.
     for (const each of unsafe) this.#syncOne(each);
     this.#startNext();
   }
@@ -115,7 +116,8 @@ function reportsSyncFailures(): boolean {
 export const systemSyncBatcher = new SyncBatcher({
   deviceOf: (descriptor) => fstatSync(descriptor).dev,
   syncFileSystem: (descriptor) => {
-    // On other systems, or without the `sync` program, fall back to individual syncs.
+    // Fall back to individual file syncs unless this is Linux 5.8 or later and the file is on a local device. A missing
+    // `sync` program has the same effect.
     if (!reportsSyncFailures() || !isDeviceBacked(descriptor)) return Promise.resolve(false);
     const program = spawn('sync', ['-f', '/dev/fd/3'], { stdio: ['ignore', 'ignore', 'ignore', descriptor] });
     return new Promise((resolve) => {

@@ -1,5 +1,5 @@
-// Builds the command line for running a program on Windows. There, npm, npx, mvn and gradlew are batch scripts that
-// only cmd.exe can run. The shell parses the line first, so its special characters must be escaped in the arguments.
+// Builds the command line for running a program on Windows, where npm, npx, mvn and gradlew are batch scripts that only
+// cmd.exe can run. cmd.exe parses the command line first, so its special characters must be escaped in the arguments.
 
 type SearchEnvironment = {
   /** The values of `PATH` and `PATHEXT`. */

@@ -6,8 +6,8 @@ export type QueuedEvent = {
   /** Set to null once the event has run or was cancelled, so that its closure can be garbage collected. */
   action: (() => void) | null;
   /**
-   * The node incarnation that owns the event, which is dropped if that incarnation ends. Null for the world's own
-   * events.
+   * The incarnation of the simulated node that scheduled the event. The event is dropped if that incarnation ends
+   * first. Null for events scheduled by the simulation itself.
    */
   readonly owner: EventOwner | null;
 };
@@ -19,8 +19,8 @@ function isBefore(a: QueuedEvent, b: QueuedEvent): boolean {
 }
 
 /**
- * The minimum number of cancelled events for compacting the heap. Until then, they stay in it and are skipped when
- * popped.
+ * The heap is compacted only once at least this many events are cancelled. Until then, cancelled events stay in the
+ * heap and are skipped when popped.
  */
 const cancelledCountMin = 1024;
 
@@ -53,8 +53,8 @@ export class EventQueue {
   }
 
   /**
-   * Cancels an event and occasionally compacts the heap. Most timers are cancelled long before they are due, and would
-   * otherwise fill it.
+   * Cancels an event and occasionally compacts the heap. Most timers are cancelled long before they are due, and their
+   * events would otherwise fill the heap.
    */
   cancel(event: QueuedEvent): void {
     if (event.action === null) return;
@@ -68,7 +68,8 @@ export class EventQueue {
   }
 
   /**
-   * Reschedules an event that was held during a pause. It stays the same object, so that its timer can still cancel it.
+   * Reschedules an event that became due while its node was paused. The event object is reused, so that the original
+   * timer handle can still cancel the event.
    */
   requeue(event: QueuedEvent, timeMs: number): void {
     event.timeMs = timeMs;

@@ -1,5 +1,6 @@
-// One life (incarnation) of a simulated node, from its start until it dies. It owns the node's clock and events. After
-// it ends, its scheduled events never run, and any of its code that is still running can no longer affect the world.
+// One incarnation of a simulated node, from the node's start until it dies. The incarnation owns the node's clock and
+// events. After the incarnation ends, its scheduled events never run, and any of its code that is still running can no
+// longer affect the simulation.
 
 import { NetworkError } from '../runtime.ts';
 import type { Clock } from '../runtime.ts';

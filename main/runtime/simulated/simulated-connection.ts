@@ -97,7 +97,8 @@ export class SimulatedConnection implements Connection {
     if (this.#isClosed || this.#isEnding) return;
     this.#isEnding = true;
     this.#wire.send(this, { kind: 'end' });
-    // Report the close now if nothing is in flight. Otherwise, `wasTaken` does so once the peer has read everything.
+    // Report the close now if no sent bytes are still in flight. Otherwise `wasTaken` reports the close once the peer
+    // has read all of them.
     if (this.#bytesInFlight === 0) this.life.after(() => this.#close(null));
   }
 
@@ -146,7 +147,10 @@ export class SimulatedConnection implements Connection {
     this.#receivers?.onData(first);
   }
 
-  /** Called when the peer has read bytes. The drain is reported in a separate event of the sender. */
+  /**
+   * Called when the peer has read `count` bytes. If the sender was waiting for drain, `onDrain` is scheduled as a
+   * separate event on the sender's node.
+   */
   wasTaken(count: number): void {
     this.#bytesInFlight -= count;
     if (this.#isClosed || !this.life.isAlive) return;
@@ -160,7 +164,8 @@ export class SimulatedConnection implements Connection {
 
   #close(reason: Error | null): void {
     if (this.#isClosed) return;
-    // Like a socket without half-open support, respond to the peer's end by ending this side too.
+    // When the peer has closed its side of the connection, close this side too, like a Node socket without
+    // `allowHalfOpen`.
     if (!this.#isEnding && reason === null) this.#wire.send(this, { kind: 'end' });
     this.#markClosed();
     this.#report(reason);

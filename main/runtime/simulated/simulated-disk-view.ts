@@ -291,7 +291,7 @@ export class SimulatedDiskView implements Disk {
     this.#user.requireAlive();
     const { fault } = this.#disk;
     if (fault === null || fault === 'too-many-files' || !this.#isUnderFault(path)) return;
-    // A full or read-only disk can still read and sync.
+    // An `io` fault fails every operation. A full or read-only disk fails only writes, and can still read and sync.
     if (fault === 'io' || operation === 'write')
       throw new DiskError(fault, path, `${path}: disk fault '${fault}' at ${operation}`);
   }

@@ -116,7 +116,8 @@ export class SimulatedDisk {
   }
 
   #loseIn(directory: SimulatedDirectory, torn: Random | null): void {
-    // A directory's changes survive or are lost together, so a rename within it stays atomic.
+    // In a torn power loss, all unsynced changes to one directory's entries survive or are lost together, so a rename
+    // within that directory stays atomic.
     const isKept = torn !== null && torn.below(2) === 0;
     if (directory.durableNames !== null && !isKept) directory.names = directory.durableNames;
     directory.durableNames = null;

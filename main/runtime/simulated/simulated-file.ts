@@ -3,7 +3,7 @@
 import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
-/** A torn power loss flips bits in one of this many surviving unsynced pages. */
+/** In a torn power loss, each unsynced page that survives has a one in this many chance of having bits flipped. */
 const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
@@ -68,7 +68,10 @@ export class SimulatedFile {
    * next sync. Bytes beyond `filled` are zeros.
    */
   #durable: { readonly size: number; readonly filled: Buffer } | null = null;
-  /** Counts changes other than appends, so that a sync can detect one that happened while it ran. */
+  /**
+   * The number of overwrites and truncations. A sync compares this count to detect whether the file was overwritten or
+   * truncated while the sync ran.
+   */
   #changeCount = 0;
 
   get size(): number {
@@ -121,8 +124,8 @@ export class SimulatedFile {
 
   finishSync(begun: { readonly size: number; readonly changeCount: number }): void {
     if (begun.changeCount !== this.#changeCount) {
-      // The file was overwritten or truncated during the sync, so either version may have reached the device. Assume
-      // the later one.
+      // The file was overwritten or truncated during the sync, so either the old or the new contents may have reached
+      // the device. Assume the new contents.
       this.#syncedSize = this.#size;
     } else {
       this.#syncedSize = this.#durable === null ? Math.max(this.#syncedSize, begun.size) : begun.size;
@@ -145,7 +148,8 @@ export class SimulatedFile {
   #tear(durable: Buffer, random: Random, mayFlip: CorruptionFilter): Buffer {
     const least = Math.min(durable.length, this.#size);
     const most = Math.max(durable.length, this.#size);
-    // File systems update a file's size only occasionally, so the synced size and the latest size are the most likely.
+    // Choose the file's size after the power loss: the synced size, the latest size, or a random size in between. File
+    // systems update the stored size only occasionally, so the first two are the most likely.
     const sizes = [durable.length, this.#size, least + random.below(most - least + 1)];
     const size = sizes[random.below(sizes.length)] ?? least;
     const torn = withZeros(durable, size);

@@ -36,7 +36,10 @@ export class SimulatedNetwork implements SegmentTransport {
   readonly #held = new Map<string, Set<SimulatedConnection>>();
   #nextPort = ephemeralPortFirst;
   defaultDelay: LinkDelay;
-  /** Called for every write as it is sent, so that a fault can target a message that is only briefly in flight. */
+  /**
+   * Called with the bytes of every write as they are sent, so that a test can inject a fault while a specific message
+   * is in flight.
+   */
   onData: ((from: number, to: number, bytes: Buffer) => void) | null = null;
 
   constructor(random: Random, nowMs: () => number, defaultDelay: LinkDelay) {

@@ -3,7 +3,8 @@
 const bytesPerCleanerMin = 1024 * 1024;
 
 /**
- * Returns Kafka's message for the first violated constraint, or null. `number` returns the proposed value of a setting.
+ * Returns Kafka's error message for the first violated constraint between broker settings, or null. The `number`
+ * callback returns a setting's proposed value.
  */
 export function findBrokerSettingsConflict(number: (name: string) => number): string | null {
   const [buffer, cleaners] = [number('log.cleaner.dedupe.buffer.size'), number('log.cleaner.threads')];

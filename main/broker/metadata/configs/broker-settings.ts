@@ -46,7 +46,10 @@ export class BrokerSettings {
     return this.#fixed;
   }
 
-  /** The settings by precedence. Dynamic configs are included only if `image` is given. */
+  /**
+   * The broker's configured values, grouped by source in order of precedence. Dynamic configs are included only if
+   * `image` is given.
+   */
   layers(image?: MetadataImage): BrokerConfigLayers {
     if (image === undefined) return { perBroker: nothing, clusterWide: nothing, fixed: this.#fixed };
     return {

@@ -76,8 +76,8 @@ export type BrokerConfigLayers = {
 const minuteMs = 60_000;
 const hourMs = 3_600_000;
 /**
- * Groups of broker settings that are synonyms in different units, each group in order of precedence. The factor
- * converts a value to the unit of the group's first setting.
+ * Groups of broker settings that are synonyms in different units, such as log.retention.ms and log.retention.hours.
+ * Each group is in order of precedence. A setting's factor converts its value to the unit of the group's first setting.
  */
 const unitSynonyms: readonly (readonly (readonly [name: string, factor: number])[])[] = [
   [

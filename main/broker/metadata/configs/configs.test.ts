@@ -151,7 +151,8 @@ describe('described configs', () => {
         { name: 'min.insync.replicas', value: '1', source: 5 },
       ],
     });
-    // The default comes from a synonym in another unit (log.retention.hours), so Kafka lists no synonyms.
+    // The default of retention.ms comes from a synonym in another unit (log.retention.hours), so Kafka lists no
+    // synonyms for it.
     expect(described.find((config) => config.name === 'retention.ms')).toMatchObject({
       value: '604800000',
       source: 5,

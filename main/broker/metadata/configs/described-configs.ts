@@ -45,8 +45,9 @@ const typeNumbers: Readonly<Record<ConfigType, number>> = {
 const configTypes = Object.keys(typeNumbers) as ConfigType[];
 
 /**
- * Normalizes a config's value as Kafka's DescribeConfigs does. In the synonym list, only the topic's or group's own
- * override is normalized, and the other synonyms keep their value as it was configured.
+ * Normalizes a described config's value as Kafka's DescribeConfigs does. In the config's list of synonyms, only the
+ * entry for the topic's or group's own override is normalized. The other entries keep their values exactly as
+ * configured.
  */
 export function normalizeDescribedConfig(described: DescribedConfig): DescribedConfig {
   const { name, value, type: number, synonyms, source } = described;
@@ -65,8 +66,8 @@ function hidden(synonyms: readonly ConfigSynonym[]): DescribedConfig['synonyms']
 }
 
 /**
- * Describes topic, group or client metrics settings. Each value is the override, or else the broker's synonym, or else
- * the default.
+ * Describes topic, group or client metrics settings. Each value is the resource's own override if it has one, otherwise
+ * the value of the corresponding broker setting, otherwise the default.
  */
 function describeInherited(
   definitions: ReadonlyMap<string, ConfigDefinition>,
@@ -155,8 +156,8 @@ export function describeClusterWideConfigs(layers: BrokerConfigLayers): Describe
 }
 
 /**
- * The replication throttle rates. They are not in the definition tables, because a broker has them only after they are
- * set, usually by kafka-reassign-partitions.sh.
+ * The names of the replication throttle rate settings. They are missing from the setting definition tables, because a
+ * broker lists them only after they are set, usually by kafka-reassign-partitions.sh.
  */
 const throttles: ReadonlySet<string> = new Set([
   'leader.replication.throttled.rate',
@@ -165,8 +166,8 @@ const throttles: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * A definition for a setting that is in no table. An unknown setting is treated as a password, because it may be a
- * secret.
+ * Returns a definition for a configured setting that is missing from the definition tables. An unknown setting is
+ * treated as a password, because its value may be a secret.
  */
 function givenDefinition(name: string): ConfigDefinition {
   if (throttles.has(name)) return { name, type: 'LONG' };

@@ -24,7 +24,7 @@ it('there are no descriptions for undefined settings', () => {
     ...Object.keys(texts.clientMetrics).filter((name) => !known(CLIENT_METRICS, name)),
     ...Object.keys(texts.broker).filter((name) => !known(BROKER, name)),
   ];
-  // These two belong to the authorizer, which has no definition table.
+  // These two settings belong to the authorizer, whose settings have descriptions but no definitions.
   expect(unknown.sort()).toEqual(['allow.everyone.if.no.acl.found', 'super.users']);
 });
 

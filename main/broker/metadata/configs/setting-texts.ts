@@ -1,5 +1,6 @@
-// Builds the description of a setting from the texts in core/setting-texts. A broker setting that topics or groups
-// inherit reuses their description. The caller passes in the texts, because they are loaded on demand.
+// Builds the description of a setting from the texts in core/setting-texts. A broker setting that provides the default
+// of a topic or group setting reuses that setting's description. The caller passes in the texts, because they are
+// loaded on demand.
 
 import { ConfigResourceType } from '../settings-image.ts';
 import { brokerFallbackSettingName, groupConfigs, topicConfigs } from './config-schema.ts';

@@ -26,8 +26,8 @@ export class Follower {
   /** When this node next checks whether its entry in the voter set is outdated (KIP-853). */
   updateVoterAtMs: number;
   /**
-   * Whether this leader has accepted an UpdateRaftVoter request from this node. At kraft.version 0 a leader keeps the
-   * update only in memory, so each new leader needs its own.
+   * Whether the current leader has accepted an UpdateRaftVoter request from this node. At kraft.version 0, a leader
+   * keeps the update only in memory, so this node must send the request again to each new leader.
    */
   hasUpdatedLeader = false;
 
@@ -56,8 +56,8 @@ export class Follower {
   }
 
   /**
-   * Extends the fetch deadline by the time spent syncing. No fetch was in flight then, so that time must not count
-   * against the leader.
+   * Extends the fetch deadline by the time that this follower spent syncing its log. No fetch was in flight during the
+   * sync, so that time is no evidence that the leader has failed.
    */
   extendFetchDeadline(forMs: number): void {
     this.fetchDeadlineMs += forMs;
@@ -68,7 +68,10 @@ export class Follower {
     this.fetchDeadlineMs = Infinity;
   }
 
-  /** Handles EndQuorumEpoch: moves the fetch deadline up to `deadlineMs` and starts granting pre-votes immediately. */
+  /**
+   * Handles the leader's EndQuorumEpoch: brings the fetch deadline forward to `deadlineMs`, and lets this follower
+   * grant pre-votes immediately.
+   */
   leaderResigned(deadlineMs: number): void {
     this.hasLeaderResigned = true;
     this.hasFetchedFromLeader = false;

@@ -1,9 +1,9 @@
 // The leader role: tracks each replica's progress, the high watermark, the check-quorum deadline and parked fetches. No
 // I/O.
 //
-// A leader that is cut off from the other voters receives no message about a newer epoch. It therefore resigns when no
-// majority has fetched for 1.5 fetch timeouts (check quorum). Without that check it would keep acting as the active
-// controller, unable to commit anything, and its remaining followers would keep rejecting pre-votes.
+// A leader that is cut off from the other voters receives no message about a newer epoch. A leader therefore resigns
+// when no majority has fetched for 1.5 fetch timeouts (check quorum). Otherwise it would keep acting as the active
+// controller without being able to commit anything, and its remaining followers would keep rejecting pre-votes.
 
 import { assert } from '../../../core/assert.ts';
 import type { Voter } from '../contract.ts';
@@ -25,8 +25,8 @@ export type ReplicaProgress = {
   lastFetchMs: number;
   lastCaughtUpMs: number;
   /**
-   * The leader's log end offset at the replica's last fetch. Once the replica reaches this offset, it is considered to
-   * have been caught up at the time of that fetch.
+   * The leader's log end offset at the time of the replica's last fetch. Once the replica reaches this offset, the
+   * replica counts as having been caught up at the time of that fetch.
    */
   leaderEndAtLastFetch: number;
   /** When to send BeginQuorumEpoch to this voter, unless it fetches first. */
@@ -185,8 +185,8 @@ export class Leader {
   }
 
   /**
-   * Records a fetch. Every fetch proves that the replica is alive. `validEndOffset` is null if the replica's log does
-   * not match the leader's, and its progress then stays unchanged.
+   * Updates a replica's liveness and progress after a fetch. `validEndOffset` is null if the replica's log does not
+   * match the leader's. Such a fetch shows that the replica is alive, but leaves its progress unchanged.
    */
   noteFetch(key: ReplicaKey, validEndOffset: number | null, ownLogEnd: number, nowMs: number): void {
     const progress = this.#progressOf(key, nowMs);
@@ -201,8 +201,8 @@ export class Leader {
     }
     progress.lastFetchMs = nowMs;
     progress.leaderEndAtLastFetch = ownLogEnd;
-    // The offset may decrease, after a delayed fetch or because a voter lost its disk. The high watermark never follows
-    // it down.
+    // A replica's end offset may decrease, after a delayed fetch or because a voter lost its disk. The high watermark
+    // does not decrease with it.
     progress.endOffset = validEndOffset;
   }
 
@@ -218,8 +218,8 @@ export class Leader {
   }
 
   /**
-   * Extends the check-quorum deadline while the leader is syncing. The followers are probably syncing the same records
-   * and cannot fetch until they finish.
+   * Extends the check-quorum deadline while the leader is syncing its log. The followers are probably syncing the same
+   * records, and cannot fetch until their own syncs finish.
    */
   allowForSync(nowMs: number): void {
     this.checkQuorumDeadlineMs = nowMs + this.#timeouts.fetchTimeoutMs / 2;
@@ -242,8 +242,9 @@ export class Leader {
     const ends = this.isVoter ? [this.#ownEndOffset] : [];
     for (const progress of this.#otherVoters.values()) ends.push(progress.endOffset);
     const reached = majorityEndOffset(ends);
-    // Records of earlier epochs commit only together with a record of this epoch (Raft, §5.4.2). Being on a majority is
-    // not enough for them: a node whose last record has a higher epoch could still be elected and overwrite them.
+    // Records of earlier epochs are committed only together with a record of this epoch (Raft, §5.4.2). Even if a
+    // majority has the earlier records, a node whose last record has a higher epoch could still be elected and
+    // overwrite them.
     if (reached <= this.epochStartOffset || reached <= (this.highWatermark ?? -1)) return false;
     this.highWatermark = reached;
     return true;

@@ -45,8 +45,8 @@ export class Prospective {
   readonly electionDeadlineMs: number;
   readonly tally: VoteTally;
   /**
-   * When to request a pre-vote again from each voter that rejected it. That voter's fetch timeout may expire shortly
-   * afterwards, and it will then grant the pre-vote.
+   * The time at which to repeat the pre-vote request to each voter that rejected it. A voter that still follows the
+   * leader starts granting pre-votes once its own fetch timeout expires, which may be soon.
    */
   readonly retryAtMs = new Map<number, number>();
 
@@ -84,7 +84,9 @@ export class Candidate {
   readonly votedFor: number;
   readonly electionDeadlineMs: number;
   readonly tally: VoteTally;
-  /** Set when the election is lost. The node starts its next attempt at this time at the latest. */
+  /**
+   * The latest time at which this node starts its next election attempt. Infinity until the current election is lost.
+   */
   backoffDeadlineMs = Infinity;
 
   constructor(epoch: number, self: number, electionDeadlineMs: number, tally: VoteTally) {
