@@ -58,7 +58,7 @@
     const production = new ProductionGuard(() => {
       const shown = all.find(workspace);
       if (shown?.settings.kind !== 'external') return null;
-      // A read-only cluster rejects destructive requests anyway, so it needs no confirmation.
+      // A read-only connection rejects destructive requests, so the production confirmation is unnecessary for it.
       return shown.settings.environment === 'production' && !shown.settings.readOnly ? shown.name : null;
     });
     const link = production.guard(linkForWorkspace(owners.link, workspace));
@@ -131,7 +131,7 @@
     }
     const act = keys[event.key.toLowerCase()];
     if (act) {
-      // Space on a focused button presses it.
+      // Do not treat Space as a global shortcut while a button, link or switch has focus.
       if (event.key === ' ' && event.target instanceof Element && event.target.closest('button, a, [role="switch"]'))
         return;
       event.preventDefault();

@@ -24,7 +24,10 @@ export type FixtureServer = {
   readonly cluster: FixtureCluster;
   /** Disconnects all pages. While `refusing` is true, they cannot reconnect. */
   disconnect(refusing: boolean): void;
-  /** Runs `act` and drops the next cluster delta, to test that the page detects a gap in the sequence. */
+  /**
+   * Runs `act` and drops the next cluster delta, so that a test can check that the page detects the missing delta
+   * number.
+   */
   skipDelta(act: () => void): void;
   /** Stops or resumes the cluster's clock, for screenshots. */
   freeze(frozen: boolean): void;

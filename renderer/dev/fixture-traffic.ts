@@ -18,7 +18,7 @@ export class FixtureTraffic {
     this.#views = views;
   }
 
-  /** Advances the traffic by `stepMs`. */
+  /** Advances the simulated writes, replication and offset commits by `stepMs`. */
   work(stepMs: number): void {
     const workload = this.#world.workload;
     const demo = this.#world.partitions.filter((partition) => partition.topic === workloadTopic);

@@ -25,7 +25,7 @@ export async function obtainToken(page: Page): Promise<string | null> {
   try {
     page.localStorage.setItem(key, token);
   } catch {
-    // Storage is disabled. This tab still works until it is reloaded.
+    // Local storage is disabled, so the token is not saved. This tab stays authenticated only until it is reloaded.
   }
   return token;
 }

@@ -28,7 +28,10 @@ export type WebSocketEnvironment = {
   nowMs(): number;
   random(): number;
   after(delayMs: number, run: () => void): () => void;
-  /** Whether the host responds to HTTP. If it does, a refused WebSocket means that it rejected this page. */
+  /**
+   * Resolves to whether the host responds to HTTP. A host that responds to HTTP but refuses the WebSocket has rejected
+   * this page.
+   */
   isHostUp(): Promise<boolean>;
 };
 
@@ -78,7 +81,8 @@ class WebSocketLink {
       opened = true;
       this.#attempt = 0;
       this.#wasHostUp = false;
-      // Subscribe before the watchers request their snapshots, or they would miss the changes in between.
+      // Resubscribe before notifying the connection watchers. The watchers request snapshots, and would miss any change
+      // between the snapshot and a later subscription.
       this.#connection = { phase: 'connected' };
       this.client.resubscribe();
       this.#setConnection(this.#connection);
@@ -167,8 +171,8 @@ class WebSocketLink {
 
   /**
    * Browsers hide a 403 response to a WebSocket handshake, so a rejection is inferred when the host responds to HTTP
-   * but refuses the socket. A host that has only now been seen up may have started after the failed attempt, so it gets
-   * one immediate retry first.
+   * but refuses the socket. If the host was not known to be up before the failed attempt, it may have started only
+   * afterwards, so the link retries once before it reports a rejection.
    */
   async #checkForRejection(): Promise<void> {
     const attempt = this.#attempt;

@@ -6,10 +6,7 @@ import { formatCount } from '../text/format.ts';
 
 export type DrillDraft = {
   readonly source: string;
-  /**
-   * The maximum number of samples kept for an incident. It can run for a long time, so older samples and timeline marks
-   * are dropped.
-   */
+  /** Summary of the last valid version of the file, or null if it has never been valid. */
   readonly summary: DrillSummary | null;
   readonly problems: readonly string[];
 };
@@ -18,7 +15,7 @@ export type DrillDraft = {
 type DraftStore = { drills: ReadonlyMap<string, DrillDraft> };
 type Check = (source: string) => Promise<Pick<DrillDraft, 'problems' | 'summary'>>;
 
-/** Returns a failed check if the source exceeds the engine's size limit, otherwise null. */
+/** Returns a validation result with a size error if the drill source exceeds the engine's limit, otherwise null. */
 function tooLong({ length }: string): Pick<DrillDraft, 'problems' | 'summary'> | null {
   if (length <= drillCharactersMax) return null;
   const problem = `the file has ${formatCount(length)} characters, ${formatCount(drillCharactersMax)} are allowed`;
@@ -50,7 +47,7 @@ export class DrillDrafts {
     const before = this.all.get(name);
     const { problems, summary } = tooLong(source) ?? (await this.#check(source));
     const draft = { source, problems, summary: summary ?? before?.summary ?? null };
-    // Discard the result if the source was edited during the check. The newer edit gets its own check.
+    // Discard the validation result if the source was edited in the meantime. The newer source is validated separately.
     if (this.all.get(name)?.source === source) this.#set(name, draft);
     return draft;
   }

@@ -6,7 +6,10 @@ import type { EngineLink } from '../engine/engine-link.ts';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
 import type { UnsavedInput } from './unsaved-input.svelte.ts';
 
-/** An incident can run for a long time, so only its latest samples and marks are kept. */
+/**
+ * The maximum numbers of samples and timeline marks kept for an incident. An incident can run for a long time, so older
+ * ones are dropped.
+ */
 const onCallSamplesMax = 3000;
 const onCallMarksMax = 500;
 

@@ -8,10 +8,13 @@ import type { Refusal } from '../../main/contract/contract.ts';
 import type { PreferenceScope } from '../../main/contract/endpoints/preferences.ts';
 import { type EngineLink, toRefusal } from '../engine/engine-link.ts';
 
-/** The engine syncs a file for each write, so typing is saved at most this often. */
+/** The minimum interval between saves while the user types, because the engine syncs a file to disk for each write. */
 const writeIntervalMs = 300;
 
-/** Values from another source, which are adopted where the store has none. */
+/**
+ * Preference values from another source, such as localStorage. A value is imported only if the store has no entry of
+ * that name.
+ */
 export type PreferenceImport = {
   readonly entries: ReadonlyMap<string, unknown>;
   /** Called once the values are on disk. */
@@ -26,7 +29,7 @@ type Options = {
 };
 
 export class PreferenceStore {
-  /** Whether the first read has ended. If it failed, the defaults apply. */
+  /** Whether the first request for the stored preferences has finished. If the request failed, the defaults apply. */
   isLoaded = $state(false);
   /** Resolves when `isLoaded` becomes true. */
   readonly loaded: Promise<void>;
@@ -38,7 +41,8 @@ export class PreferenceStore {
   readonly #changed = new Set<string>();
   #isConnected = false;
   /**
-   * Nothing is written before a successful read, since a list derived from the defaults would replace the stored one.
+   * Whether the stored preferences were read successfully. Nothing is written until then, since a list derived from the
+   * defaults would replace the stored list.
    */
   #wasRead = false;
   #resolveLoaded = (): void => undefined;
@@ -119,7 +123,7 @@ export class PreferenceStore {
     const { link, scope, imported = null } = this.#options;
     const stored = await link.bridge.request('preferences.read', { scope }).catch((error: unknown) => toRefusal(error));
     if ('code' in stored && stored.code === 'DISCONNECTED') return;
-    // The screen already reports a cluster that does not exist.
+    // Do not report UNKNOWN_WORKSPACE, because the screen already shows that the cluster does not exist.
     if ('code' in stored && stored.code !== 'UNKNOWN_WORKSPACE') this.#report('Preferences were not loaded', stored);
     for (const [name, value] of 'code' in stored ? [] : stored.entries) {
       if (!this.#changed.has(name)) this.#entries.set(name, value);

@@ -82,7 +82,7 @@ test('a refused write is reported once, and the change still applies on the page
   expect(preferences.theme).toBe('light');
 });
 
-test('localStorage values carry over once, and neither replace stored values nor restore deleted schemas', async () => {
+test('importing localStorage values neither replaces stored preferences nor restores deleted schemas', async () => {
   const { openPage, stored } = fakeEngine();
   const browser = oldBrowser();
   stored.set('theme', '"light"');
@@ -95,7 +95,7 @@ test('localStorage values carry over once, and neither replace stored values nor
   expect(new SavedSchemas(await openPage(readBrowserPreferences(browser))).list).toEqual([]);
 });
 
-test('an ephemeral run uses localStorage values and leaves them to be imported by a persistent one', async () => {
+test('an app without persistent storage applies localStorage values but does not mark them as imported', async () => {
   const browser = oldBrowser();
   expect(new Preferences(await fakeEngine(false).openPage(readBrowserPreferences(browser))).theme).toBe('dark');
   expect(readBrowserPreferences(browser)).not.toBeNull();

@@ -16,7 +16,7 @@ export class Preferences {
   /** Whether the operating system prefers a dark theme. */
   systemDark = $state(true);
   readonly #store: PreferenceStore;
-  /** Cached, because it is read for every time that is displayed. */
+  /** The selected time zone. It is cached, because formatting each displayed time reads it. */
   readonly #timeZone: TimeZone;
 
   constructor(store: PreferenceStore) {

@@ -5,7 +5,8 @@ import type { ClusterModel } from './cluster-model.ts';
 export function quorumVoterIds({ brokers, facts }: Pick<ClusterModel, 'brokers' | 'facts'>): readonly number[] {
   const { nodes } = facts.quorum;
   const voting = nodes.filter(({ role }) => role !== 'observer').map(({ id }) => id);
-  // An external quorum lists all its voters. Local nodes report only themselves, so add the voters that are down.
+  // An external cluster reports all its voters. In a local cluster each running node reports only itself, so the voters
+  // that are down are added below.
   if (facts.external !== null) return voting;
   const silent = brokers.filter(({ id, isAdded }) => isAdded !== true && !nodes.some((node) => node.id === id));
   return [...voting, ...silent.map(({ id }) => id)];

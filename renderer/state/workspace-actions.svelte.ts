@@ -60,8 +60,8 @@ export class WorkspaceActions {
     if (file !== undefined) saveFile(file.fileName, 'application/json', file.text);
   }
 
-  // Sends a request and throws if it is refused, so that the calling dialog can display the error. The next three
-  // methods do the same.
+  // Sends a request and throws if it is refused, so that the calling dialog can display the error. `stopAndDeleteData`,
+  // `reset` and `delete` also throw.
 
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>): Promise<OutputOf<Name>> {
     return this.#bridge.request(endpoint, input);

@@ -5,7 +5,8 @@
 <script lang="ts">
   const { text }: { text: string } = $props();
   /**
-   * Only names of about this length or more are split for truncation. Shorter ones fit wherever this component is used.
+   * Only names of about this many characters or more are truncated before their last hyphen. Shorter names fit wherever
+   * this component is used.
    */
   const longFrom = 24;
   const end = $derived(Math.max(0, text.lastIndexOf('-')));

@@ -1,5 +1,5 @@
 <!--
-  The table used by all screens. It has virtualized rows of equal height, sorting, resizable columns, a sticky header
+  The app's general-purpose table. It has virtualized rows of equal height, sorting, resizable columns, a sticky header
   and first column, and keyboard navigation. Rows are not re-sorted while the pointer is over them.
 -->
 <script lang="ts" module>
@@ -56,7 +56,7 @@
     onselect?: (row: Row) => void;
     /** Called when `x` is pressed on the active row, to toggle it in a multiple selection. */
     onmark?: (row: Row) => void;
-    /** Called on Enter and on a click. If `onselect` is set, it takes a double click instead. */
+    /** Called when a row is opened with Enter or a click. If `onselect` is set, opening a row takes a double click. */
     onopen?: (row: Row) => void;
     tone?: (row: Row) => 'lost' | 'degraded' | 'muted' | null;
     /** Row height in pixels at compact density. */
@@ -148,8 +148,8 @@
     fitting.some((column) => column.grow) ? fitting.filter(({ grow }) => grow) : fitting.slice(-1),
   );
   /**
-   * If only the name column grew, it would push the values to the far side of a wide screen. In that case, all columns
-   * share the extra width.
+   * Whether all columns share the extra width. They do if the name column is the only growing column, since it would
+   * otherwise push the values to the far side of a wide screen.
    */
   const isShared = $derived(growing.length === 1 && growing[0] === fitting[0] && fitting.length > 1);
   const template = $derived(
@@ -167,7 +167,8 @@
   /** Scrolls to the top, where the table keeps showing the newest rows. */
   export function follow(): void {
     activeKey = null;
-    // Update the state now. Otherwise rows that arrive before the scroll event would restore the old position.
+    // Set `scrollTop` without waiting for the scroll event. Otherwise rows that arrive before that event would restore
+    // the old position.
     scrollTop = 0;
     scroller?.scrollTo({ top: 0 });
   }
@@ -185,7 +186,8 @@
       const wanted = Math.min(index * rowHeight + place.within, Math.max(0, last));
       if (index >= 0 && wanted !== top) {
         const element = scroller;
-        // Update the state now, to avoid rendering rows for the old position and discarding them after the scroll.
+        // Set `scrollTop` without waiting for the scroll event, to avoid rendering rows for the old position and then
+        // discarding them.
         scrollTop = wanted;
         void tick().then(() => element.scrollTo({ top: wanted }));
       }

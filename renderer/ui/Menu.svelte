@@ -63,7 +63,8 @@
     'data-state': 'closed',
     onpointerenter: comeNear,
     onfocus: comeNear,
-    // A screen reader can click the button without hovering over it or focusing it.
+    // Open the menu on a click too, because a screen reader can click the button without hovering over it or focusing
+    // it.
     onclick: () => (open = true),
   };
 </script>

@@ -44,8 +44,8 @@
     color: var(--text-3);
   }
   /*
-   * When space is short, shrink a long last breadcrumb before the summary line. Shrinking a short one would gain
-   * little.
+   * When space is short, shrink a long last breadcrumb before the summary line. Shrinking a short breadcrumb would free
+   * little space.
    */
   .gives {
     flex: 0 8 auto;

@@ -6,7 +6,7 @@ const colored = (text: string, search = '', isJson = true): string[] =>
     span.kind === 'plain' ? [] : [`${span.kind} ${span.text}`],
   );
 
-test('names, strings, numbers and literals get their own kinds, also in truncated JSON', () => {
+test('JSON property names, strings, numbers and literals get distinct span kinds, even in truncated JSON', () => {
   expect(colored('{"a\\"": "1:true", "b":[-1.5e3,null,"cu')).toEqual([
     'name "a\\""',
     'string "1:true"',
@@ -17,7 +17,7 @@ test('names, strings, numbers and literals get their own kinds, also in truncate
   ]);
 });
 
-test('a match may span tokens, ignores case, and is never read as a pattern', () => {
+test('a search match can span JSON tokens, ignores case, and treats regex characters literally', () => {
   expect(colored('{"ab":"cd"}', 'B":"C')).toEqual(['name "a', 'match b":"c', 'string d"']);
   expect(colored('İİ a.* abc', 'A.*', false)).toEqual(['match a.*']);
 });

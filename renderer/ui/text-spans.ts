@@ -35,7 +35,7 @@ export function splitIntoHighlightSpans(text: string, { isJson, search, countMax
     for (let token = tokens[tokenIndex]; token !== undefined && token.start < end; token = tokens[++tokenIndex]) {
       addUntil(token.start, 'plain');
       addUntil(Math.min(token.end, end), token.kind);
-      // A match interrupts this token, which continues after it.
+      // A search match ends this span in the middle of the token. The rest of the token follows the match.
       if (token.end > end) return;
     }
     addUntil(end, 'plain');
@@ -59,7 +59,10 @@ function jsonTokens(text: string, countMax: number): readonly Range[] {
   return tokens;
 }
 
-/** Uses a pattern instead of comparing in lower case, which changes the length of some characters. */
+/**
+ * Finds the search matches with a case-insensitive regular expression. Lowercasing the text instead would shift the
+ * offsets, because it changes the length of some characters.
+ */
 function matches(text: string, search: string, countMax: number): readonly Range[] {
   if (search === '' || search.length > text.length) return [];
   const ranges: Range[] = [];

@@ -28,7 +28,8 @@
     if (last !== undefined && Object.keys(router.route.query).length === 0) router.setQuery(last.query);
   });
 
-  // An expression from a link is not recorded until the user applies it. Otherwise the next visit would run it.
+  // Save the visit's query only if its filter expression is empty or was applied by the user. An unconfirmed expression
+  // from a link would otherwise run on the next visit.
   $effect(() => {
     const { screen: shown, query } = router.route;
     if (shown !== 'messages' || named === undefined || !exists) return;

@@ -53,7 +53,8 @@
   const clients = $derived(feed.clients.filter(({ kind }) => isListed(kind)));
   const found = $derived(filterRequests(feed.requests, filter));
   /**
-   * Id of the newest request when the list was hovered or scrolled. Newer requests are held back so that rows stay put.
+   * Id of the request that was newest when the user hovered over or scrolled the list. Newer requests are held back so
+   * that the rows do not move.
    */
   let heldAt = $state<number | null>(null);
   let isPointed = $state(false);

@@ -13,7 +13,8 @@
   let problem = $state<string | null>(null);
   const entry = $derived(screenByName(router.route.screen));
   const needsLocal = $derived(cluster.model?.facts.external ? entry.needsLocal : undefined);
-  // Derive the view synchronously, so that it never sees the route of another screen.
+  // Derive the screen's component synchronously, so that the component is never rendered with the route of another
+  // screen.
   const View = $derived.by(() => {
     const known = loaded.get(entry.name);
     if (known) return known;

@@ -38,7 +38,10 @@
     [who, user, clientId, ip] = ['client', '', '', ''];
   });
 
-  /** An empty name selects the default quota, which applies to all entities without their own. */
+  /**
+   * An empty name selects the default quota, which applies to every user, client id or IP address that has no quota of
+   * its own.
+   */
   const named = (name: string): string | null => (name.trim() === '' ? null : name.trim());
   const entity = $derived.by((): QuotaEntityView => {
     if (quota !== null) return quota.entity;

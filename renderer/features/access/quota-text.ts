@@ -34,8 +34,8 @@ export const quotaLabels: Readonly<
 };
 
 /**
- * Returns the quotas that an entity supports: the connection rate for an IP address, and all others for users and
- * clients.
+ * Returns the quota keys that an entity supports: only the connection rate for an IP address, and every other key for
+ * users and client ids.
  */
 export function quotaKeysForEntity({ ip }: QuotaEntityView): readonly QuotaKey[] {
   return ip === undefined

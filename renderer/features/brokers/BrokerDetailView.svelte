@@ -27,7 +27,10 @@
   const tab = $derived(router.query('tab') || 'metrics');
   const elsewhere = $derived(isExternalBroker(broker));
   const answers = $derived(broker.process === 'running');
-  /** `broker` is replaced ten times per second. Deriving the id keeps effects that need only the id from rerunning. */
+  /**
+   * The `broker` object is replaced ten times per second. Effects that need only the id read this derived value, so
+   * that they do not rerun on each replacement.
+   */
   const brokerId = $derived(broker.id);
 </script>
 

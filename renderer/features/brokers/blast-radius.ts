@@ -12,7 +12,8 @@ export type BrokerLossImpact = {
   /** Partitions that would lose an in-sync replica but keep at least one. */
   readonly shrunk: number;
   /**
-   * Records above the high watermark in the partitions that the broker leads. Those written with acks=1 could be lost.
+   * The number of records above the high watermark in the partitions that the broker leads. Any of them that were
+   * written with acks=1 could be lost.
    */
   readonly uncommitted: number;
   /** Groups that the broker coordinates, which would need a new coordinator. */

@@ -7,7 +7,10 @@
 
   const isAlike = (a: string, b: string): boolean =>
     [one, other].every(({ measures }) => (measures[a] ?? null) === (measures[b] ?? null));
-  /** Skip a per-client metric that equals the overall metric in both runs, as it does with a single client. */
+  /**
+   * Whether a per-client metric equals the overall metric in both runs, as it does with a single client. The table
+   * omits these duplicates.
+   */
   const isSaidTwice = (name: string): boolean => name.includes('.') && isAlike(name, name.split('.', 1)[0] ?? name);
   const rows = $derived(
     [...new Set([...Object.keys(one.measures), ...Object.keys(other.measures)])]

@@ -93,7 +93,9 @@
     else router.setQuery({ edit: null });
   }
 
-  /** A drill file can run any command, so show the commands and ask for confirmation first. */
+  /**
+   * A drill file can run arbitrary commands, so show the drill's commands and ask for confirmation before starting it.
+   */
   async function askOrRun(): Promise<void> {
     // Validate the latest text, because the editor's own check lags behind typing.
     if (draft && name !== undefined) await feed.drafts.write(name, draft.source);

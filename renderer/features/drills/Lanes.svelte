@@ -37,7 +37,7 @@
   const colour = (tone: LaneTone): string => (tone === 'muted' ? 'var(--text-3)' : `var(--${tone})`);
   const letterWidth = 6;
   const labelMax = Math.floor(labelWidth / letterWidth);
-  /** Truncates in the middle, because the suffix distinguishes similar names: `drill-…ents-12`. */
+  /** Shortens a long label in the middle, as in `drill-…ents-12`, because the suffix distinguishes similar names. */
   const cut = (label: string): string =>
     label.length <= labelMax ? label : `${label.slice(0, labelMax - 10)}…${label.slice(-9)}`;
 
@@ -48,7 +48,7 @@
 </script>
 
 <div class="lanes" {@attach observeSize((view) => (width = view.width))}>
-  <!-- The slider and the step buttons provide the keyboard equivalent. -->
+  <!-- No key handler is needed: keyboard users move the cursor with the slider and the step buttons. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
   <svg {width} {height} viewBox="0 0 {width} {height}" role="img" aria-label="Timeline" onclick={seek}>
     {#each ticks as second (second)}

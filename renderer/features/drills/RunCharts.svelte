@@ -39,8 +39,8 @@
     return [...new Set(of.flatMap((sample) => Object.keys(sample[client])))];
   }
   /**
-   * Returns a series for each client of this run, then dashed ones for the other run. A client has the same color in
-   * both.
+   * Returns a chart series for each client of this run, followed by a dashed series for each client of the compared
+   * run. A client has the same color in both runs.
    */
   function series(client: Client, value: (sample: DrillSample, name: string) => number | null): ChartSeries[] {
     const names = namesOf(client, samples);
@@ -55,7 +55,10 @@
     return [...names.map((name) => line(name, false)), ...theirs.map((name) => line(name, true))];
   }
   const topics = $derived([...new Set(samples.flatMap((sample) => Object.keys(sample.topics ?? {})))]);
-  /** Plot both offsets, because records between the high watermark and the log end are uncommitted and may be lost. */
+  /**
+   * Plot both the high watermark and the log end offset, because the records between them are uncommitted and may be
+   * lost.
+   */
   const offsets = $derived(
     topics.flatMap((topic, index): ChartSeries[] => {
       const colour = colours[index % colours.length] ?? 'accent';
@@ -130,8 +133,8 @@
   .charts {
     position: relative;
     /*
-     * The charts add 56 px on the left for their y axis and 8 px on the right. Together this aligns them with the
-     * timeline.
+     * Each chart adds 56 px on the left for its y axis and 8 px on the right. With this padding, the plot areas line up
+     * with the timeline.
      */
     padding: 4px 20px 8px 64px;
   }

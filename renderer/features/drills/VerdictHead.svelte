@@ -191,7 +191,10 @@
     height: 12px;
     margin-bottom: 6px;
   }
-  /* Widths are proportional to durations, so keep the minimum width as small as possible. */
+  /*
+   * The width of each phase's bar is proportional to its duration. Keep the minimum width small, so that short phases
+   * are not exaggerated.
+   */
   .bar i {
     min-width: 1px;
   }

@@ -56,13 +56,13 @@ export type ElectionOutage = { readonly title: string; readonly ms: number; read
 type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
 
 /**
- * A producer's wait is attributed to a fault if the two start within this interval. They do not start together, because
- * the wait begins only when the next record is sent.
+ * A producer's wait is attributed to a fault if the wait and the fault start within this many milliseconds of each
+ * other. They rarely start at the same instant, because the wait begins only when the producer sends its next record.
  */
 const togetherMs = 250;
 /**
- * The minimum wait before the fault that is shown as a separate phase. A record sent more recently was simply in
- * flight.
+ * If a record had been waiting at least this long when the fault occurred, that time is shown as a separate phase. A
+ * shorter wait is normal request latency.
  */
 const earlierFromMs = 50;
 
@@ -90,7 +90,7 @@ export function findLongestElectionOutage(verdict: Judged): ElectionOutage | nul
       ...(backlogMs < 0.5 ? [] : [{ ...caughtUp, ms: backlogMs }]),
     ];
     const outage = outageOf(`The longest wait, for writes to ${ended.of}`, phases);
-    // Match the verdict's total, even if the phases do not cover the whole wait.
+    // Report at least the producer wait that the drill's verdict shows, even if the election phases add up to less.
     return outage && { ...outage, ms: Math.max(outage.ms, wait.toMs - wait.fromMs) };
   }
   const longest = longestElection(verdict);

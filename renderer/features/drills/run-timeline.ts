@@ -16,7 +16,8 @@ export function narrateRun(run: DrillRunRecord): readonly { readonly atMs: numbe
   const done = run.steps
     .filter((step) => !isWaitStep(step))
     .map(({ startMs, text }) => ({ atMs: startMs, sentence: `${text}.`, weight: 1 }));
-  // Sort the most significant of simultaneous entries last, because the page shows the last one.
+  // Among entries with the same time, sort the most significant one last, because the page shows the last entry at the
+  // cursor.
   return [...done, ...happened].sort((one, other) => one.atMs - other.atMs || one.weight - other.weight);
 }
 

@@ -53,9 +53,9 @@
   let unseen = $state(0);
   const visible = $derived(visibleRowWindow(scrollTop, viewHeight, rowHeight, bursts.length, beyond));
 
-  // New rows are prepended. If the user has scrolled down, keep the same rows in view and count the new ones. The
-  // scroll position is tracked from scroll events, because reading it here would force a layout in the middle of an
-  // update.
+  // New rows are prepended. If the user has scrolled down, keep the same rows in view and count the new rows. The
+  // scroll position is tracked from scroll events, because reading it from the DOM here would force a layout in the
+  // middle of an update.
   let newestKey: string | null = null;
   $effect.pre(() => {
     const list = bursts;

@@ -38,13 +38,13 @@ describe('filterEvents', () => {
   });
 });
 
-it('causeChain follows causes to the first event and stops at a cycle', () => {
+it('traceEventCauses follows causes to the first event and stops at a cycle', () => {
   expect(traceEventCauses(shrunk, [killed, shrunk])).toEqual([shrunk, killed]);
   const circle = { ...killed, cause: shrunk.id };
   expect(traceEventCauses(shrunk, [circle, shrunk])).toEqual([shrunk, circle]);
 });
 
-it('exportCsv escapes quotes and text that a spreadsheet would treat as a formula', () => {
+it('formatEventsAsCsv escapes quotes and text that a spreadsheet would treat as a formula', () => {
   const hostile = event(3, { kind: 'client.error', client: 'producer', error: '=cmd', detail: 'a "quoted", text' });
   const cells = formatEventsAsCsv([hostile, { ...hostile, cause: '=1+1' }]).split('\n');
   expect(cells[1]).toContain('""quoted""');

@@ -15,7 +15,10 @@ export type EventFilter = {
   readonly families: ReadonlySet<EventFamily>;
   /** An event source such as `broker-2`, `supervisor` or `workload`, or an empty string for all. */
   readonly source: string;
-  /** Includes events of internal topics. They are noisy, since such a topic can have fifty partitions. */
+  /**
+   * Whether to include the events of internal topics, which are numerous because an internal topic can have fifty
+   * partitions.
+   */
   readonly withInternal: boolean;
 };
 

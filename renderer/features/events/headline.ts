@@ -13,12 +13,13 @@ export type ClusterHeadline = {
   readonly sentence: string;
   readonly tone: EventTone;
   /**
-   * Alternative text for screen readers when `sentence` contains a changing number, which they would keep announcing.
+   * Alternative text for screen readers. It is set when `sentence` contains a changing number, which a screen reader
+   * would announce at every change.
    */
   readonly spoken?: string;
 };
 
-/** Report blocked writes only after this long. Shorter pauses are normal on a busy machine. */
+/** Report blocked writes only after this many milliseconds. Shorter pauses are normal on a busy machine. */
 const blockedFromMs = 1000;
 
 const standings: Readonly<Record<BrokerStatus, string>> = {

@@ -75,7 +75,8 @@ export function planFaults(
       wanted.push(...linkFaults(draft.get(linkKey(link)) ?? faultFreeLink).map((what) => ({ link, what })));
       continue;
     }
-    // A cleared fault may also have covered this unchanged link, so add it again for this link alone.
+    // The draft does not change this link, but a fault that is being cleared may also cover it. Add that fault's
+    // impairment again for this link alone.
     for (const { fault } of touched) {
       if (!affectsLink(fault, link.from, link.to)) continue;
       const { brokerId: _, peer: __, direction: ___, ...what } = fault;

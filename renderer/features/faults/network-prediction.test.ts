@@ -54,7 +54,7 @@ test('the quorum size includes a dead voter but not an added broker', () => {
       2,
     ).controllers;
   expect(look([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
-  // With two of five voters down, only a node that reaches both of the others has a majority.
+  // With two of five voters down, a node has a majority only if it reaches the other two running voters.
   expect(look([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);
 });
 

@@ -35,7 +35,8 @@ export function predictNetworkEffects(
 ): NetworkPrediction {
   const up = model.brokers.filter((broker) => ['active', 'fenced', 'starting'].includes(brokerStatus(broker)));
   const ids = up.map(({ id }) => id);
-  // A request and its response need both directions of a link.
+  // Two endpoints can communicate only if neither direction is cut, because a request and its response travel in
+  // opposite directions.
   const isOpen = (one: NetworkLink['from'], other: NetworkLink['to']): boolean =>
     one === other || (!conditionOf({ from: one, to: other }).isCut && !conditionOf({ from: other, to: one }).isCut);
   const { leaderId } = model.facts.quorum;

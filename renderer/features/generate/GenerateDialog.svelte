@@ -67,7 +67,8 @@
           value={form.subject ?? ''}
           onchange={({ currentTarget }) => {
             const { value } = currentTarget;
-            // Keep showing the current source until the schema has loaded, since loading can fail.
+            // Reset the select to the current value source until the chosen subject's schema has loaded, since loading
+            // can fail.
             currentTarget.value = form.subject ?? '';
             void form.chooseSubject(value || null);
           }}

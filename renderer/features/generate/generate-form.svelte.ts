@@ -49,7 +49,10 @@ export class GenerateForm {
       : (jsonMembers(this.example) ?? []).flatMap(({ name, text }) => (/^[[{]/.test(text) ? [] : [name])),
   );
 
-  /** Whether keys or values would be written without a schema only because it is unavailable. */
+  /**
+   * Whether keys or values would be written without a schema because their schema failed to load, and not by the user's
+   * choice.
+   */
   readonly lacksSchema = $derived(
     (this.#failed.value && this.subject === null) || (this.#failed.key && this.key !== 'none'),
   );

@@ -33,8 +33,8 @@
   const active = $derived(group.members.length > 0 ? `${plural(group.members.length, 'member')} active` : null);
   const groupId = $derived(group.groupId);
   /**
-   * When this string changes, the Undo button rechecks whether an undo is possible. It ignores the offsets while the
-   * group has members, because they commit constantly.
+   * The Undo button rechecks whether an undo is possible when this string changes. The string omits the committed
+   * offsets while the group has members, because active members commit constantly.
    */
   const committed = $derived(
     group.members.length > 0

@@ -32,7 +32,7 @@
     await ask();
     isUndoing = false;
     await tick();
-    // The button disappears once nothing is left to undo, so move focus to its neighbor.
+    // The Undo button disappears once nothing is left to undo, so move focus to the element next to it.
     if (document.activeElement === document.body && next instanceof HTMLElement) next.focus();
   }
 </script>

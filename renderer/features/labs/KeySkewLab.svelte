@@ -25,15 +25,16 @@
   const query = (name: string): string => router.query(name);
   const setup = $derived(readKeyLabSetup(query, kept.keyList));
   const streamText = $derived(JSON.stringify(setup.stream));
-  // Depend on the stream's settings as a JSON string, so that keys are rehashed only when a setting changes.
+  // Depend on the key distribution's settings as a JSON string, so that the keys are hashed again only when a setting
+  // changes.
   const keys = $derived(expandKeyStream(JSON.parse(streamText) as typeof setup.stream));
   const cured = $derived(readProposedKeyLabLayout(query, setup.layout));
   const before = $derived(computeKeyLoad(setup, keys));
   const after = $derived(computeKeyLoad(setup, keys, cured));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
   /**
-   * Splitting a hot key across partitions breaks its ordering, so suggest adding consumers when that alone would be
-   * enough.
+   * Splitting a hot key across partitions breaks its ordering, so suggest adding consumers if more consumers alone
+   * would remove the overload.
    */
   const cheaper = $derived.by(() => {
     const cure =

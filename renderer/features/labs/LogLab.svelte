@@ -25,7 +25,10 @@
   const model = getModel();
   const way = $derived(cleanupScenarios.find(({ name }) => name === router.query('way')) ?? cleanupScenarios[0]);
   const view = $derived(way && model.current.partitions.get(way.topic)?.[0]);
-  /** The end offset from the last produce response, because the cluster model lags slightly behind. */
+  /**
+   * The log end offset known from the last produce response. It is kept because the cluster model reports new offsets
+   * slightly later.
+   */
   let told = { topic: '', end: 0 };
   const written = (): number => Math.max(view?.logEndOffset ?? 0, view?.topic === told.topic ? told.end : 0);
   let refusal = $state.raw<Refusal | null>(null);

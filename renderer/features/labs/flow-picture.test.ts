@@ -28,7 +28,7 @@ test("stacks the keys vertically, and scales the bands to fill the busiest parti
   expect(low - high).toBeCloseTo(rowHeight - 3, 0);
 });
 
-test('calculated and measured loads produce the same diagram structure', () => {
+test('predicted and measured loads produce the same flow diagram structure', () => {
   const computed = buildPredictedFlowData(setup, load);
   expect(computed.members.map(({ name, row, rows }) => [name, row, rows])).toEqual([
     ['worker-1', 0, 2],

@@ -94,7 +94,10 @@ const keyHeightLeast = 18;
 /** Width of the SVG view box for the bands, which is stretched to fit. */
 export const bandViewBoxWidth = 100;
 
-/** Lays out the diagram. `most` is the share at which a partition's bands fill its whole row. */
+/**
+ * Lays out the key flow diagram. `most` is the fraction of all records at which a partition's bands fill the full
+ * height of its row.
+ */
 export function layOutFlowDiagram(
   flows: KeyLoad['flows'],
   rowCount: number,

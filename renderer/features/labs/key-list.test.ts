@@ -77,7 +77,7 @@ test('keeps keys that contain commas or numbers intact, including on the first l
   expect(keysOf('shoes')).toEqual(['shoes']);
 });
 
-test('defaults to the Black Friday scenario, and proposes a composite key to fix its skew', () => {
+test('the key-skew lab defaults to the Black Friday scenario, with a composite key as the proposed fix', () => {
   const setup = readKeyLabSetup(() => '', '');
   expect(setup).toMatchObject({ perSecond: 400, layout: { partitions: 12, members: 4, keying: { kind: 'plain' } } });
   expect(setup.stream).toMatchObject({ kind: 'hot', keys: 2000, hot: [{ key: 'shoes' }, {}, {}] });

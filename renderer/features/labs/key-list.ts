@@ -45,7 +45,8 @@ export function parseKeyList(text: string): ParsedKeyList {
   const all = text
     .split(/\r\n|\r|\n/)
     .filter((line) => !/^(?:[\s|+]*|[\s|+-]*--[\s|+-]*|\(\d+ rows?\)|```\w*)$/.test(line));
-  // Some programs end each line with a separator.
+  // Some programs end every line with a column separator. If all lines end that way, the trailing separators are
+  // removed.
   const isClosed = all.length > 0 && all.every((line) => /[^,;\t|][,;\t|]\s*$/.test(line));
   const rows = isClosed ? all.map((line) => line.replace(/[,;\t|]\s*$/, '')) : all;
   const weigh = layoutOf(rows);
@@ -69,7 +70,8 @@ const isHead = /^(?!.*(?:\bn\/?a\b|\bnan\b|\binf))[\p{L}"'_ .()-]+[,;\t|][\p{L}"
 type Weighed = { readonly key: string; readonly weight: number | null };
 
 /**
- * Detects the format that most lines use and applies it to all, so that keys containing commas or numbers stay intact.
+ * Detects the column format that most lines use, and returns a parser that applies this format to every line, so that
+ * keys containing commas or numbers stay intact.
  */
 function layoutOf(rows: readonly string[]): (row: string) => Weighed {
   const layouts = [countBehind, countBefore, countOfUniq] as const;

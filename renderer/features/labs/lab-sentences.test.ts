@@ -29,7 +29,7 @@ test('describeConsumerLoad reports how fast an overloaded consumer falls behind'
   );
 });
 
-test('describeDrawbacks explains the cost of each fix for key skew', () => {
+test('describeLayoutDrawbacks explains the cost of each fix for key skew', () => {
   const { layout } = setup;
   expect(describeLayoutDrawbacks(setup, keys, layout)).toBeNull();
   expect(describeLayoutDrawbacks(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
@@ -55,7 +55,7 @@ test('suggests more consumers instead of split keys if one consumer can handle t
   expect(findRequiredConsumerCount(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
 });
 
-test('describeKeyLabRun reports whether the lag drained, unless there was hardly any lag', () => {
+test('describeKeyLabRun reports whether the lag drained after the fix, or that there was hardly any lag to drain', () => {
   const run: KeyLabRunView = {
     state: 'running',
     topic: 'lab',

@@ -30,7 +30,7 @@
       offline += summary.offline;
     }
     // The under-replicated and offline counts include hidden internal topics, so they can exceed the count for "All".
-    // In that case, show the total as well.
+    // When they do, "All" also shows the total that includes the internal topics.
     const isLess = shown < Math.max(underReplicated, offline);
     return [
       { value: 'all', label: 'All', count: formatCount(shown) + (isLess ? ` of ${formatCount(all)}` : '') },

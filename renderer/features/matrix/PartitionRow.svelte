@@ -156,7 +156,10 @@
     color: var(--text-2);
     font-weight: 500;
   }
-  /* As in DataTable, make the column sticky only on overflow, because each sticky cell becomes a compositing layer. */
+  /*
+   * As in DataTable, make the name column sticky only when the matrix overflows horizontally, because each sticky cell
+   * becomes a compositing layer.
+   */
   :global(.matrix.wide) .name {
     position: sticky;
     left: 0;

@@ -50,7 +50,10 @@
   const trailing = $derived(
     behind !== null && behind > 0 ? `−${behind < 10_000 ? formatCount(behind) : formatCompactNumber(behind)}` : '',
   );
-  /** Brokers report at different times, so a follower can appear to be ahead of its leader. */
+  /**
+   * Whether the follower's reported log end offset exceeds the leader's. This can happen because brokers report at
+   * different times.
+   */
   const isNewer = $derived(!isElsewhere && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
   const tip = $derived(
     [
@@ -112,7 +115,7 @@
   .cell.active {
     box-shadow: inset 0 0 0 2px var(--accent);
   }
-  /* Show the word in full or not at all. If it does not fit, it wraps onto a hidden line. */
+  /* Show the status label in full or not at all. A label that does not fit wraps onto a hidden line. */
   .word {
     height: 16px;
     color: var(--text-2);

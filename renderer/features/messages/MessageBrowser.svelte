@@ -136,8 +136,8 @@
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
   const ends = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
-  // The number of offsets written since the read. It stays zero at the end of a read_committed view, where open
-  // transactions can hold records back.
+  // The number of offsets written since the list was read. It stays zero at the end of a read_committed view, because
+  // open transactions can hide the records at those offsets.
   const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
   /** Reloads after a produce or import. A live view picks up new records by itself. */
   function readNew(): void {
@@ -162,8 +162,8 @@
   let marked = $state.raw<ReadonlyMap<string, MessageView>>(new Map());
   const chosen = $derived([...marked.values()]);
   $effect(() => {
-    // Clear the selection when the topic or a decoder changes, because the selected messages were read with the old
-    // ones.
+    // Clear the selection when the topic or a decoder changes, because the selected messages belong to the previous
+    // topic or were decoded with the previous decoder.
     void [topic, keyDecoder, valueDecoder];
     marked = new Map();
   });

@@ -36,9 +36,12 @@
   let look = $state<'pretty' | 'raw' | 'hex'>('pretty');
   /** The maximum number of characters to render. */
   const textShownMax = 200_000;
-  /** About a thousand lines. Coloring more would delay moving from one message to the next. */
+  /**
+   * The maximum number of JSON tokens to color, about a thousand lines. Coloring more would delay moving from one
+   * message to the next.
+   */
   const coloredTokensMax = 2_000;
-  /** Larger messages are loaded only on request. */
+  /** A message larger than this many bytes is loaded only when the user requests it. */
   const loadedAtOnceMax = 1024 * 1024;
   const full = new RequestState<MessageView>();
   const shown = $derived(full.value ?? message);

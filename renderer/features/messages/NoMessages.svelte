@@ -21,7 +21,10 @@
     onoldest: () => void;
   };
   const { feed, topic, begin, searching, total, leftOut, onfurther, onclear, onproduce, onoldest }: Props = $props();
-  /** A search from the end either covered the oldest records already or offers its own button to go further back. */
+  /**
+   * Whether to offer older messages. A search backwards from the end is excluded, because it has either covered the
+   * oldest records or has its own button to search further back.
+   */
   const hasOlder = $derived(total > 0 && begin !== 'oldest' && !(searching && begin === 'last'));
   const notLookedAt = $derived.by(() => {
     if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older records were not searched`;

@@ -79,7 +79,8 @@
   });
 
   /**
-   * Lists `key` and `value` if they would be sent as plain text only by default, without the user having chosen that.
+   * Lists which of `key` and `value` would be sent as plain text because that is the default, and not because the user
+   * chose plain text.
    */
   const plainByDefault = $derived(
     (['key', 'value'] as const).filter((name) => {
@@ -122,8 +123,8 @@
       if (!isWanted(form[part])) return;
       form[part].schema = schema;
       form[part].message = null;
-      // Keep the error during the initial lookup, so that loading the value's schema does not hide a failure of the
-      // key's.
+      // Do not clear `schemaProblem` during the initial lookup. Otherwise loading the value's schema would hide a
+      // failure to load the key's schema.
       if (lookup !== 'running') schemaProblem = null;
     } catch (error) {
       const refusal = toRefusal(error);

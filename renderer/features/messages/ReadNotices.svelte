@@ -16,8 +16,8 @@
   const obstacles = $derived(obstacleText(feed.obstacles));
 
   const awaitsRegistry = ({ decoded }: MessageView): boolean => decoded.hasFailedLookup;
-  // A message whose schema lookup failed, used to poll the registry. A live view does not poll, because reloading would
-  // drop its rows.
+  // A message whose schema lookup failed. It is requested periodically to detect when the registry responds again. A
+  // live view does not poll, because reloading the list would drop its rows.
   const waiting = $derived(feed.question?.live ? undefined : feed.messages.find(awaitsRegistry));
   $effect(() => {
     if (waiting === undefined || feed.question === null) return;

@@ -23,7 +23,10 @@ import type { ResponseCache } from '../../state/response-cache.ts';
 
 export type FeedStart =
   | { readonly kind: 'oldest' }
-  /** Starts at the newest `count` messages. `back` is the maximum number of offsets that a search covers. */
+  /**
+   * Reads the newest `count` messages. `back` is the maximum number of offsets that a search scans backwards from the
+   * end.
+   */
   | { readonly kind: 'last'; readonly count: number; readonly back?: number }
   | { readonly kind: 'offset'; readonly offset: number }
   | { readonly kind: 'time'; readonly wallMs: number }
@@ -40,7 +43,7 @@ export type FeedQuery = {
   readonly text: string;
   readonly expression: string;
   readonly control: boolean;
-  /** The zone of dates in the expression. */
+  /** The time zone in which dates in the filter expression are interpreted. */
   readonly timeZone?: string | undefined;
   readonly decoders: DecoderChoices;
 };
@@ -78,7 +81,10 @@ export class MessageFeed {
   loading = $state(false);
   atEnd = $state(false);
   paused = $state(false);
-  /** The state of a scan for the latest value per key. `unfinished` counts partitions. */
+  /**
+   * The state of a scan for the latest value per key. `unfinished` is the number of partitions that were not scanned to
+   * the end.
+   */
   latest = $state.raw(noLatestScan);
   /** The current query. */
   question = $state.raw<FeedQuery | null>(null);
@@ -259,7 +265,10 @@ export class MessageFeed {
     }
   }
 
-  /** Reads further pages until a position is passed, so that a revisited list reaches its selected message again. */
+  /**
+   * Reads further pages until the given offset has been read, so that a revisited list includes its selected message
+   * again.
+   */
   async #moreUntil({ partition, offset }: Position): Promise<void> {
     const number = this.#number;
     const isBefore = (): boolean => this.positions.some((one) => one.partition === partition && one.offset <= offset);
@@ -316,7 +325,7 @@ export class MessageFeed {
     if (question === null) return false;
     const input = { ...readingOf(question, this.positions, this.#until), limit, waitMs };
     try {
-      // Cache only the first page of an unfiltered view, since users return to that page.
+      // Cache only the first page of an unfiltered view, since that is the page a user sees on returning to the topic.
       const isFirst = this.positions === this.started && isPage(question);
       const answer = await (isFirst
         ? this.#answers.request('messages.read', input)
@@ -374,7 +383,10 @@ function beginningOf({ topic, partitions, from, isolation }: FeedQuery): InputOf
   return { topic, partitions, from: from.kind === 'last' ? { kind: 'last', count: from.count } : from, isolation };
 }
 
-/** A query stops at the end offsets it saw when it started. Only a live query has no end. */
+/**
+ * Returns the offsets at which a query stops: the partitions' end offsets when the query started. A live query does not
+ * stop, so its list is empty.
+ */
 function endOf(question: FeedQuery, bounds: readonly PartitionBounds[]): readonly Position[] {
   return question.live ? [] : bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 }

@@ -55,8 +55,8 @@ export function utcText(timestamp: Timestamp): string | null {
 }
 
 /**
- * Returns the decoded key and value to export next to the bytes. Each is null if it needs no decoding, if decoding
- * failed, or if only its length suggests that it is a number.
+ * Returns the decoded key and value to export next to the raw bytes. Each is null if it needs no decoding, if decoding
+ * failed, or if it was guessed to be a number from its length alone.
  */
 export function decodedParts({ decoded }: MessageView): DecodedParts {
   const textOf = (part: DecodedView | null): string | null => {

@@ -111,7 +111,10 @@ export async function* newestMessages(
   }
 }
 
-/** Clamps the positions to `until`, because a growing log can move them into the range that was already scanned. */
+/**
+ * Clamps the start positions to `until`. As the log grows, a position counted back from the log end can fall into the
+ * range that was already scanned.
+ */
 function earlier(positions: readonly Position[], until: readonly Position[]): readonly Position[] {
   const found = new Map(positions.map(({ partition, offset }) => [partition, offset]));
   return until.map(({ partition, offset }) => ({

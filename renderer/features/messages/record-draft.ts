@@ -29,8 +29,8 @@ export type HeaderDraft = {
   key: string;
   value: PartDraft;
   /**
-   * Set if this header identifies the schema of the key or the value. The header is then regenerated from that key or
-   * value.
+   * Set if this header identifies the schema of the key or of the value. When the record is sent, the header is
+   * regenerated from that key or value.
    */
   names?: 'key' | 'value';
 };

@@ -10,8 +10,8 @@
   import { buildMessageSearchCommands } from './search-commands.ts';
 
   const page = getPage();
-  // Take a snapshot of the cluster model when the palette opens. If the list changed under the pointer, the wrong
-  // command could run.
+  // Take a snapshot of the cluster model when the palette opens. If the command list changed under the pointer, a click
+  // could run the wrong command.
   const model = $derived(page.screen.paletteOpen ? untrack(() => page.cluster.model) : null);
   let typed = $state('');
   const named = $derived(model === null ? null : filterModelByName(model, typed, topicCommandsMax));

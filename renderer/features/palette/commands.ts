@@ -32,7 +32,10 @@ import type { PaletteCommand } from './command.ts';
 import { buildCommandsForScreenButtons } from './screen-buttons.ts';
 import { buildWorkspaceCommands } from './workspace-commands.ts';
 
-/** Maximum number of commands of each per-topic, per-group or per-partition kind. Typing a name narrows them down. */
+/**
+ * The maximum number of topics, groups or partitions for which the palette lists one kind of command. Typing a name
+ * narrows the candidates.
+ */
 export const topicCommandsMax = 250;
 
 /**

@@ -17,8 +17,8 @@ export function filterModelByName(model: ClusterModel, typed: string, max: numbe
   const names = words.filter((word) => !labelWords.has(word));
   const isNamed = (name: string): boolean =>
     names.length === 0 ? words.some((word) => name.includes(word)) : names.every((word) => name.includes(word));
-  // Also match without a numeric suffix, since `orders-3` may be a partition of `orders`. With no name typed, all
-  // match.
+  // Match each word without its numeric suffix, since `orders-3` may be a partition of `orders`. If no name is typed,
+  // every topic and group matches.
   const parts = names.map((word) => word.replace(/-\d+$/, ''));
   const mayBeMeant = (name: string): boolean => parts.every((word) => name.includes(word));
   const ranked = <Item>(items: readonly Item[], nameOf: (item: Item) => string): readonly Item[] => {

@@ -8,7 +8,10 @@ import type { PaletteCommand } from './command.ts';
 
 const searchedTopicsMax = 8;
 
-/** One command per topic: the topic that is open comes first, then the busiest ones. */
+/**
+ * Returns one message search command per topic, for up to `searchedTopicsMax` topics: the open topic first, then the
+ * busiest ones.
+ */
 export function buildMessageSearchCommands({ router }: Page, model: ClusterModel, typed: string): PaletteCommand[] {
   const text = typed.trim();
   if (text === '') return [];

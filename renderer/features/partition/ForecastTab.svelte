@@ -59,7 +59,10 @@
     readonly beginsAt: number;
   };
   type Change = { readonly before: LogState; readonly after: LogState };
-  /** The latest observed log state, and the states before and after the last observed cleaning and deletion. */
+  /**
+   * `seen` is the latest observed state of the log. `cleaned` and `deleted` hold its state before and after the last
+   * observed compaction and retention deletion.
+   */
   let seen: LogState | null = null;
   let cleaned = $state.raw<Change | null>(null);
   let deleted = $state.raw<Change | null>(null);
@@ -87,7 +90,7 @@
   $effect(() => {
     void place;
     [seen, cleaned, deleted] = [null, null, null];
-    // Do not track `view`, which is replaced on every delta, because these requests scan the log.
+    // Do not track `view`. It is replaced on every delta, and each refresh sends requests that scan the log.
     untrack(refresh);
   });
 

@@ -47,8 +47,8 @@ export function forecastRetention(
   configs: RetentionConfigs,
 ): readonly SegmentRetention[] {
   const total = segments.reduce((sum, segment) => sum + segment.logBytes, 0);
-  // Whole segments are deleted while the rest is at least the limit. With a limit of 0 that includes the active
-  // segment.
+  // Retention deletes whole segments, oldest first, as long as the remaining log is at least retention.bytes. With
+  // retention.bytes=0, the active segment is deleted too.
   let over = configs.deletes && configs.retentionBytes >= 0 ? total - configs.retentionBytes : 0;
   return segments.map((segment): SegmentRetention => {
     const isOverSize = over > 0 && over >= segment.logBytes && segment.logBytes > 0;

@@ -39,7 +39,7 @@ const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult
   },
 });
 
-it('marks a best value only if the presets differ, and never for lost records', () => {
+it('findBestPresets picks no winner if the presets tie or the row counts lost records', () => {
   const [rate, p50] = performanceMetricRows;
   const results = [result('a', 10), result('b', 20)];
   expect(rate && findBestPresets(rate, results)).toEqual(new Set(['b']));
@@ -48,7 +48,7 @@ it('marks a best value only if the presets differ, and never for lost records', 
   expect(lost && findBestPresets(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
-it('marks a best preset only if it leads in every round, and warns when rounds vary too much', () => {
+it("findBestPresets picks no winner if the presets' rounds overlap, and noisyMachineWarning reports the spread", () => {
   const [rate] = performanceMetricRows;
   const measured = (preset: string, ...rates: number[]): TrialResult => ({
     ...result(preset, rates[1] ?? 0),
@@ -64,12 +64,12 @@ it('marks a best preset only if it leads in every round, and warns when rounds v
   expect(noisyMachineWarning(busy)).toMatch(/^The machine was too busy to compare speeds: .* differ by 112 %\./);
 });
 
-it('a single lost record gives the verdict "lost"', () => {
+it('a leader kill test that loses a single record is reported as "lost"', () => {
   expect(describeLeaderKillOutcome(result('a', 1, 1), true)).toEqual({ tone: 'lost', text: '1 lost' });
   expect(describeLeaderKillOutcome(result('a', 1), true)?.tone).toBe('ok');
 });
 
-it('reports that an unsafe preset lost no records only by chance', () => {
+it('a leader kill test that an unsafe preset passes is labeled "by chance"', () => {
   expect(describeLeaderKillOutcome(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',

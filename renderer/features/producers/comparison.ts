@@ -160,7 +160,10 @@ export function noisyMachineWarning(results: readonly TrialResult[]): string | n
   return `The machine was too busy to compare speeds: rounds of the same preset differ by ${formatPercent(most)}. Close other programs, or measure for longer.`;
 }
 
-/** Returns the presets that clearly win a row, meaning that no round of another preset came close. */
+/**
+ * Returns the presets with the best value in a row. The set is empty if all presets tie, or if another preset's best
+ * round comes within `leadMin` of a winner's worst round.
+ */
 export function findBestPresets(row: MetricRow, results: readonly TrialResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
   const sign = row.better === 'more' ? 1 : -1;
@@ -206,8 +209,8 @@ export function formatProducerSetting(name: string, value: string): string {
 }
 
 /**
- * Summarizes a preset's kill test, or returns null if there was none. One clean run does not prove an unsafe preset
- * safe.
+ * Summarizes a preset's leader kill test, or returns null if the test was not run. If an unsafe preset passes, the
+ * summary says that it passed by chance.
  */
 export function describeLeaderKillOutcome(
   result: TrialResult,

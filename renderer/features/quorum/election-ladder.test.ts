@@ -59,7 +59,7 @@ it('separates two elections after a quiet period', () => {
   ]);
 });
 
-it('does not count rediscovering the leader as an election, and keeps the leader after a failed pre-vote', () => {
+it('a restarted node that finds the existing leader starts no election, and a failed pre-vote keeps the leader', () => {
   const elections = groupEventsIntoElections(
     journal(
       [100, 'broker-2', { kind: 'quorum.following', epoch: 5, leader: 1 }],

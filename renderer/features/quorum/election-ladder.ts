@@ -32,7 +32,10 @@ export type Election = {
   readonly epoch: number;
   readonly steps: readonly ElectionStep[];
   readonly winner: number | null;
-  /** If there was no winner, the previous leader that remained in place. Otherwise, or if it is unknown, null. */
+  /**
+   * The previous leader, if the election had no winner and that leader stayed in place. Null if there was a winner or
+   * the leader is unknown.
+   */
   readonly kept: number | null;
   readonly beganMs: number;
   /** Time from the first step until a leader was elected, or null if none was. */
@@ -70,9 +73,9 @@ export function groupEventsIntoElections(events: readonly JournalEvent[]): reado
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
     if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
-    // A node has only rediscovered the existing leader if it follows in the epoch in which the election began, or in an
-    // epoch whose winner is known. In any other epoch, it follows a new leader whose election is missing from the
-    // journal.
+    // Whether a node has merely rediscovered the existing leader: it became a follower in the epoch in which the
+    // election began, or in an epoch whose winner is known. In any other epoch, the node follows a new leader whose
+    // election is missing from the journal.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (stands) current.followed = null;

@@ -50,8 +50,8 @@
   let sinceId = $state<string | null>(null);
   const since = $derived(faults.find(({ id }) => id === sinceId) ?? (sinceId === 'all' ? null : (faults[0] ?? null)));
   /**
-   * The end of the time range. It lags slightly, because brokers may not have reported the latest requests yet. It
-   * advances in steps, because every change rescans all requests.
+   * The end of the analyzed time range. It lags the engine's clock slightly, because brokers may not have reported the
+   * latest requests yet. It advances in steps, because each new value causes a rescan of all requests.
    */
   const nowMs = $derived(Math.floor((cluster.engineNowMs - reportDelayMs) / pushMs) * pushMs);
   const fromMs = $derived(since !== null ? eventTimeMs(since) : Math.min(firstMs, nowMs - spanMsMin));

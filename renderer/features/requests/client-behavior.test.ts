@@ -51,7 +51,7 @@ test('lists the steps from the first failure to the first success, merging repea
   expect(findOutage(throughElection.slice(0, 6), 1000, 1500)?.toMs).toBeNull();
 });
 
-test('the timeline draws failures on top of successes, and extends an in-flight request to its end', () => {
+test('the timeline draws failures on top of successes, and extends an in-flight request to the end of the time range', () => {
   const requests = [
     request(1, 0, { errors: [notLeaderError] }),
     request(2, 0),

@@ -10,7 +10,7 @@ export type TimeRange = { readonly fromMs: number; readonly toMs: number };
 /** A client's outage, from the first symptom until recovery. `toMs` is null if it has not recovered. */
 export type ClientOutage = { readonly fromMs: number; readonly toMs: number | null };
 
-/** A run of consecutive requests with the same API, broker and outcome. */
+/** One or more requests with the same API, broker and outcome, shown as one line. */
 export type SimilarRequestGroup = {
   readonly atMs: number;
   readonly api: string;
@@ -18,11 +18,11 @@ export type SimilarRequestGroup = {
   readonly outcome: string;
   readonly isFailed: boolean;
   readonly count: number;
-  /** Duration of the slowest request in the run. */
+  /** Duration of the slowest request in the group. `summarizeRequests` reports the first request's duration instead. */
   readonly tookMs: number;
 };
 
-/** A bar in a lane. `from` and `to` are fractions of the time range. */
+/** A bar in one row of a client's timeline. `from` and `to` are fractions of the time range. */
 export type TimelineBar = { readonly from: number; readonly to: number; readonly state: 'ok' | 'failed' | 'open' };
 export type ClientTimelineRow = { readonly name: string; readonly marks: readonly TimelineBar[] };
 
@@ -50,13 +50,17 @@ export type ClientBehavior = {
   readonly lanes: readonly ClientTimelineRow[];
 };
 
-/** Candidates for a client's main API, by priority. A client that both writes and reads is judged by its writes. */
+/**
+ * Candidates for a client's main API, by priority. For a client that both produces and fetches, Produce is the main
+ * API.
+ */
 const workApis = ['Produce', 'Fetch', 'ShareFetch'];
 export const recoveryStepsMax = 60;
-/** Horizontal resolution of a lane. Finer slots could not be distinguished on screen. */
+/** The number of time slots across one timeline row. Narrower slots could not be distinguished on screen. */
 const places = 400;
 /**
- * A gap between successes counts as an outage if it is at least this long and at least this multiple of the median gap.
+ * A gap between successful requests counts as an outage if it lasts at least `silenceMsMin` and at least
+ * `silencePausesMin` times the median gap.
  */
 const silenceMsMin = 250;
 const silencePausesMin = 4;
@@ -148,7 +152,8 @@ function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: 
   for (const request of requests.toSorted((a, b) => endOf(a) - endOf(b))) {
     const isWrong = request.state === 'lost' || request.errors.some(({ refreshesMetadata }) => refreshesMetadata);
     if (isWrong) sinceMs ??= endOf(request);
-    // Newer Produce and Fetch responses name the new leader themselves (KIP-951).
+    // A successful Produce or Fetch also ends the stale period, because a client can learn the new leader from those
+    // responses without a Metadata request (KIP-951).
     else if (sinceMs !== null && isDone(request) && (request.api === 'Metadata' || request.api === work)) {
       sum = (sum ?? 0) + endOf(request) - sinceMs;
       sinceMs = null;

@@ -38,7 +38,8 @@ export class RequestFeed {
       if (push.clients !== null) this.#own = { clients: push.clients, clientCount: push.clientCount };
       this.#add(push.requests);
     });
-    // If this fails, only the earlier requests are missing. The subscription is restored on reconnect.
+    // If this request fails, the list lacks only the requests from before the subscription. The subscription itself is
+    // restored on reconnect.
     this.#bridge.request('requests.recent', {}).then(
       (recent) => this.#add(recent),
       () => undefined,

@@ -26,7 +26,7 @@ test('filters by outcome, broker and text', () => {
   expect(found({ text: 'orders metadata' })).toEqual([2]);
 });
 
-test('retryChain finds the whole retry chain from any attempt', () => {
+test('findRetryChain finds the whole retry chain from any attempt', () => {
   for (const id of [1, 3, 4]) {
     const chosen = requests.find((each) => each.id === id);
     expect(chosen && findRetryChain(chosen, requests).map((each) => each.id)).toEqual([1, 3, 4]);

@@ -1,4 +1,4 @@
-// Filters requests by client, API, broker, outcome and text.
+// The filter of the request list, which matches by client, API, broker, outcome and text.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
 import { describeRequestOutcome } from './request-words.ts';

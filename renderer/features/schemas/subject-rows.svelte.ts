@@ -29,7 +29,10 @@ export class SubjectRows {
     if (this.#missing().length > 0) this.#timer ??= setTimeout(() => void this.#learn(), debounceMs);
   }
 
-  /** Reloads the details, since settings may have changed. Cached values stay visible until then. */
+  /**
+   * Reloads the details of the visible subjects, since their settings may have changed. The cached details stay visible
+   * until the response arrives.
+   */
   forget(): void {
     this.#asked.clear();
     this.setVisible(this.#shown);

@@ -94,7 +94,8 @@ export function pythonRegistrySnippet(registry: RegistrySnippetOptions): readonl
     ['url', urls.join(',')],
     ...(login === 'basic' ? [['basic.auth.user.info', `${user}:PASSWORD`] as const] : []),
     ...bearer,
-    // This client requires a logical cluster. Registries other than Confluent Cloud's ignore the value.
+    // The Python client requires a logical cluster id with bearer authentication. Registries other than Confluent
+    // Cloud's ignore the value.
     ...(bearer.length > 0 && !cloud?.logicalCluster ? [['bearer.auth.logical.cluster', 'NONE'] as const] : []),
     ...(authorityFile === null ? [] : [['ssl.ca.location', authorityFile] as const]),
     ...(clientFile === null ? [] : [['ssl.certificate.location', clientFile] as const]),
@@ -150,7 +151,10 @@ export function nodeRegistrySnippet(registry: RegistrySnippetOptions): readonly 
   ];
 }
 
-/** Returns a comment with kcat's Avro options, unless the registry needs a token or a custom CA, which kcat lacks. */
+/**
+ * Returns a comment with kcat's Avro options. Returns no lines if the registry needs a token or a custom CA, because
+ * kcat supports neither.
+ */
 export function kcatRegistrySnippet({ urls, login, user, authorityFile }: RegistrySnippetOptions): readonly string[] {
   if (login === 'bearer' || login === 'oauth' || authorityFile !== null) return [];
   const from = login === 'basic' ? `://${encodeURIComponent(user)}:PASSWORD@` : '://';

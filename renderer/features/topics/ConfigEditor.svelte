@@ -21,7 +21,9 @@
 
   const checkAfterMs = 250;
   let text = $state(untrack(() => config.value ?? ''));
-  /** The error from live validation, and the error from the last attempt to save. */
+  /**
+   * `judged` is the error from validating while the user types. `refused` is the error from the last attempt to save.
+   */
   let judged = $state.raw<Refusal | null>(null);
   let refused = $state.raw<Refusal | null>(null);
   const refusal = $derived(judged ?? refused);

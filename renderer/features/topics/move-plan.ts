@@ -49,8 +49,8 @@ function withWanted(plan: ReassignmentPlan, partition: PartitionView, wanted: re
 }
 
 /**
- * Generates a plan for the partitions, using only brokers that are up. `stuck` lists the partitions that cannot leave a
- * broker because all other brokers already hold them.
+ * Generates a reassignment plan that uses only brokers that are up. `stuck` lists the partitions that cannot leave a
+ * broker because every other usable broker already has a replica of them.
  */
 export function planReassignments(
   goal: ReassignmentGoal,

@@ -13,7 +13,8 @@ export type TopicRow = {
   readonly partitionCount: number;
   readonly replicationFactor: number;
   /**
-   * Number of offsets between log start and log end. It equals the record count without compaction and transactions.
+   * The number of offsets between the log start and the log end. It equals the record count unless the topic is
+   * compacted or contains transaction markers.
    */
   readonly records: number | null;
   /** Size of the leaders' logs, and of all replicas together. */

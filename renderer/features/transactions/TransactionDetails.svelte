@@ -36,7 +36,7 @@
   const look = $derived(transactionStatusStyle(transaction.state));
   const partitions = new RequestState<readonly TransactionPartition[]>();
   $effect(() => {
-    // `transaction` is replaced on every refresh of the list, so the partitions are reloaded at the same rate.
+    // `transaction` is replaced on every refresh of the transaction list, so each refresh also reloads the partitions.
     if (isOpenTransactionState(transaction.state))
       void partitions.load(cluster.bridge.request('transactions.partitions', { transactionalId }));
     else partitions.value = null;

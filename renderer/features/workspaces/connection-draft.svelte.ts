@@ -81,7 +81,9 @@ export class ConnectionDraft {
       readOnly: this.readOnly,
     };
   });
-  /** The saved secrets that still apply. A secret is valid only for the addresses that it was saved for. */
+  /**
+   * The saved secrets that can still be used. A secret is reused only for the broker addresses that it was saved for.
+   */
   readonly kept = $derived.by(() =>
     this.before !== null && canReuseSavedSecrets(this.before, this.settings) ? this.saved : [],
   );

@@ -90,8 +90,8 @@ export class RegistryDraft {
   }
 
   /**
-   * Whether the registry's name is unchanged since the form opened. If so, other connections may be sharing the
-   * registry.
+   * Whether the registry has a name that is unchanged since the form opened. Other connections may share a registry of
+   * that name.
    */
   get isShared(): boolean {
     return this.name !== '' && this.name === this.#before?.name;

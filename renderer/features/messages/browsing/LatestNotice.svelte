@@ -3,7 +3,7 @@
   import { formatCount, plural } from '../../../text/format.ts';
   import { type MessageFeed, messagesKeptMax } from '../message-feed.svelte.ts';
 
-  /** `newer` counts the offsets after the scanned ones. */
+  /** `newer` is the number of offsets beyond the end of the scanned range. */
   const { feed, newer }: { feed: MessageFeed; newer: number } = $props();
   const missing = $derived(feed.latest.unfinished + feed.unanswered.length);
   const isScanning = $derived(feed.loading || feed.question?.from.kind !== 'latest');

@@ -12,7 +12,7 @@ const queryLengthMax = 8_192;
 const visitsEntry = 'messages.visits';
 const columnsPrefix = 'messages.columns:';
 const favoritePrefix = 'messages.favorite:';
-/** Topic names cannot contain a colon, so the prefix of one topic never matches another. */
+/** Topic names cannot contain a colon, so one topic's preference key prefix never matches the keys of another topic. */
 const savedPrefix = (topic: string): string => `messages.query:${topic}:`;
 
 const querySchema = v.record(v.string(), v.string());
@@ -37,7 +37,10 @@ export class BrowsingPreferences {
     return this.visits.find((visit) => visit.topic === topic) ?? { topic, query: {}, recent: [] };
   }
 
-  /** A recorded query is later restored without confirmation, so it must not contain an unconfirmed expression. */
+  /**
+   * Saves the topic's current query, which the next visit restores without confirmation. `query` must therefore not
+   * contain a filter expression that the user has not confirmed.
+   */
   recordVisit(topic: string, query: Query): void {
     if (JSON.stringify(query).length > queryLengthMax) return;
     const visit = { topic, query, recent: withRecentQuery(this.visitOf(topic).recent, query) };

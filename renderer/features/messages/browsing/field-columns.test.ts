@@ -15,7 +15,7 @@ function read(message: MessageView, text: string): string {
 
 const order = messageOf('{"id":9007199254740993,"a.b":{"c":null},"items":[{"sku":"x"}]}');
 
-test('every suggested path can be read, and numbers keep their digits', () => {
+test('every suggested field path yields a value, and numbers keep all their digits', () => {
   expect(suggestFields([order]).map((path) => [path, read(order, path)])).toEqual([
     ['value.id', '9007199254740993'],
     ['value["a.b"].c', 'null'],
@@ -30,6 +30,6 @@ test('a missing field is absent, but a field of a truncated value is unknown', (
   expect(read(messageOf('{"id":1,"note":"cu', false), 'value.total')).toBe('unknown');
 });
 
-test.each(['value', 'values.a', 'value.a b', 'value["\\q"]', 'headers.a.b'])('%s is not a path', (text) => {
+test.each(['value', 'values.a', 'value.a b', 'value["\\q"]', 'headers.a.b'])('parseFieldPath rejects %s', (text) => {
   expect(parseFieldPath(text)).toBeNull();
 });

@@ -15,7 +15,10 @@ import { readHeader } from '../message-parts.ts';
 
 export type FieldPath = { readonly part: 'key' | 'value' | 'headers'; readonly steps: readonly string[] };
 
-/** `unknown` means that the list holds only the start of the message, or that it could not be decoded. */
+/**
+ * The value of a field in one message. `unknown` means that the message is truncated in the list or could not be
+ * decoded.
+ */
 export type FieldValue = { readonly kind: 'text'; readonly text: string } | { readonly kind: 'absent' | 'unknown' };
 
 const namePattern = /^[\p{L}_$][\p{L}\p{N}_$]*$/u;
@@ -72,7 +75,7 @@ export function suggestFields(messages: readonly MessageView[]): readonly string
 
 const stepText = (name: string): string => (namePattern.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`);
 
-/** Parsed once per message, however many columns read it. */
+/** Caches the parsed JSON of each key and value, so that it is parsed once even if several columns read it. */
 const trees = new WeakMap<DecodedView, Json | undefined>();
 
 function treeOf(decoded: DecodedView | null): Json | undefined {

@@ -5,7 +5,7 @@ import type { Query } from '../../../state/route.ts';
 const recentQueriesMax = 8;
 const labelLengthMax = 64;
 
-/** Drops the selected message, which belongs to a visit and not to a query that is run again. */
+/** Removes the selected message from a query, so that running the query again does not restore the selection. */
 export function withoutSelection(query: Query): Query {
   return Object.fromEntries(Object.entries(query).filter(([name]) => name !== 'message'));
 }
@@ -16,8 +16,9 @@ export function isSameQuery(one: Query, other: Query): boolean {
 }
 
 /**
- * Puts a query with a filter at the front of the list, replacing any entry with the same filters. The search text
- * changes at every keystroke, so a longer text replaces the entry that it extends, and deleting characters adds none.
+ * Puts a query at the front of the recent queries, replacing any entry with the same filters. A query without filters
+ * is not added. The search text changes at every keystroke, so a longer text replaces the entry that it extends, and
+ * deleting characters adds no entry.
  */
 export function withRecentQuery(recent: readonly Query[], query: Query): readonly Query[] {
   const { text = '', where = '' } = query;

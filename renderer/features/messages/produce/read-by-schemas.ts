@@ -53,8 +53,8 @@ async function readPart(
     return read === part ? unread : { part: read, header };
   }
   const id = schemaIdOf(part.given.bytes);
-  // Prefer the schema that the user chose. Try it with and without framing, since unframed bytes can resemble a schema
-  // id.
+  // Prefer the saved schema that the user chose. Try to decode with and without a schema id prefix, since bytes that
+  // have no prefix can look as if they had one.
   for (const load of own === null ? [] : [id, null].map((one) => () => SchemaWriter.loadOwn(own, one))) {
     const writer = await usable(load);
     const read = writer === null ? part : decodePartWithSchema(part, writer);

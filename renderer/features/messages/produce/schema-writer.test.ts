@@ -114,7 +114,7 @@ test('treats a kafkajs message without message indexes as the first Protobuf typ
   expect(bytesOfPart(part)).toBe(bytes);
 });
 
-test('a saved schema writes unframed messages, and decodes messages that are produced again', async () => {
+test('a saved schema encodes new messages without a schema id, and decodes existing messages for editing', async () => {
   const saved = { name: 'mine', kind: 'protobuf', text: proto.text, message: 's.B' } as const;
   const typed = { ...emptyPart(false), text: '{"s":"x"}', schema: await SchemaWriter.loadOwn(saved), message: 's.B' };
   expect(hexOf(bytesOfPart(typed))).toBe('0a0178');

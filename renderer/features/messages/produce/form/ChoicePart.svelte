@@ -27,7 +27,10 @@
   });
   const shown = $derived(options[index]?.kind === 'null' || index < 0 ? first : index);
   const option = $derived(options[shown]);
-  /** The value may be wrapped in its branch name, which then starts the error path. */
+  /**
+   * A union value may be wrapped in an object named after its branch. The error path then starts with the branch name,
+   * which is removed here.
+   */
   const innerProblem = $derived.by(() => {
     if (problem === null || problem.length === 0 || chosen === null || chosen.value === value) return problem;
     return relativeProblemPath(problem, problem[0]);

@@ -27,7 +27,10 @@
     onchange(type.kind === 'any' ? jsonOrText(text) : text);
   }
 
-  /** Keeps the input verbatim. While it is invalid JSON, the whole value is invalid too. */
+  /**
+   * Wraps the typed text so that it is printed verbatim. While the text is invalid JSON, the key or value that contains
+   * it is invalid too.
+   */
   function jsonOrText(text: string): Json | undefined {
     return text.trim() === '' ? undefined : new JsonNumber(text);
   }

@@ -49,7 +49,8 @@
     fields[fields.indexOf(event.target) + 1]?.focus();
   }
 
-  // If the blank value is already valid, fill it in so that it can be sent without edits.
+  // If the text is empty and the form's initial value is valid for the schema, write that value, so that it can be sent
+  // without edits.
   untrack(() => {
     if (text.trim() !== '') return;
     const blank = initialFormValue(type);
