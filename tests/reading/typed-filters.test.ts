@@ -3,19 +3,19 @@
 import { beforeAll, expect, test } from 'vitest';
 import { fieldValue } from '../../renderer/features/messages/browsing/field-columns.ts';
 import {
-  avroRecordSchema,
-  offsetsFoundByClient,
-  type Readers,
-  sameOffsetsForAllClients,
-  startReaders,
+  buildAvroRecordSchema,
+  listOffsetsFoundPerClient,
+  type MessageSearchHarness,
+  buildExpectedOffsetsPerClient,
+  startMessageSearchHarness,
 } from './readers.ts';
 
-let readers: Readers;
+let readers: MessageSearchHarness;
 
 beforeAll(async () => {
-  readers = await startReaders();
+  readers = await startMessageSearchHarness();
   const fields = { day: { type: 'int', logicalType: 'date' } };
-  const payment = await readers.register('pay-value', 'AVRO', avroRecordSchema('Payment', fields));
+  const payment = await readers.register('pay-value', 'AVRO', buildAvroRecordSchema('Payment', fields));
   await readers.createTopic(
     'pay',
     ['2024-01-01', '2024-01-10'].map((day) => ({ value: payment({ day }) })),
@@ -45,7 +45,7 @@ test('every client reports why the filter could not be evaluated', async () => {
 
 test('Protobuf durations are compared by length', async () => {
   const found = await readers.search('calls', 'value.d > "10s"');
-  expect(offsetsFoundByClient(found)).toEqual(sameOffsetsForAllClients(['0-1']));
+  expect(listOffsetsFoundPerClient(found)).toEqual(buildExpectedOffsetsPerClient(['0-1']));
   expect(found.mcp.records[0]?.value).toBe('{"d":"100s","vip":true,"legs":[{"hops":2}]}');
 });
 
