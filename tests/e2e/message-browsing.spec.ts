@@ -51,7 +51,7 @@ test('the topic picker searches by keyboard, renders only visible topics and lis
   await expect(page).toHaveURL(/messages\/orders\?from=oldest$/);
 });
 
-test('the Messages screen restores the last visit unless the URL has a query, and never restores a filter from a link', async ({
+test('the Messages link restores the last visit, a URL overrides it, and a filter from a link is never restored', async ({
   page,
   server,
 }) => {

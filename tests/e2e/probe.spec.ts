@@ -39,7 +39,7 @@ test('a probe finds the fault that breaks a program, and the finding can be repl
   await download.saveAs(drill);
   expect(readFileSync(drill, 'utf8')).toContain('commits-first');
 
-  // A probe finding links to a replay of what the brokers and the probed program did.
+  // A probe finding links to a replay of the actions of the brokers and the probed program.
   await page
     .getByRole('link', { name: /killed after/ })
     .first()

@@ -61,7 +61,7 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
   return counts;
 }
 
-test('a forwarded admin request returns the outcome of its first attempt or an unknown-outcome error, never the result of a retry', async () => {
+test('a forwarded admin request returns its true outcome or an unknown-outcome error, not the result of a retry', async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '3');
   const { brokerAddresses, ready } = cluster;
   const controller = (await cluster.status()).quorum.leader ?? 1;

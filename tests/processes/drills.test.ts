@@ -132,7 +132,7 @@ expect:
   expect(JSON.parse(stdout)).toMatchObject({ state: 'passed' });
 });
 
-test('the drill verdict does not count time without enough in-sync replicas as a client’s recovery delay', async () => {
+test('the drill verdict reports time lost to NOT_ENOUGH_REPLICAS separately from the client’s leader discovery', async () => {
   const file = join(directory(), 'refused.yaml');
   writeFileSync(
     file,

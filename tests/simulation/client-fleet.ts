@@ -125,7 +125,7 @@ export class ClientFleet {
   #shareGroup: ShareGroup | null = null;
   #voterAdmin: VoterAdmin | null = null;
   #voterLoop: Promise<void> = Promise.resolve();
-  /** A description of what the run is currently waiting for, used in the error message if the wait times out. */
+  /** A description of the condition that the run is waiting for, used in the error message if the wait times out. */
   waitingFor = '';
 
   constructor(options: ClientFleetOptions) {

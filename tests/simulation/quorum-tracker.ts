@@ -1,5 +1,5 @@
-// Tracks the latest report of each metadata quorum node, to tell whether all nodes have the leader's log and which
-// voter set each node uses.
+// Tracks the latest report of each metadata quorum node. The reports show whether all nodes have the leader's log, and
+// which voter set each node uses.
 
 import type { QuorumReport } from '../../main/broker/contract.ts';
 

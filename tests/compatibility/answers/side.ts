@@ -17,7 +17,7 @@ import { ResponseNormalizer } from './normal-form.ts';
 import { guestCredentials, type ClusterSetup } from './settings.ts';
 
 /**
- * The recorded result of a scenario step: the response, or a description of what happened instead, such as a closed
+ * The recorded result of a scenario step: the response, or a description of another outcome, such as a closed
  * connection.
  */
 export type RecordedStep = { readonly step: string; readonly answer: unknown };
