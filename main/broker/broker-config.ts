@@ -77,8 +77,9 @@ export function raftConfig(settings: BrokerSettings): RaftConfig {
   const number = (name: string) => settings.number(name);
   return {
     electionTimeoutMs: number('controller.quorum.election.timeout.ms'),
-    // Kafka waits one to two election timeouts even before the first election. This shorter wait starts a new cluster
-    // sooner, and is still long enough to keep the nodes from becoming candidates simultaneously.
+    // Kafka waits one to two election timeouts even before its first election. Highwater uses a quarter of the timeout
+    // here, so that a new cluster starts sooner. That is still long enough to keep the nodes from becoming candidates
+    // simultaneously.
     firstElectionTimeoutMs: Math.ceil(number('controller.quorum.election.timeout.ms') / 4),
     fetchTimeoutMs: number('controller.quorum.fetch.timeout.ms'),
     electionBackoffMaxMs: number('controller.quorum.election.backoff.max.ms'),
@@ -135,7 +136,10 @@ export function serverLimits(
   };
 }
 
-/** Like Kafka, falls back to the static overrides if the dynamic value cannot be parsed. */
+/**
+ * Returns the parsed `max.connections.per.ip.overrides`. Like Kafka, falls back to the static setting if the dynamic
+ * value cannot be parsed.
+ */
 function validOverrides(settings: BrokerSettings, image?: MetadataImage): Map<string, number> {
   try {
     return addressOverrides(settings, image);

@@ -17,9 +17,12 @@ const shared = { connectTimeoutMs: 1000, reconnectBackoffMs: 20, reconnectBackof
 
 export class BrokerConnections {
   readonly fetches: NodeConnections;
-  /** For looking up log end offsets and the end offsets of leader epochs. */
+  /** Connections for looking up the log end offsets of partitions and the end offsets of leader epochs. */
   readonly offsets: NodeConnections;
-  /** A WriteTxnMarkers request waits until its markers are replicated, and must not block transaction verification. */
+  /**
+   * Connections for WriteTxnMarkers. That request waits until its markers are replicated, so it must not share a
+   * connection with transaction verification.
+   */
   readonly markers: NodeConnections;
   readonly verifications: NodeConnections;
   readonly shares: NodeConnections;

@@ -55,11 +55,14 @@ export type RunningBroker = {
    * controller's approval.
    */
   quorumGone(): void;
-  /** Reports client requests for the next `forMs` milliseconds. With `brokers`, also reports inter-broker requests. */
+  /**
+   * Starts reporting client requests to the supervisor for the next `forMs` milliseconds. If `brokers` is true,
+   * inter-broker requests are reported too.
+   */
   watchRequests(forMs: number, brokers: boolean): void;
   /** Applies retention to one topic now, ahead of the periodic check. */
   checkRetention(topic: string): void;
-  /** Records in the journal that a native library could not be loaded. */
+  /** Adds a journal event stating that a native library could not be loaded. */
   noteMissingLibrary(missing: MissingLibrary): void;
 };
 
@@ -118,7 +121,8 @@ class BrokerNode implements RunningBroker {
     this.#listeners = resolveListeners(this.#settings);
     this.#nodeId = toBrokerId(this.#settings.nodeId);
     const { clock } = runtime;
-    // Log recovery writes journal events before the telemetry exists, so the telemetry is bound later.
+    // Log recovery adds journal events before the Telemetry object is created, so the journal reaches it through this
+    // holder, which is filled in later.
     const reporting: { telemetry: Telemetry | null } = { telemetry: null };
     this.#journal = new BrokerJournal(this.#nodeId, clock, (entry) => {
       this.#loggers.note(entry);
@@ -210,14 +214,14 @@ class BrokerNode implements RunningBroker {
     await this.#lifecycle.start();
     await this.#lifecycle.caughtUp();
     if (this.#isStopping) return;
-    // Open the secured listeners only now. A client that connected before the credentials were read from the metadata
-    // log would fail authentication.
+    // Open the TLS and SASL listeners only after catching up with the metadata log. The log holds the users'
+    // credentials, so a client that connected earlier would fail authentication.
     await this.#servers.openForClients((protocol) => protocol !== 'PLAINTEXT');
     // Coordinators compress their records synchronously, so the codec must be loaded before they start.
     if (groupCoordinatorConfig(this.#settings).offsetsTopicCompression === 'zstd') await prepareCompression();
-    // Do not publish metadata any earlier. Until the broker has read its own new registration, the metadata may still
-    // list it as a leader from before it crashed. If it lost the tail of a log (for example in a power loss), leading
-    // even briefly would make its followers truncate.
+    // Publish metadata to the replicas only after this broker has read its own new registration. Older metadata may
+    // still list the broker as a partition leader from before it crashed. If the broker lost the tail of a log (for
+    // example in a power loss), leading even briefly would make its followers truncate their logs.
     this.#services.startPublishing();
     // Wait for the logs to open before unfencing, or the broker could be elected leader while it cannot serve.
     await this.#services.replicasApplied();
@@ -234,8 +238,8 @@ class BrokerNode implements RunningBroker {
     this.#phase('stopping', this.#lifecycle.brokerEpoch);
     this.#maintenance?.stop();
     if (this.#settings.boolean('controlled.shutdown.enable')) {
-      // Only an active controller can move leadership away. Limit the shutdown wait to the time that it takes to elect
-      // one.
+      // A controlled shutdown needs an active controller to move partition leadership away. Wait only about as long as
+      // a controller election can take, in case none is available.
       const { fetchTimeoutMs, electionTimeoutMs } = raftConfig(this.#settings);
       await this.#lifecycle.controlledShutdown(2 * (fetchTimeoutMs + electionTimeoutMs));
     } else this.#lifecycle.stop();
@@ -418,8 +422,9 @@ class BrokerNode implements RunningBroker {
   }
 
   /**
-   * Reports a failed log directory to the controller, which moves leadership away from its replicas and removes them
-   * from the ISRs. The node fails if the controller has not recorded this within `log.dir.failure.timeout.ms`.
+   * Reports a failed log directory to the controller, which elects other leaders for the directory's replicas and
+   * removes those replicas from the ISRs. The node terminates if the controller has not recorded the failure within
+   * `log.dir.failure.timeout.ms`.
    */
   #directoryFailed(directory: LogDirectory, error: DiskError): void {
     const { clock } = this.#runtime;

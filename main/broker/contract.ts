@@ -87,8 +87,8 @@ export type QuorumReport = {
   readonly logEndOffset: number;
   readonly highWatermark: number | null;
   /**
-   * Monotonic time at which the node starts an election or resigns unless it hears from a peer. Null if no such timer
-   * is set.
+   * Monotonic time at which this node will start an election (or, if it is the leader, resign) unless it hears from
+   * another voter first. Null if no such timer is running.
    */
   readonly deadlineMs: number | null;
 };
@@ -134,7 +134,7 @@ export type GroupReport = {
   }[];
 };
 
-/** Totals since the process started. The receiver computes rates from them. */
+/** A broker's counters, cumulative since its process started. The supervisor computes rates from them. */
 export type BrokerCounters = {
   readonly bytesIn: number;
   readonly bytesOut: number;
@@ -167,7 +167,10 @@ export type ConnectionReport = {
   readonly isBroker: boolean;
   readonly isOpen: boolean;
   readonly requests: number;
-  /** The number of requests that have no RequestReport because too many arrived at once. */
+  /**
+   * The number of this connection's requests that got no RequestReport because the per-interval reporting limit was
+   * reached.
+   */
   readonly unreported: number;
   /** The number of responses that contain at least one error code. */
   readonly errors: number;
@@ -185,7 +188,10 @@ export type CapturedBytes = {
   readonly gaps: readonly number[];
 };
 
-/** How a request ended. The durations are consecutive phases and do not overlap. */
+/**
+ * How a request ended, and how long it took. `handledMs`, `waitedMs` and `heldMs` measure consecutive phases and do not
+ * overlap.
+ */
 export type RequestOutcome = {
   /**
    * `none`: the client expects no response. `lost`: the connection closed before the response was sent. `refused`: the
@@ -219,14 +225,14 @@ export type RequestReport = {
   readonly queuedMs: number;
   readonly bytes: number;
   /**
-   * The captured request bytes. Null if the request was already reported while in progress, may contain secrets, or
-   * arrived in a burst too large to capture.
+   * The captured request bytes. Null in three cases: an earlier in-progress report covered this request, the request
+   * may contain secrets, or the capture size limit of the reporting interval was reached.
    */
   readonly request: CapturedBytes | null;
   readonly outcome: RequestOutcome | null;
 };
 
-/** Reports from the broker to the supervisor. */
+/** The messages that a broker sends to its supervisor. */
 export type BrokerReport =
   | {
       readonly type: 'listening';
@@ -237,7 +243,7 @@ export type BrokerReport =
   /** A fatal error, after which the process exits. `advice` suggests a fix to the user. */
   | { readonly type: 'failed'; readonly message: string; readonly advice: string }
   | { readonly type: 'faultsApplied'; readonly number: number }
-  /** A `hold` fault has intercepted the message it was waiting for. */
+  /** An injected `hold` fault has intercepted a matching request or response and is holding it back. */
   | {
       readonly type: 'message-held';
       readonly faultId: string;
@@ -248,7 +254,7 @@ export type BrokerReport =
       /** Null if the message may contain secrets. */
       readonly frame: CapturedBytes | null;
     }
-  /** The sender or the intended receiver of a held message has closed the connection. */
+  /** The connection that carried a held-back message was closed by the message's sender or its intended receiver. */
   | { readonly type: 'message-given-up'; readonly faultId: string }
   /** Sent while requests are being watched: the connections with recent activity, and their requests. */
   | {
@@ -267,7 +273,10 @@ export type BrokerReport =
       readonly removedReplicas: readonly string[];
       readonly quorum: QuorumReport | null;
       readonly counters: BrokerCounters;
-      /** Changed groups that this broker coordinates. `removedGroups` lists those it no longer coordinates. */
+      /**
+       * The groups coordinated by this broker that changed since the last report. `removedGroups` lists the groups that
+       * the broker no longer coordinates.
+       */
       readonly groups: readonly GroupReport[];
       readonly removedGroups: readonly string[];
       /** Changed topics and brokers in the committed metadata image. Sent only by the active controller. */

@@ -88,7 +88,8 @@ function openOne(options: LogDirectoriesOptions, path: string, environment: LogE
       retentionCheckIntervalMs: settings.number('log.retention.check.interval.ms'),
       cleanerSettings: () => cleanerSettings(settings, image()),
       journal,
-      // One lock file covers all of the node's directories, so only the first one takes it.
+      // One lock file covers all of the node's log directories, so the lock is acquired only when the first directory
+      // is opened.
       ...(lockFile === null || environment !== null ? {} : { lockFile }),
       ...(environment === null ? {} : { environment }),
     });

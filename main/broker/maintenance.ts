@@ -66,7 +66,8 @@ export function startMaintenance(
       armMaintenance(Math.min(Math.max(nextMs - nowMs, maintenancePauseMsMin), maintenancePauseMsMax));
     });
   };
-  // A short `log.cleaner.backoff.ms` also shortens the delay before the first run.
+  // Schedule the first maintenance run. It starts after the maximum pause, or sooner if `log.cleaner.backoff.ms` is
+  // shorter.
   armMaintenance(Math.min(maintenancePauseMsMax, settings.number('log.cleaner.backoff.ms')));
   return {
     checkRetention: (topic) => guarded(() => logs.checkRetention(topic, clock.wallMs())),

@@ -112,8 +112,9 @@ export class QuorumMember {
       connections: () => new NodeConnections(toController),
       activeController: () => this.raft.leaderAndEpoch(),
       responseTimeoutMs: settings.number('controller.socket.timeout.ms'),
-      // Allow extra time, because a deposed controller on a busy machine is slow to follow its successor and learn a
-      // request's outcome. Waiting is better than reporting an unknown outcome.
+      // Wait three request timeouts for a controller that has lost leadership. On a busy machine, it can be slow to
+      // follow the new leader and learn whether a pending request was applied. Waiting is better than telling the
+      // client that the outcome is unknown.
       formerLeaderTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }
@@ -124,8 +125,8 @@ export class QuorumMember {
   }
 
   /**
-   * Starts reading the metadata log. Call it once the controller listener is open. Raft notifies the listeners in
-   * registration order, so the loader must come first.
+   * Starts reading the metadata log. Call this method once the controller listener is open. Raft notifies its
+   * RaftListeners in registration order, so the metadata loader must be registered first.
    */
   start(): void {
     const { loader, log } = this.#options;
@@ -136,8 +137,8 @@ export class QuorumMember {
   }
 
   /**
-   * Hands over leadership, if this node has it. The connections stay open until `close`, because other components may
-   * still use them.
+   * Hands over leadership of the metadata quorum, if this node is the leader. The connections stay open until `close`,
+   * because other components may still use them.
    */
   async shutdown(): Promise<void> {
     await this.raft.shutdown(handOverMs);

@@ -313,7 +313,10 @@ export class Services {
     return { ...this.#replicas.counters, ...this.#counters };
   }
 
-  /** Reads the metrics for `/metrics`, yielding between steps. */
+  /**
+   * Adds this broker's metrics to `readings` for `/metrics`. The generator yields between steps, so that the caller can
+   * let other work run.
+   */
   *readMetrics(readings: MBeanReadings): Generator<void> {
     yield* collectReplicaMetrics(readings, this.#replicas, this.#options.loader.image);
     collectGroupMetrics(readings, this.#groups.counts());

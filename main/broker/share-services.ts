@@ -52,7 +52,8 @@ export class ShareServices {
       host: replicas,
       deleteRecords: (topic, partition, beforeOffset) => {
         const hosted = replicas.findByName(topic, toPartitionId(partition));
-        // Ignore failures, because the next pruning run deletes these records too.
+        // Ignore a failed deletion, because the share coordinator's next deletion from this partition covers the same
+        // records.
         if (typeof hosted !== 'number')
           replicas.deleteRecords(hosted, toOffset(beforeOffset), deleteTimeoutMs, () => {});
       },

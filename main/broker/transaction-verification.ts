@@ -42,8 +42,8 @@ export type TransactionVerificationOptions = {
   /** Returns the broker that coordinates the transactional id, or null if none does at the moment. */
   readonly coordinatorOf: (transactionalId: string) => number | null;
   /**
-   * The retry backoff and time limit while the producer's previous transaction is still completing, which usually takes
-   * a few milliseconds.
+   * The delay between retries while the producer's previous transaction is still completing, which usually takes a few
+   * milliseconds. `retryMsMax` limits the total time spent retrying.
    */
   readonly retryBackoffMs: number;
   readonly retryMsMax: number;
@@ -109,7 +109,8 @@ export class TransactionVerification {
       }
       const before = found;
       found = targets.map((target) => start(producer, operation, target));
-      // The previous transaction's marker may have been appended in the meantime, which invalidates the earlier guards.
+      // If the previous transaction's marker was appended while the coordinator was being queried, the partition has a
+      // new verification guard and must be verified again.
       const isFresh = ({ guard }: PartitionVerificationResult, index: number): boolean =>
         guard !== null && guard !== before[index]?.guard;
       const isOpen = found.every(({ guard }) => guard === null);

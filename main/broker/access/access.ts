@@ -94,7 +94,7 @@ export class Access {
     );
   }
 
-  // The metadata and settings that the guards depend on.
+  // ── cluster metadata and settings that the authorization guards look up ──
 
   /** Returns null if no topic has this id. */
   topicName(topicId: string): string | null {
@@ -109,7 +109,7 @@ export class Access {
     return this.#options.image().topics.byName.has(name);
   }
 
-  /** The value of `auto.create.topics.enable`. */
+  /** The value of the broker setting `auto.create.topics.enable`. */
   get createsTopics(): boolean {
     return this.#options.settings.boolean('auto.create.topics.enable', this.#options.image());
   }

@@ -86,7 +86,7 @@ export const clusterResourceName = 'kafka-cluster';
  */
 export type Acl = Omit<AccessControlEntryRecord, 'id'>;
 
-/** A null field matches any value. */
+/** Selects ACLs, as in DescribeAcls and DeleteAcls. A field that is null matches any value. */
 export type AclFilter = {
   readonly resourceType: number;
   readonly resourceName: string | null;
@@ -97,7 +97,10 @@ export type AclFilter = {
   readonly permissionType: number;
 };
 
-/** Returns the name that `codes` gives to `code`, or `UNKNOWN` if it has none. */
+/**
+ * Looks up the name of a numeric code in a name-to-code table such as `AclOperation`. Returns `UNKNOWN` if the table
+ * lacks the code.
+ */
 export function codeName(codes: Readonly<Record<string, number>>, code: number): string {
   for (const [name, each] of Object.entries(codes)) if (each === code) return name;
   return 'UNKNOWN';

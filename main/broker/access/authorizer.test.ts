@@ -67,7 +67,7 @@ describe('Authorizer with DENY ACLs', () => {
     [['DENY User:alice READ on TOPIC foo', 'ALLOW User:alice READ on TOPIC *'], ['User:alice', 'READ', 'foo'], false],
     [['DENY User:alice READ on TOPIC foo from 10.0.0.9', readFoo], ['User:alice', 'READ', 'foo'], true],
     [['DENY User:bob READ on TOPIC foo', readFoo], ['User:alice', 'READ', 'foo'], true],
-    // A DENY implies no other operation, so DESCRIBE is still allowed.
+    // Unlike an ALLOW, a DENY covers only the operation that it names and no implied operations.
     [
       ['DENY User:alice READ on TOPIC foo', 'ALLOW User:alice WRITE on TOPIC foo'],
       ['User:alice', 'DESCRIBE', 'foo'],
@@ -116,7 +116,7 @@ describe('Authorizer.allowsWithAny (KIP-679)', () => {
     [['ALLOW User:alice WRITE on TOPIC foo', 'DENY User:alice WRITE on TOPIC fo*'], false],
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC fo*'], false],
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foobar*'], true],
-    // Other names with that prefix are still allowed.
+    // Denying the exact name `foo` leaves the other topics that start with `foo` writable.
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foo'], true],
     [['ALLOW User:alice WRITE on TOPIC *', 'DENY User:alice WRITE on TOPIC fo*'], true],
   ] as const)('given the ACLs %j, writing to at least one topic is allowed: %s', (entries, answer) => {

@@ -66,9 +66,10 @@ export class Authorizer {
   }
 
   /**
-   * Whether the operation is allowed on at least one resource of the type (KIP-679). Like Kafka, this first checks a
-   * dummy resource name, which covers super users and `allow.everyone.if.no.acl.found`. It then searches the ACLs,
-   * without considering implied operations (such as READ implying DESCRIBE).
+   * Whether the requester may perform the operation on at least one resource of the given type (KIP-679). Like Kafka,
+   * this method first authorizes a dummy resource name, which covers super users and `allow.everyone.if.no.acl.found`.
+   * If that is denied, it searches for an ALLOW ACL that no DENY ACL overrides. The search ignores implied operations,
+   * such as READ implying DESCRIBE.
    */
   allowsWithAny(requester: Requester, operation: AclOperation, resourceType: ResourceType): boolean {
     if (this.allows(requester, operation, resourceType, 'hardcode')) return true;

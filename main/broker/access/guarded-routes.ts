@@ -45,7 +45,8 @@ const openApis: ReadonlySet<string> = new Set([
   'SaslAuthenticate',
   'GetTelemetrySubscriptions',
   'PushTelemetry',
-  // The token handlers check ownership themselves, and tokens are unavailable on plaintext listeners.
+  // The delegation token APIs need no ACL here: access to a token is checked against its owner and renewers later, and
+  // plaintext listeners reject these APIs.
   'RenewDelegationToken',
   'ExpireDelegationToken',
   'DescribeDelegationToken',

@@ -116,7 +116,8 @@ describe('client telemetry', () => {
     expect(asked).toMatchObject({ errorCode: ErrorCode.NONE, pushIntervalMs: 5000, telemetryMaxBytes: 1_048_576 });
     expect(asked.acceptedCompressionTypes).toEqual([4, 3, 1, 2]);
     expect([...asked.requestedMetrics].sort()).toEqual(['org.apache.kafka.consumer.', 'org.apache.kafka.producer.']);
-    // The client may request its subscription again only after the interval, or after the subscriptions change.
+    // A repeated GetTelemetrySubscriptions is throttled until the push interval has passed or the subscriptions have
+    // changed.
     expect((await get(cluster, asked.clientInstanceId)).errorCode).toBe(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
     await subscribe(cluster, 'other', { metrics: '*', match: null });
     const anew = await get(cluster, asked.clientInstanceId);
@@ -174,7 +175,8 @@ describe('client telemetry', () => {
       (await next(push(cluster, { ...subscription, clientInstanceId: zeroUuid }, metricsData(1, 1)))).errorCode,
     );
     codes.push((await next(push(cluster, subscription, Buffer.alloc(501)))).errorCode);
-    // The zeros fit the limit while compressed. Like Kafka, the broker checks the size again after decompression.
+    // This payload of zeros is below the size limit only while it is compressed. Like Kafka, the broker checks the size
+    // again after decompression.
     codes.push((await next(push(cluster, subscription, Buffer.alloc(5010), { compression: 'gzip' }))).errorCode);
     codes.push((await next(push(cluster, subscription, Buffer.from('no such message')))).errorCode);
     const unknown = { ...subscription, terminating: false, compressionType: 9, metrics: Buffer.alloc(1) };

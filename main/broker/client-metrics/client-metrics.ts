@@ -34,10 +34,12 @@ import {
 
 export const telemetryReceiverName = 'highwater.ClientTelemetryReceiver';
 
-/** zstd, lz4, gzip and snappy, in Kafka's order of preference. */
+/** The compression type ids of zstd, lz4, gzip and snappy, in Kafka's order of preference. */
 const acceptedCompressionTypes = [4, 3, 1, 2];
 const instancesMax = 16_384;
-/** An instance expires after this much inactivity or three push intervals, whichever is longer. */
+/**
+ * A client instance is forgotten after being inactive for this long or for three push intervals, whichever is longer.
+ */
 const inactiveMsMax = 60_000;
 const expiryCheckIntervalMs = 10_000;
 
@@ -46,7 +48,10 @@ type Instance = {
   readonly attributes: ClientAttributes;
   readonly connectionId: string;
   readonly subscriptionId: number;
-  /** The version of the subscriptions when this client instance was matched against them. */
+  /**
+   * The value of the subscription change counter when this client instance was matched against the subscriptions. The
+   * instance is recreated once the counter has changed.
+   */
   readonly subscriptionsVersion: number;
   readonly metrics: readonly string[];
   readonly intervalMs: number;
@@ -159,8 +164,8 @@ export class ClientMetrics {
   #validatePush(instance: Instance, request: PushTelemetryRequest): number {
     if (instance.isTerminating) return ErrorCode.INVALID_REQUEST;
     const nowMs = this.#options.clock.monotonicMs();
-    // Accept the first push after GetTelemetrySubscriptions at any time, because clients delay it randomly by 0.5 to
-    // 1.5 push intervals.
+    // The first push after GetTelemetrySubscriptions is never throttled, because clients send it after a random delay
+    // of 0.5 to 1.5 push intervals.
     const isInTime = instance.lastGetMs > instance.lastPushMs || nowMs - instance.lastPushMs >= instance.intervalMs;
     if (isInTime) instance.lastPushMs = nowMs;
     if (!isInTime && !request.terminating) {
@@ -197,7 +202,8 @@ export class ClientMetrics {
 
   #instance(id: string, context: RequestContext): Instance {
     const known = this.#instances.get(id);
-    // A subscription change creates a fresh instance, so the client may fetch and push again immediately.
+    // If the subscriptions have changed, replace the client instance with a new one. That resets its throttling, so the
+    // client may fetch its subscription and push again immediately.
     const isCurrent = known?.subscriptionsVersion === this.#version;
     const instance = isCurrent ? known : this.#create(id, known?.attributes ?? attributesOf(id, context), context);
     instance.lastActiveMs = this.#options.clock.monotonicMs();
@@ -250,7 +256,10 @@ export class ClientMetrics {
     });
   }
 
-  /** Reads the `kafka.server:type=client-metrics` attributes and the metrics that clients have pushed. */
+  /**
+   * Adds the `kafka.server:type=client-metrics` MBean attributes, and the metrics that clients have pushed, to
+   * `readings`.
+   */
   read(readings: MBeanReadings): void {
     readings.attribute(bean, 'instance-count', this.#instances.size);
     readings.attribute(bean, 'unknown-subscription-request-count', this.#unknownSubscriptionCount);
@@ -265,7 +274,7 @@ export class ClientMetrics {
 }
 
 function attributesOf(id: string, context: RequestContext): ClientAttributes {
-  // Connection ids have the form `local:port-remote:port-processor-number`.
+  // Extract the client's port from the connection id, which has the form `local:port-remote:port-processor-number`.
   const port = /:(\d+)-\d+-\d+$/.exec(context.connectionId)?.[1];
   const attributes: (readonly [string, string | null | undefined])[] = [
     ['client_instance_id', id],

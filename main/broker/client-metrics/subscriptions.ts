@@ -31,8 +31,8 @@ function subscriptionOf(values: ReadonlyMap<string, string>): Subscription {
   return {
     metrics: parseListSetting(values.get('metrics') ?? ''),
     intervalMs: Number(values.get('interval.ms') ?? pushIntervalMsDefault),
-    // Highwater's controller rejects invalid patterns, so one found here was written by another implementation. Treat
-    // it as matching no client.
+    // Highwater's controller rejects invalid `match` patterns, but a metadata log written by Apache Kafka might contain
+    // one. An invalid pattern matches no client.
     match: parseListSetting(values.get('match') ?? '').map((pattern) => {
       const [attribute = '', expression = ''] = pattern.split('=');
       return [attribute.trim(), compileOrNothing(expression.trim())];

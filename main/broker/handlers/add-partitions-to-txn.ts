@@ -71,7 +71,10 @@ async function serve(
   return results(partitions, () => fencedErrorForVersion(errorCode, apiVersion, fencedFrom));
 }
 
-/** If any partition does not exist, all of them fail. Returns their error codes, or null if all partitions exist. */
+/**
+ * Returns null if all partitions exist. Otherwise the whole request fails, and the returned function gives each
+ * partition's error: UNKNOWN_TOPIC_OR_PARTITION if it is missing, or else OPERATION_NOT_ATTEMPTED.
+ */
 function missingCodes(partitions: TransactionPartitions, { topics }: MetadataImage): CodeOf | null {
   const isThere = (topic: string, partition: number): boolean =>
     topics.byName.get(topic)?.partitions.has(partition) === true;

@@ -1,9 +1,9 @@
-// Keeps a connection's appends in order when a Produce request takes several event-loop iterations. Later requests on
-// the same connection wait until its batches are in the log.
+// Keeps a connection's appends in order when a Produce request takes several event-loop iterations. Later Produce
+// requests on the same connection wait until all batches of the earlier request are in the log.
 
 /**
- * A Produce request whose appends have begun. `appended` settles once its batches are in the log, and is undefined if
- * they are already there.
+ * A Produce request whose appends have begun. `appended` settles once all of the request's batches are in the log, and
+ * is undefined if they were appended synchronously.
  */
 export type StartedAppend<Response> = {
   readonly response: Response | Promise<Response>;
@@ -23,7 +23,7 @@ export class AppendOrder<Response> {
   }
 
   #queue(connectionId: string, turn: Promise<void>): void {
-    // Failures reach the caller through the response promise, so they can be ignored here.
+    // Ignore a failed append here, because its error already reaches the caller through the response promise.
     const over = turn.catch(() => undefined);
     this.#unfinished.set(connectionId, over);
     void over.then(() => {

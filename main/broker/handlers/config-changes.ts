@@ -105,7 +105,10 @@ export function wrapRoutesForLoggerLevels(
   return { ...served, handler };
 }
 
-/** Splits a request into the results that were decided locally and the resources that remain. */
+/**
+ * Splits a request's resources into those that this node has already rejected or applied, with their results, and those
+ * that remain for the controller.
+ */
 function splitLocalResults(
   request: Request,
   outcomeOf: (resource: Resource) => Outcome | null,
@@ -167,8 +170,8 @@ function validateLocally(options: ConfigChangesOptions, resource: Resource, repl
 }
 
 /**
- * Builds Kafka's error for an invalid dynamic config, including its odd wording: the exception text appears as the
- * value, and "Invalid dynamic configuration" as the config name.
+ * Builds the error for an invalid dynamic config with Kafka's exact wording. Kafka's message oddly shows the exception
+ * text in place of the config value, and "Invalid dynamic configuration" in place of the config name.
  */
 function invalid(message: string): Outcome {
   const error = `org.apache.kafka.common.config.ConfigException: ${message}`;

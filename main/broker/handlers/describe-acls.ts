@@ -24,8 +24,8 @@ export function createDescribeAclsHandler({ image, isAuthorizerOn }: DescribeAcl
         resources: [],
       };
     }
-    // Detect unknown enum codes in the filter. Kafka closes the connection for them, since its own clients cannot send
-    // them.
+    // Detect unknown resource type, pattern type, operation or permission codes in the filter. Kafka closes the
+    // connection in that case, since its own clients never send unknown codes.
     const isUnknown =
       !isKnownCode(ResourceType, request.resourceTypeFilter) ||
       !isKnownCode(PatternType, request.patternTypeFilter) ||

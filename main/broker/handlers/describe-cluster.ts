@@ -31,7 +31,7 @@ export function createDescribeClusterHandler(deps: {
     const own = isOnController ? EndpointType.CONTROLLER : EndpointType.BROKER;
     if (request.endpointType !== own) {
       const refusal = mismatch(request.endpointType, isOnController);
-      // Version 0 has neither endpoint types nor their error codes.
+      // DescribeCluster version 0 predates endpoint types and their error codes, so return INVALID_REQUEST instead.
       return context.apiVersion === 0 ? { ...refusal, errorCode: ErrorCode.INVALID_REQUEST } : refusal;
     }
     const nodes = isOnController

@@ -35,8 +35,8 @@ export function createDescribeProducersHandler(
 }
 
 /**
- * Returns the error code and message for a topic that does not exist. If the topic exists but the partition is not
- * hosted here, the handler returns an error code without a message instead.
+ * Returns the error code and message for a topic that does not exist: INVALID_TOPIC_EXCEPTION if its name is invalid,
+ * and otherwise UNKNOWN_TOPIC_OR_PARTITION.
  */
 function topicRefusal(name: string): { readonly errorCode: number; readonly errorMessage: string } {
   const nameError = topicNameError(name);

@@ -49,8 +49,8 @@ function withLeaderHints(
   isFollower: boolean,
 ): Writable<FetchResponse> {
   const { responses } = response;
-  // Copy the response only if a partition needs a leader hint, because a response to a follower may hold ten thousand
-  // partitions.
+  // Adding leader hints requires copying the response, which may hold ten thousand partitions for a follower. Skip the
+  // copy if no partition needs a hint.
   if (responses?.some((topic) => topic.partitions?.some(isLedElsewhere)) !== true) return response;
   const hints = new LeaderHints(replicas, listenerName);
   const hinted = responses.map((topic) => ({

@@ -60,7 +60,8 @@ export function createFindCoordinatorHandler(
     }
     const coordinators = request.coordinatorKeys.map((key) => {
       const found = find(dependencies, keyType, key, context);
-      // A malformed share partition key is rejected without an error message.
+      // In the batched response format, INVALID_REQUEST comes with an error message, except when it is caused by a
+      // malformed share partition key.
       const isMalformed = found.errorCode === ErrorCode.INVALID_REQUEST && keyType !== shareKey;
       return { key, ...found, errorMessage: isMalformed ? (messages.get(found.errorCode) ?? '') : '' };
     });

@@ -228,7 +228,7 @@ describe('OffsetCommit and OffsetFetch', () => {
     ]);
   });
 
-  it('report coordinator errors per partition in version 1, and per group in later versions', async () => {
+  it('return coordinator errors per partition in OffsetFetch version 1, and per group in later versions', async () => {
     const handlers = await create();
     handlers.harness.resign();
     const topics = [{ name: 'orders', partitionIndexes: [0] }];

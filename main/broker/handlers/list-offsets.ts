@@ -65,7 +65,8 @@ export function createListOffsetsHandler(
         const { partitionIndex } = question;
         const key = `${name}\0${partitionIndex}`;
         const isDuplicate = (requested.get(key) ?? 0) > 1;
-        // A repeated partition gets only one result.
+        // A partition that the request lists more than once gets only one result. A count of 0 means that this result
+        // was already added.
         if (requested.get(key) === 0) return [];
         if (isDuplicate) requested.set(key, 0);
         const result = isDuplicate
@@ -134,9 +135,9 @@ function search(
   const { log, role, leaderEpoch } = partition;
   const isClient = request.replicaId === consumerId;
   const end = !isClient ? log.logEndOffset : request.isolationLevel === 1 ? log.lastStableOffset : log.highWatermark;
-  // Until a new leader's high watermark reaches the start of its epoch, it may be lower than an offset that the
-  // previous leader already returned to clients (KIP-207). The check ignores the last stable offset, which an open
-  // transaction can hold back indefinitely.
+  // Until a new leader's high watermark reaches the start of its leader epoch, the high watermark may be lower than an
+  // offset that the previous leader already returned to clients (KIP-207). Compare the high watermark even for
+  // read_committed, because an open transaction can hold back the last stable offset indefinitely.
   const isBehind = isClient && role.kind === 'leader' && role.epochStartOffset > log.highWatermark;
   const notAvailable = version >= 5 ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE;
   if (timestamp === latest) {

@@ -52,7 +52,7 @@ export function createMetadataHandler(options: MetadataHandlerOptions) {
       clusterId: options.clusterId,
       controllerId: controllerFor(options, brokers),
       topics: requestedTopics(options, image, request, apiVersion, describe),
-      // Only set this field in the versions that have it.
+      // Set `clusterAuthorizedOperations` only in Metadata versions 8 to 10, which have this field.
       ...(apiVersion >= 8 && apiVersion <= 10 && request.includeClusterAuthorizedOperations
         ? { clusterAuthorizedOperations: allClusterOperationBits }
         : {}),
@@ -79,7 +79,7 @@ function requestedTopics(
     return [...image.topics.byName.values()].map(describe);
   // If any topic is requested by id, all names are ignored.
   const ids = new Set(topics.filter(isById).map(({ topicId }) => topicId));
-  // Ignore the zero id if there are other ids.
+  // Ignore the all-zero topic id if the request also contains real topic ids.
   if (ids.size > 1) ids.delete(zeroUuid);
   if (ids.size > 0) return [...ids].map((topicId) => topicById(image, topicId, describe));
   const described: Topic[] = [];

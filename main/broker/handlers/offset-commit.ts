@@ -38,8 +38,8 @@ export function createOffsetCommitHandler({
 }
 
 /**
- * Adds the topic's existing partitions to `known`, with both the topic name and id resolved, and adds errors for the
- * others to `refused`.
+ * Splits one topic of an OffsetCommit request. Partitions that exist are appended to `known`, with both the topic name
+ * and id filled in. Error results for the missing partitions are appended to `refused`.
  */
 function splitByExistence(
   topic: Topic,

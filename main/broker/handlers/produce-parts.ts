@@ -17,7 +17,9 @@ import type { ReplicaManager } from '../replication/replica-manager.ts';
 /** The only client id that Kafka allows to write to internal topics. */
 const adminClientId = '__admin_client';
 
-/** One partition of a request. If `target` is null, nothing is appended and `outcome` already holds the error. */
+/**
+ * One partition of a Produce request. If `target` is null, nothing is appended and `outcome` already holds the error.
+ */
 export type PartitionAppend = { readonly index: number; target: AppendTarget | null; outcome: AppendOutcome };
 
 export type TopicAppends = { readonly name: string; readonly topicId: string; readonly parts: PartitionAppend[] };
@@ -71,8 +73,8 @@ function requestError(request: ProduceRequest): RequestError | null {
       if (records.length < recordBatchOverheadBytes) continue;
       const batch = new RecordBatch(records);
       if (batch.magic < 2 || !batch.isTransactional) continue;
-      // Kafka authorizes the transactional id of every transactional batch, so a missing id is an authorization
-      // failure.
+      // Kafka authorizes the transactional id whenever a request contains a transactional batch, so it reports a
+      // missing transactional id as an authorization failure.
       if (request.transactionalId === null) {
         return { errorCode: ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, errorMessage: null };
       }
@@ -90,8 +92,8 @@ function acksError(acks: number): number | null {
 }
 
 /**
- * Detects data that is not a valid batch at all. Kafka hits this error while scanning the request for transactional
- * batches, so it fails the whole request.
+ * Returns an error if the first batch has an invalid length or magic byte. Kafka hits this error while scanning the
+ * request for transactional batches, so the error applies to every partition of the request.
  */
 function firstBatchError(records: Buffer): RequestError | null {
   try {

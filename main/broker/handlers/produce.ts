@@ -52,7 +52,10 @@ export function createProduceHandler(
   const order = new AppendOrder<Response>();
   const serve = (context: RequestContext, request: ProduceRequest) =>
     order.take(context.connectionId, () => requests.begin(context, request));
-  /** While the codec is loading, later requests queue behind it to preserve their order. */
+  /**
+   * Set while the zstd codec is loading. All later Produce requests wait for this promise, so that they cannot overtake
+   * the request that needs the codec.
+   */
   let preparing: Promise<void> | null = null;
   return (context, request) => {
     const needed = preparing === null && needsCodecLoad(replicas, context, request);

@@ -19,8 +19,8 @@ export function securityRoutes(): Route[] {
   return [
     route(saslHandshakeApi, {}, () => ({ errorCode: ErrorCode.ILLEGAL_SASL_STATE })),
     route(saslAuthenticateApi, {}, () => alreadyDone),
-    // Only the controller listener uses this fixed response. The client listener has a real DescribeDelegationToken
-    // handler.
+    // On the controller listener, DescribeDelegationToken gets a fixed response. The client listener has a real handler
+    // for this API.
     route(describeDelegationTokenApi, { listeners: ['controller'] }, () => noTokens),
   ];
 }

@@ -74,8 +74,8 @@ function notCreatable(access: Access, context: RequestContext, { missingTopics }
 }
 
 /**
- * Adds the internal topics that the member may not create to the response status. No topic is created unless the member
- * may create all of them.
+ * Adds the internal topics for which the member lacks CREATE permission to the response's MISSING_INTERNAL_TOPICS
+ * status. No topic is created unless the member may create all of them.
  */
 function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly string[]): Response {
   const detail = `Unauthorized to CREATE on topics ${refused.join(', ')}.`;

@@ -73,7 +73,8 @@ async function writeData(
       partitionLeaderEpoch: -1,
       timestampMs: clock.wallMs(),
     });
-    // Report every lookup failure as an unknown partition, so that the coordinator looks up the leader again.
+    // If the partition is unavailable here for any reason, return UNKNOWN_TOPIC_OR_PARTITION, so that the transaction
+    // coordinator looks up the leader again.
     return { partition: typeof found === 'number' ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : found, records };
   });
   const terms = { acks: -1, timeoutMs: requestTimeoutMs, origin: 'coordinator', transactionVersion } as const;
@@ -92,8 +93,8 @@ async function writeOffsets(
   const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
   const end = { producerId, producerEpoch, type: typeOf(marker), coordinatorEpoch, transactionVersion };
   const code = await groups.endTransaction(place.partitionIndex, end);
-  // Translate group coordinator errors into partition leadership errors, which are the only ones that the transaction
-  // coordinator handles.
+  // Convert the group coordinator's "not available here" errors to NOT_LEADER_OR_FOLLOWER, because the transaction
+  // coordinator that sent this request expects partition errors.
   const isElsewhere =
     code === ErrorCode.NOT_COORDINATOR ||
     code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||

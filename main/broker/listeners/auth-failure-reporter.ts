@@ -11,7 +11,10 @@ export type AuthFailureReporterOptions = {
 };
 
 const repeatAfterMs = 60_000;
-/** The number of distinct failures to remember. When it is exceeded, all are forgotten and may be reported again. */
+/**
+ * The number of distinct authentication failures remembered for suppressing repeats. When this limit is exceeded, the
+ * whole set is cleared, so a failure may be logged again.
+ */
 const rememberedMax = 1000;
 
 export class AuthFailureReporter {
@@ -32,8 +35,8 @@ export class AuthFailureReporter {
   }
 
   /**
-   * Reports an incoming connection that failed authentication. Set `isForNodes` if the listener mainly serves other
-   * nodes, to record the failure in the journal too.
+   * Logs an incoming connection that failed authentication. Pass `isForNodes` as true if the listener mainly serves
+   * other nodes, which also adds the failure to the journal.
    */
   incoming(listener: string, address: string, reason: string, isForNodes: boolean): void {
     if (!this.#shouldReport(`${listener} ${address} ${reason}`)) return;

@@ -127,8 +127,8 @@ export class NodeServers {
 }
 
 /**
- * The number of attempts to bind a port. Retries are needed because another cluster that is searching for free ports
- * holds each one briefly.
+ * The maximum number of attempts to bind a port. A port can be busy briefly while another Highwater cluster probes it
+ * in search of free ports.
  */
 const portAttemptsMax = 20;
 const portPauseMs = 50;

@@ -78,7 +78,10 @@ export class TlsStores {
     return createNodeTls(settings, listener, runtime, log);
   }
 
-  /** As in Kafka, only listener-prefixed settings can change dynamically. */
+  /**
+   * Returns the broker's settings overlaid with the given dynamic configs. As in Kafka, only listener-prefixed dynamic
+   * configs are applied.
+   */
   #settingsWith(changed: Changed): SettingSource {
     const { settings } = this.#options;
     const ofListener = (name: string): string | undefined =>
@@ -104,8 +107,9 @@ export class TlsStores {
     }
     const { interBroker, controller } = this.#options.listeners;
     if (listener !== interBroker && listener !== controller) return null;
-    // Assume that the other nodes still use the stores that this broker had before the change. The old and new stores
-    // must trust each other until those nodes are updated too.
+    // Assume that the other nodes still use the key and trust stores that this broker had before the change. Until
+    // those nodes are updated too, the old trust store must accept the new certificate, and the new trust store the old
+    // certificate.
     if (!after.isTrustedBy(before)) return 'the other nodes would not trust the new certificate';
     return before.isTrustedBy(after) ? null : 'the other nodes would not be trusted any more';
   }

@@ -66,7 +66,8 @@ export class JwksCache {
     }
     const nextMs = this.#failureCount === 0 ? refreshMs : this.#backoffMs();
     clock.at(clock.monotonicMs() + nextMs, () => {
-      // Skip this scheduled refresh if another refresh has started since. That refresh schedules the next one.
+      // Skip this scheduled refresh if a newer refresh has started in the meantime, because the newer one schedules its
+      // own successor.
       if (startedMs === this.#refreshedMs) void this.#refresh();
     });
   }

@@ -13,7 +13,10 @@ import { collectServerMetrics, type ServerMetricSources } from './server-reading
 export type MetricsSources = {
   readonly servers: () => ServerMetricSources;
   readonly metadata: () => MetadataMetricSources;
-  /** Reads the replica and group metrics, yielding after each partition. */
+  /**
+   * Adds the replica and group metrics to `readings`. The iterator yields after each partition, so that the caller can
+   * let other work run.
+   */
   readonly services: (readings: MBeanReadings) => Iterable<unknown>;
 };
 

@@ -15,7 +15,10 @@ const logBean: BeanType = ['kafka.log', 'Log'];
 
 const logManager: BeanType = ['kafka.log', 'LogManager'];
 
-/** Reads all replica metrics, yielding after each partition. */
+/**
+ * Adds all replica metrics to `readings`. The generator yields after each partition, so that the caller can let other
+ * work run.
+ */
 export function* collectReplicaMetrics(
   readings: MBeanReadings,
   replicas: ReplicaManager,

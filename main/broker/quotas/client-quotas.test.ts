@@ -48,7 +48,7 @@ describe('ClientQuotas', () => {
     expect(quotas.use('producer_byte_rate', me, 1000)).toBe(0);
   });
 
-  it('applies the most specific quota, and shares it among all clients of that entity', () => {
+  it("applies the most specific matching quota, and a user quota is shared by all of that user's clients", () => {
     const { quotas } = withQuotas(
       [[client(null)], 'producer_byte_rate', 1],
       [[user(null)], 'producer_byte_rate', 2000],

@@ -10,11 +10,13 @@ import { QuotaRate } from '../../wire/net/quota-rate.ts';
 
 export type QuotaKind = 'producer_byte_rate' | 'consumer_byte_rate' | 'request_percentage';
 
-/** Rates that have been idle for this long may be discarded. The value is Kafka's. */
+/** A client's rate tracker may be discarded after being unused for this long. Kafka uses the same value. */
 const rateIdleMsMax = 3_600_000;
-/** The maximum number of tracked rates. Idle rates are evicted first, then the oldest. */
+/** The maximum number of per-client rate trackers. Unused trackers are evicted first, then the oldest ones. */
 const rateCountMax = 10_000;
-/** Expired mutes are purged once there are this many entries. */
+/**
+ * Once this many connections are listed as muted (throttled), the entries whose throttle time has passed are removed.
+ */
 const mutedCountToTidy = 1000;
 
 export class ClientQuotas {
@@ -46,7 +48,7 @@ export class ClientQuotas {
     return this.#image().clientQuotas.size === 0;
   }
 
-  /** Records usage and returns the throttle time in milliseconds. */
+  /** Adds `amount` to the client's measured usage, and returns the throttle time in milliseconds. */
   use(kind: QuotaKind, client: QuotaClient, amount: number): number {
     const limit = this.#limit(kind, client);
     if (limit === null) return 0;
@@ -57,7 +59,7 @@ export class ClientQuotas {
     return kind === 'request_percentage' ? Math.min(throttleMs, this.#sampleCount * this.#sampleMs) : throttleMs;
   }
 
-  /** Reverses usage that was recorded for a response that is not sent after all. */
+  /** Subtracts usage that was counted for a response whose records will not be sent after all. */
   unrecord(kind: QuotaKind, client: QuotaClient, amount: number): void {
     const limit = this.#limit(kind, client);
     if (limit === null) return;
@@ -73,7 +75,8 @@ export class ClientQuotas {
 
   mute(connectionId: string, throttleMs: number): void {
     const nowMs = this.#clock.monotonicMs();
-    // Closed connections are never looked up again, so their entries must be purged here.
+    // Remove expired entries here. The entry of a closed connection is never looked up again, so nothing else would
+    // remove it.
     if (this.#mutedUntil.size >= mutedCountToTidy) {
       for (const [id, untilMs] of this.#mutedUntil) if (untilMs <= nowMs) this.#mutedUntil.delete(id);
     }

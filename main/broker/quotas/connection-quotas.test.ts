@@ -122,7 +122,7 @@ describe('connection count limits', () => {
     const answered: Visit[] = [];
     const all = Array.from({ length: 4 }, () => visit(cluster).then((each) => void answered.push(each)));
     await cluster.world.runFor(3000);
-    // The test's own admin connection takes the third slot.
+    // Only two of the three allowed connections are available, because the test's admin client already has one.
     expect(answered.filter(quick).length).toBe(2);
     expect(answered.length).toBe(2);
     const configs = [{ name: 'max.connections', configOperation: 0, value: '10' }];

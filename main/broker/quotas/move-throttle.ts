@@ -9,7 +9,10 @@ import { QuotaRate } from '../../wire/net/quota-rate.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
 const settingName = 'replica.alter.log.dirs.io.max.bytes.per.second';
-/** Waits are capped so that a raised or removed limit takes effect promptly. */
+/**
+ * The maximum time that a move waits before checking the limit again, so that a raised or removed limit takes effect
+ * promptly.
+ */
 const waitMsMax = 1000;
 
 export class MoveThrottle {

@@ -79,7 +79,8 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
       topics.set(resource.name, isAll ? null : new Set(ours));
     }
     const bound = rate === undefined ? Number.NaN : parseNumberSetting(rate);
-    // Brokers accept unknown configs without validation, so the rate may not be a number.
+    // Treat a missing, negative or non-numeric rate as unlimited. This dynamic config is stored without validation, so
+    // it may hold any text.
     return { bound: bound >= 0 ? bound : Number.POSITIVE_INFINITY, topics };
   }
 }

@@ -52,7 +52,8 @@ function throttled(
   // Kafka also counts only the request handler thread's time.
   const threadMs = clock.monotonicMs() - startedMs;
   const finish = (response: HandlerResult): HandlerResult => {
-    // The controller may already have set a throttle time for its mutation quota.
+    // A forwarded response may already contain a throttle time from the controller's mutation quota. The longer
+    // throttle time applies.
     const saidMs = (response as { readonly throttleTimeMs?: number } | null)?.throttleTimeMs ?? 0;
     let throttleMs = Math.max(saidMs, quotas.use('request_percentage', context, threadMs * percentOfThread));
     let finished = response;
@@ -63,7 +64,8 @@ function throttled(
       const bandwidthMs = quotas.use('consumer_byte_rate', context, bytes);
       throttleMs = Math.max(throttleMs, bandwidthMs);
       if (throttleMs > 0) {
-        // Return no records. The client fetches them again after the throttle time.
+        // The consumer is over its quota, so drop the records from the response and stop counting their bytes. The
+        // consumer fetches them again after the throttle time.
         quotas.unrecord('consumer_byte_rate', context, bytes);
         finished = emptied(original as FetchRequest, response as Writable<FetchResponse>);
       }

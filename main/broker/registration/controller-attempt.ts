@@ -52,7 +52,8 @@ export function attemptControllerRequest<Q, P>(
   );
   const giveUp = (): Outcome<P> => {
     const known = unanswered();
-    // Close the connection, so that the request cannot still be sent and a late response cannot reach the next request.
+    // Close the connection, so that the abandoned request cannot be sent later and its late response cannot be mistaken
+    // for the response to the next request.
     lane.close(leaderId);
     return known;
   };

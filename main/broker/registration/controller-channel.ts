@@ -24,8 +24,8 @@ export type ControllerForwardOptions = {
   /** The API name of the client's request, for error messages. */
   readonly apiName: string;
   /**
-   * The time limit for sending the request. Once the request is sent, the channel waits for the response even past this
-   * limit.
+   * The time limit for getting the request sent to a controller. Once the request is sent, the channel waits for the
+   * response even past this limit.
    */
   readonly timeoutMs: number;
   /** Whether applying the request twice gives the same response as applying it once. */
@@ -53,8 +53,8 @@ export type ControllerChannelOptions = ControllerAttemptOptions & {
   /** How long to wait for a response (`controller.socket.timeout.ms`). */
   readonly responseTimeoutMs: number;
   /**
-   * How long to wait for a response from a controller that has lost leadership. That controller can still respond,
-   * because it learns a pending request's outcome once it follows the new leader.
+   * How long to wait for a response from a controller that has lost leadership. The former controller can still
+   * respond, because it learns whether a pending request was applied once it follows the new leader.
    */
   readonly formerLeaderTimeoutMs: number;
   readonly retryBackoffMs?: number;

@@ -1,5 +1,5 @@
-// A pool of controller connections (lanes) that each carry one request at a time. A connection that hangs or breaks
-// affects only its own request, and it is always known which request was in flight on it.
+// A pool of connections to the controllers, called lanes in this file. Each connection carries one request at a time. A
+// connection that hangs or breaks therefore affects only one request, and the caller knows which one.
 
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import type { NodeConnections } from '../../wire/net/node-connections.ts';

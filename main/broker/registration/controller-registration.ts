@@ -35,7 +35,8 @@ export function createControllerRegistrationPublisher(
     const request = { controllerId: nodeId, incarnationId, zkMigrationReady: false, listeners: endpoints, features };
     const response = await channel.send(controllerRegistrationApi, request, { timeoutMs }).catch(() => null);
     isSending = false;
-    // An accepted registration shows up in the image. After any failure, retry later.
+    // On success there is nothing more to do, because the registration will appear in the metadata image. After any
+    // failure, schedule a retry.
     if (response?.errorCode === ErrorCode.NONE) return;
     clock.at(clock.monotonicMs() + retryMs, () => void register());
   }

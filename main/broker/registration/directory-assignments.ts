@@ -36,7 +36,10 @@ const requestTimeoutMs = 10_000;
 
 export class DirectoryAssignments implements Assignments {
   readonly #options: DirectoryAssignmentsOptions;
-  /** The latest unsent assignment of each replica, so the size is bounded by this broker's replica count. */
+  /**
+   * The latest directory assignment of each replica that has not been sent to the controller yet. The map has at most
+   * one entry per replica.
+   */
   readonly #waiting = new Map<string, Assignment>();
   #isSending = false;
   #timer: Timer | null = null;
@@ -48,7 +51,7 @@ export class DirectoryAssignments implements Assignments {
 
   assign(topicId: TopicId, partition: PartitionId, directoryId: string, onAccepted: () => void): void {
     this.#waiting.set(partitionName(topicId, partition), { topicId, partition, directoryId, onAccepted });
-    // Defer the send, so that assignments made in the same event share one request.
+    // Send from a zero-delay timer, so that all assignments made in the current event-loop iteration share one request.
     this.#arm(0);
   }
 
@@ -83,7 +86,7 @@ export class DirectoryAssignments implements Assignments {
     for (const each of batch) {
       const key = partitionName(each.topicId, each.partition);
       if (accepted.has(key)) each.onAccepted();
-      // Retry, unless a newer assignment has replaced this one.
+      // Queue the failed assignment for a retry, unless a newer assignment for the same replica is already waiting.
       else if (!this.#waiting.has(key)) this.#waiting.set(key, each);
     }
     if (this.#waiting.size > 0) this.#arm(accepted.size === batch.length ? 0 : retryMs);

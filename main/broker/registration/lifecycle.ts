@@ -33,8 +33,8 @@ export type BrokerLifecycleOptions = {
   /** The broker epoch at the last clean shutdown, or -1 if the last shutdown was not clean. */
   readonly previousBrokerEpoch: number;
   /**
-   * `broker.heartbeat.interval.ms`. The next two fields are `broker.session.timeout.ms` and
-   * `initial.broker.registration.timeout.ms`.
+   * The value of `broker.heartbeat.interval.ms`. Likewise, `sessionTimeoutMs` is `broker.session.timeout.ms`, and
+   * `registrationTimeoutMs` is `initial.broker.registration.timeout.ms`.
    */
   readonly heartbeatIntervalMs: number;
   readonly sessionTimeoutMs: number;
@@ -96,7 +96,10 @@ export class BrokerLifecycle {
     return this.#until(() => this.#isCaughtUp);
   }
 
-  /** Requests unfencing, and resolves once the broker is unfenced. Call it when the broker is ready to serve. */
+  /**
+   * Asks the controller to unfence this broker, and resolves once the broker is unfenced. Call this method when the
+   * broker is ready to serve clients.
+   */
   unfence(): Promise<void> {
     this.#isReadyToUnfence = true;
     this.#heartbeatNow();
@@ -104,8 +107,8 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Requests a controlled shutdown, which moves leadership away. Resolves when the controller approves, or after
-   * `timeoutMs`.
+   * Asks the controller for a controlled shutdown, which moves partition leadership to other brokers. Resolves when the
+   * controller approves the shutdown, or after `timeoutMs`.
    */
   async controlledShutdown(timeoutMs: number): Promise<void> {
     const { clock } = this.#options;
@@ -123,13 +126,13 @@ export class BrokerLifecycle {
     this.stop();
   }
 
-  /** Reports a failed log directory with an immediate heartbeat. */
+  /** Sends a heartbeat immediately to notify the controller of a failed log directory. */
   directoryFailed(directoryId: string): void {
     this.#offlineDirectories.add(directoryId);
     this.#heartbeatNow();
   }
 
-  /** Reports a change in the cordoned log directories with an immediate heartbeat. */
+  /** Sends a heartbeat immediately to notify the controller that the set of cordoned log directories has changed. */
   cordonedChanged(): void {
     if (this.#isCaughtUp) this.#heartbeatNow();
   }
@@ -230,7 +233,8 @@ export class BrokerLifecycle {
       // The cordoned directories are a dynamic config, which is unknown until the broker has caught up.
       cordonedLogDirs: this.#isCaughtUp ? this.#options.cordonedDirectories() : null,
     };
-    // A response is useless once the session has expired, so time out early enough to retry.
+    // Time out after half the broker session (but no sooner than one heartbeat interval), which leaves time for another
+    // heartbeat before the session expires.
     const timeoutMs = Math.max(sessionTimeoutMs / 2, heartbeatIntervalMs);
     const sentMs = this.#options.clock.monotonicMs();
     const response = await channel.send(brokerHeartbeatApi, request, { timeoutMs }).catch(() => null);

@@ -17,8 +17,8 @@ export function createMetadataSnapshotListener(
       const reason = raft.snapshotDue();
       if (reason === null) return;
       const { provenance } = loader.image;
-      // During a metadata transaction, the image lags behind the committed log. Snapshot it at its own offset, where it
-      // is consistent.
+      // Take the snapshot at the image's own offset rather than at the high watermark. While a metadata transaction is
+      // open, the image lags behind the committed log.
       const id = { offset: provenance.lastContainedOffset + 1, epoch: provenance.lastContainedEpoch };
       if (id.offset <= (raft.latestSnapshotId()?.offset ?? 0)) return;
       raft.createSnapshot(id, provenance.lastContainedLogTimeMs, imageToRecords(loader.image));

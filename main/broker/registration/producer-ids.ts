@@ -34,7 +34,7 @@ export class ProducerIds {
   /** Resolves to a unique producer id, or to null if no block could be allocated in time. */
   async next(): Promise<number | null> {
     if (!this.#hasOne()) await this.#allocate();
-    // The allocation may have failed, or other waiting callers may have used up the block.
+    // There may still be no id, because the allocation failed or because other waiting callers used up the new block.
     if (!this.#hasOne()) return null;
     const id = this.#block.next++;
     const left = this.#block.end - this.#block.next;

@@ -1,6 +1,6 @@
 // A lease that limits how long a broker may assume that it still leads its partitions. The controller fences an
-// unresponsive broker only after its session expires, which is at least one session timeout after it sent its last
-// acknowledged heartbeat. The lease ends at that time, so a broker that was frozen or partitioned stops trusting its
+// unresponsive broker no earlier than one session timeout after the broker sent its last acknowledged heartbeat. The
+// lease ends at that same time. A broker that was frozen or cut off from the network therefore stops trusting its
 // leadership even before it learns of new leaders.
 
 import type { Clock } from '../../runtime/runtime.ts';
@@ -10,8 +10,8 @@ export class SessionLease {
   readonly #sessionTimeoutMs: number;
   #endMs: number | null = null;
   /**
-   * After the lease expires, it stays invalid for another session timeout, because heartbeat responses may arrive
-   * before the metadata that names new leaders.
+   * When an expired lease is renewed, it stays invalid until this time, one session timeout later. The delay is needed
+   * because heartbeat responses may arrive before the metadata that names the new partition leaders.
    */
   #invalidUntilMs = 0;
 

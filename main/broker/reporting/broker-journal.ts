@@ -3,7 +3,10 @@
 import type { EventId, Journal, JournalEntry, JournalEvent } from '../../core/journal.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
-/** The buffer limit. Beyond it the oldest events are dropped, which shows as a gap in `sequence`. */
+/**
+ * The maximum number of buffered journal events. Beyond it the oldest events are dropped, which the supervisor sees as
+ * a gap in their `sequence` numbers.
+ */
 const pendingEventsMax = 10_000;
 
 export class BrokerJournal implements Journal {

@@ -12,7 +12,8 @@ export function loggedRoutes(routes: readonly Route[], logger: Logger, clock: Cl
       ...route,
       handler: (context, request) => {
         if (!logger.isOn('DEBUG')) return handler(context, request);
-        // Capture the request first, because appending modifies its records in place.
+        // Copy the request for logging before calling the handler, because the Produce handler modifies record batches
+        // in place.
         const loggedBody = logger.isOn('TRACE') ? { request: shown(request, secretFields[api.name]) } : {};
         const result = handler(context, request);
         const completed = <Result>(response: Result): Result => {

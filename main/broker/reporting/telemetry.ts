@@ -40,8 +40,8 @@ export type TelemetrySources = {
 
 const idleIntervalMs = 2000;
 /**
- * The limit on events, replicas and topic partitions in one report, which keeps it to a few milliseconds of work. The
- * rest goes into the next report.
+ * The maximum number of events, of replicas and of topic partitions in one telemetry report, which keeps building a
+ * report to a few milliseconds. Any remaining items go into the next report.
  */
 const perReportMax = 1000;
 /**
@@ -97,7 +97,8 @@ export class Telemetry {
     return {
       name: 'telemetry',
       onUpdate: (delta) => {
-        // Most metadata records in an idle cluster are no-ops.
+        // Ignore a delta that changes neither topics nor brokers. In an idle cluster, most deltas contain only no-op
+        // records.
         if (delta.topics === null && delta.changedBrokers.size === 0) return;
         this.#noteDelta(delta);
         this.reportSoon();

@@ -12,8 +12,8 @@ const batchesMax = 16;
 const lengthPrefixBytes = 4;
 
 /**
- * Captures a complete frame. `records` are views into the frame, in order. Record sets shorter than `longFrom` are kept
- * in full.
+ * Captures a complete frame. `records` lists the frame's record sets in order, as views into the frame. Record sets
+ * shorter than `longFrom` bytes are kept in full, and longer ones are reduced to their batch headers.
  */
 export function captureFrame(frame: Buffer, records: readonly Buffer[], longFrom = referenceBytesMin): CapturedBytes {
   const keeper = new FrameCapture();

@@ -25,6 +25,6 @@ function keptOf({ request, message, frame, frameBytes }: InterceptedMessage): Ca
   const { apiKey, apiVersion } = request;
   if (message === 'request') return secretRequestApis.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
   if (secretResponseApis.has(apiKey)) return null;
-  // Held responses are always complete, so they can be decoded.
+  // A response that a `hold` fault intercepted is always a complete frame, so a Fetch response can be decoded here.
   return apiKey === ApiKey.Fetch ? captureFetchResponse(frame, apiVersion) : capturePartialFrame(frame, frameBytes);
 }

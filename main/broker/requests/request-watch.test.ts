@@ -176,7 +176,7 @@ test('reports an unsupported request before its connection closes', async () => 
   expect([...connections.values()]).toMatchObject([{ errors: 1, isOpen: false }]);
 });
 
-test('counts requests beyond the reporting limit without describing them, unless they fail', async () => {
+test('counts requests beyond the reporting limit, but reports details only for those that fail', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),
   });

@@ -1,6 +1,7 @@
-// Reports client requests to the supervisor while a watch is active. Every request is counted, but only a limited
-// number are described in detail, so that neither clients nor the supervisor are slowed down. Failed requests have an
-// extra allowance. The watch expires unless it is renewed.
+// Sends reports about client requests to the supervisor while request watching is on. Every request is counted, but
+// only a limited number per interval get a detailed report, so that neither clients nor the supervisor are slowed down.
+// Failed requests have an additional allowance of detailed reports. Watching stops automatically unless the supervisor
+// renews it.
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { RequestTap, RequestTrace } from '../../wire/net/request-tap.ts';
@@ -17,8 +18,8 @@ import { scanMessage, type MessageScan } from './message-scan.ts';
 
 const intervalMs = 100;
 /**
- * The maximum number of requests described in detail per interval. The next two constants are the limit per connection
- * and the extra allowance for failed requests.
+ * The maximum number of requests that get a detailed report per interval. `describedPerConnectionMax` is the same limit
+ * per connection, and `errorsDescribedMax` is the additional allowance for failed requests.
  */
 const describedMax = 100;
 const describedPerConnectionMax = 30;
@@ -29,7 +30,7 @@ const keptMax = 1024 * 1024;
 type Watched = {
   readonly report: { -readonly [K in keyof ConnectionReport]: ConnectionReport[K] };
   isChanged: boolean;
-  /** The number of requests described in the current interval. */
+  /** The number of requests that got a detailed report in the current interval. */
   described: number;
 };
 
@@ -44,7 +45,7 @@ export class RequestWatch implements RequestTap {
   readonly #servers: readonly RpcServer[];
   readonly #send: (report: BrokerReport) => void;
   readonly #connections = new Map<string, Watched>();
-  /** Described requests that have no response yet. */
+  /** The requests that were selected for a detailed report and have no response yet. */
   readonly #inProgress = new Set<Trace>();
   #reports: RequestReport[] = [];
   #requestCount = 0;
@@ -112,7 +113,8 @@ export class RequestWatch implements RequestTap {
   }
 
   refused(frame: Buffer, source: RequestSource): void {
-    // A frame without a complete header cannot be described.
+    // Report nothing if the frame is too short to hold a request header, or if this interval's allowance for failed
+    // requests is used up.
     if (frame.length < headerBytesMin || !this.reserveErrorSlot()) return;
     const { connectionId, clientAddress, principal, clientSoftware } = source;
     const who = { connectionId, clientAddress, principal, clientSoftware, clientId: null, listenerName: '' };
@@ -307,7 +309,7 @@ class Trace implements RequestTrace {
     this.#watch.ended(this, this.#report(outcome));
   }
 
-  /** Ends the trace because its connection has closed. */
+  /** Reports the request as lost, because its connection closed before the response was sent. */
   lost(): void {
     const durations = this.#durations(this.#watch.nowMs);
     const rest = { heldMs: 0, bytes: 0, errors: [], throttleMs: 0, answer: null };

@@ -25,8 +25,8 @@ type Range = RangeState & {
   readonly firstOffset: number;
   readonly lastOffset: number;
   /**
-   * The number of records in the range before it was split. Records that keep failing are redelivered in groups that
-   * are a fraction of this size.
+   * The number of records that this range had before it was split. If delivery keeps failing, the records are
+   * redelivered in smaller groups, whose size is a fraction of this count.
    */
   readonly originalCount: number;
   readonly change: PendingShareStateWrite | null;
@@ -85,8 +85,8 @@ const stateCodes: Readonly<Record<DeliveryState, number>> = {
 };
 const noMember = '';
 /**
- * The lowest delivery count at which throttling can start. Throttled records are redelivered in smaller groups, to
- * isolate a record that cannot be processed.
+ * The lowest delivery count at which redelivery can be throttled. Throttling means delivering fewer records together,
+ * to isolate a record that consumers cannot process.
  */
 const throttledDeliveriesMin = 2;
 
@@ -163,7 +163,8 @@ export class InFlightRecords {
     let room = Math.min(wanted.recordsMax, limits.recordLocksMax - this.#inFlightCount);
     let last = lastRead;
     if (room <= 0) {
-      // The in-flight limit is reached, but records that are already in flight can still be redelivered.
+      // The limit on in-flight records is reached. No new records may be acquired, but records below `nextOffset` can
+      // still be redelivered.
       if (fetchOffset >= this.nextOffset) return [];
       room = Math.min(wanted.recordsMax, this.nextOffset - fetchOffset);
       last = Math.min(lastRead, this.nextOffset - 1);
@@ -211,7 +212,8 @@ export class InFlightRecords {
         to = Math.min(to, from + throttledCount(range, throttledFrom, deliveryCountLimit) - 1);
       }
       const limit = Math.min(to, from + (room - taken) - 1);
-      // Unless the limit is strict, extend the range to the end of its batch, as for newly delivered records.
+      // Unless the request's record limit is strict, continue acquiring up to the end of the record batch, as for
+      // records that are delivered for the first time.
       to = isStrict ? limit : Math.min(to, endOfBatch(batches, limit));
       const deliveryCount = range.deliveryCount + 1;
       const acquired = { state: 'acquired', deliveryCount, memberId, lockedUntilMs } as const;
@@ -337,7 +339,8 @@ export class InFlightRecords {
       const { before } = range;
       const settled = { ...range, change: null, before: null };
       if (isStored || before === null) return settled;
-      // The lock may have expired during the write.
+      // If the acquisition lock expired while the failed write was in progress, release the records instead of
+      // restoring the acquisition.
       const isOver = before.state === 'acquired' && before.lockedUntilMs <= nowMs;
       return { ...settled, ...(isOver ? afterType('release', before, deliveryCountLimit) : before) };
     });

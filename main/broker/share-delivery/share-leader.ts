@@ -63,8 +63,8 @@ export class ShareLeader {
 
   openSession(request: SessionRequest): readonly SessionPartition[] | number {
     const { groupId, memberId, epoch } = request;
-    // A member that opens a new session has lost its old connection, even if the close has not been noticed yet. Cancel
-    // the fetches waiting there.
+    // A member that opens a new share session has lost its old connection, even if this broker has not noticed yet.
+    // Cancel the member's fetches that are still waiting under the old session.
     const former = epoch === initialEpoch ? this.sessions.partitionsOf(groupId, memberId) : [];
     for (const share of this.#sharesOf(groupId, former)) this.#reads.cancelFetches(share, memberId);
     return this.sessions.fetch(request);
@@ -80,7 +80,8 @@ export class ShareLeader {
   /** Closes a member's session and releases the records that it has acquired. */
   async closeSession(groupId: string, memberId: string): Promise<void> {
     const shares = this.#sharesOf(groupId, this.sessions.close(groupId, memberId) ?? []);
-    // Cancel its waiting fetches first, or they would acquire the released records again.
+    // Cancel the member's waiting fetches before releasing its records, or those fetches would acquire the records
+    // again.
     for (const share of shares) this.#reads.cancelFetches(share, memberId);
     await Promise.all(shares.map((share) => share.release(memberId)));
     if (!this.sessions.hasMembers(groupId)) this.#forgetGroup(groupId);
@@ -106,7 +107,8 @@ export class ShareLeader {
     }
     const { groupId } = read;
     if (partitions.length === 0 || read.recordsMax <= 0 || read.maxBytes <= 0) return { rows: [], unreadable };
-    // Return errors immediately, so that the member can look for the new leader.
+    // If any partition cannot be read, respond without waiting for records, so that the member can look up that
+    // partition's new leader.
     const maxWaitMs = unreadable.length > 0 ? 0 : read.maxWaitMs;
     const { isReadCommitted } = this.settings(groupId);
     const rows = await this.#reads.read({ ...read, partitions, maxWaitMs, isReadCommitted });

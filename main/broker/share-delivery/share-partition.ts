@@ -235,7 +235,8 @@ export class SharePartition {
     const stored = this.#records.expire(clock.monotonicMs(), this.#limits.deliveryCountLimit);
     this.#armUnlock();
     if (stored.length === 0) return;
-    // The records are available even if this write fails. The next leader would deliver them again in either case.
+    // The expired records stay available even if this state write fails. That is safe, because the next leader would
+    // redeliver them whether or not the write succeeded.
     void this.#write(stored).then(() => this.#records.advance());
     onProgress(this);
   }

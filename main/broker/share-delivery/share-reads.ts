@@ -198,7 +198,8 @@ export class ShareReads {
     const first = acquired[0]?.firstOffset;
     const last = acquired.at(-1)?.lastOffset;
     if (first === undefined || last === undefined) {
-      // All acquired records were aborted. Retry right away, because the records after them may already be in the log.
+      // If records were acquired but all of them belonged to aborted transactions, retry the fetch right away, because
+      // later records may already be in the log.
       if (given.length > 0) this.#options.clock.soon(() => this.wake(partition));
       return null;
     }

@@ -77,7 +77,8 @@ export class ShareRequests {
       hasAcknowledgements: acknowledged.length > 0,
     });
     if (typeof session === 'number') {
-      // Delay the response, because a client that is rejected for a full session cache would retry immediately.
+      // If the share session cache is full, delay the error response by the request's maximum wait, because the client
+      // would otherwise retry immediately.
       if (session === ErrorCode.SHARE_SESSION_LIMIT_REACHED) await pause(clock, Math.max(0, request.maxWaitMs));
       return { errorCode: session };
     }
@@ -249,7 +250,10 @@ function parsedBatches(
   return parsed;
 }
 
-/** An outcome without an error message. Kafka sends none if the acknowledgement did not reach the share partition. */
+/**
+ * Builds a partition result with an error code and no message. Kafka sends no message for an acknowledgement that was
+ * rejected before it reached the share partition.
+ */
 function refused(errorCode: number): Outcome {
   return { errorCode, errorMessage: null };
 }

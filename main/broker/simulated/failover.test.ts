@@ -50,7 +50,8 @@ describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
     const moved = await cluster.until(witness, 'orders', (partitions) =>
       partitions.every((each) => each.leaderId !== victim && each.leaderId >= 0),
     );
-    // This takes an election plus a full session timeout, because the new controller restarts every session.
+    // The failover takes a controller election plus a full broker session timeout, because the new controller restarts
+    // every broker's session timer.
     expect(moved.tookMs).toBeLessThan(4000);
     expect(cluster.controllerId).not.toBe(victim);
     const topics = [{ name: 'after', numPartitions: 1, replicationFactor: 2, assignments: [], configs: [] }];

@@ -189,7 +189,7 @@ describe('moving a replica between log directories', () => {
     await alter(cluster, leader, places[first]?.length === 1 ? second : first, [0]);
     await untilMoved(cluster, leader);
     cluster.world.healAll();
-    // The former leader fetches with the epoch in which it led.
+    // The former leader now fetches with the leader epoch in which it led, and must still be able to rejoin the ISR.
     await cluster.until(leader, topic, ([each]) => each?.isrNodes.length === 3);
   });
 
@@ -416,38 +416,41 @@ describe('a log directory failure', () => {
   it.each([
     { when: 'had failed before the topic was deleted', failsBefore: true },
     { when: 'fails as the topic is deleted', failsBefore: false },
-  ])('the broker and its restart tolerate stray logs in a directory that $when', async ({ failsBefore }) => {
-    const cluster = await start(7, 3, 4, 3);
-    const victim = 3;
-    const disk = cluster.world.disk(victim);
-    disk.faultUnder = second;
-    disk.fault = 'io';
-    // The broker detects the fault when it writes a record.
-    const writer = cluster.writer(topic, 4);
-    if (failsBefore) {
-      writer.start();
-      await cluster.until(1, topic, (each) => each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)));
-      await cluster.world.settle(writer.stop(), 30_000);
-    }
-    const deleted = await cluster.ask(1, deleteTopicsApi, {
-      topics: [{ name: topic }],
-      topicNames: [],
-      timeoutMs: 5000,
-    });
-    expect(deleted.responses[0]?.errorCode).toBe(ErrorCode.NONE);
-    await cluster.world.runFor(1000);
-    expect(cluster.world.failures).toEqual([]);
-    expect((await placesOn(cluster, victim))[second]).toBeNull();
-    // Recreate the topic. On the victim, all of its replicas are placed in the remaining directory.
-    await create(cluster, topic, 4, 3);
-    disk.fault = null;
-    disk.faultUnder = null;
-    await cluster.stop(victim);
-    await cluster.start(victim);
-    await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
-    const places = await placesOn(cluster, victim);
-    expect([indexesIn(places[first]), indexesIn(places[second])]).toEqual([[0, 1, 2, 3], []]);
-  });
+  ])(
+    'a broker keeps running, and can restart, with logs of a deleted topic in a directory that $when',
+    async ({ failsBefore }) => {
+      const cluster = await start(7, 3, 4, 3);
+      const victim = 3;
+      const disk = cluster.world.disk(victim);
+      disk.faultUnder = second;
+      disk.fault = 'io';
+      // The broker detects the fault when it writes a record.
+      const writer = cluster.writer(topic, 4);
+      if (failsBefore) {
+        writer.start();
+        await cluster.until(1, topic, (each) => each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)));
+        await cluster.world.settle(writer.stop(), 30_000);
+      }
+      const deleted = await cluster.ask(1, deleteTopicsApi, {
+        topics: [{ name: topic }],
+        topicNames: [],
+        timeoutMs: 5000,
+      });
+      expect(deleted.responses[0]?.errorCode).toBe(ErrorCode.NONE);
+      await cluster.world.runFor(1000);
+      expect(cluster.world.failures).toEqual([]);
+      expect((await placesOn(cluster, victim))[second]).toBeNull();
+      // Recreate the topic. On the victim, all of its replicas are placed in the remaining directory.
+      await create(cluster, topic, 4, 3);
+      disk.fault = null;
+      disk.faultUnder = null;
+      await cluster.stop(victim);
+      await cluster.start(victim);
+      await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
+      const places = await placesOn(cluster, victim);
+      expect([indexesIn(places[first]), indexesIn(places[second])]).toEqual([[0, 1, 2, 3], []]);
+    },
+  );
 
   it('the broker survives a directory failure during stray-log deletion at startup', async () => {
     const cluster = await start(10, 3, 4, 3);

@@ -5,7 +5,7 @@ import type { Connection, Network, Runtime, Timer } from '../../runtime/runtime.
 import { envelopeApi } from '../../wire/protocol/messages/envelope.ts';
 
 export type ResponseFaults = {
-  /** `late`, `lost` and `doubled` are fractions of all responses. */
+  /** The fraction of responses to delay. `lost` and `doubled` are the fractions to drop and to duplicate. */
   readonly late: number;
   readonly lost: number;
   readonly doubled: number;

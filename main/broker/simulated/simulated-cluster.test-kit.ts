@@ -19,7 +19,7 @@ const clientPort = (id: number): number => 19091 + id;
 const controllerPort = (id: number): number => 19191 + id;
 const metricsPort = (id: number): number => 19241 + id;
 
-/** The timeouts of the laptop profile. */
+/** Short timeouts, similar to those of Highwater's `laptop` timing profile. */
 const timeouts = {
   'broker.session.timeout.ms': '1000',
   'broker.heartbeat.interval.ms': '250',

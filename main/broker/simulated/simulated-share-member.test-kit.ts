@@ -31,9 +31,11 @@ export class ShareLedger {
    * The accepted records as `partition:offset`. Values are not unique, because a producer retry may write one twice.
    */
   readonly acceptedPlaces = new Set<string>();
-  /** Values that a member acknowledged as accepted, but whose response never arrived because the broker died. */
+  /**
+   * The values of records that a member accepted, but whose acknowledgement got no response because the broker died.
+   */
   readonly unknown = new Set<string>();
-  /** Records that were redelivered after their acceptance had been confirmed. */
+  /** The records that were delivered again after the broker had confirmed their acceptance. */
   readonly givenAgain: string[] = [];
   deliveries = 0;
 }

@@ -35,7 +35,8 @@ export function createApiVersionsHandler(deps: {
     const { supported, finalized, finalizedEpoch } = deps.features();
     return {
       apiKeys: deps.advertised(),
-      // Older clients cannot parse a minimum level of 0 (KAFKA-17492), so omit those features for them.
+      // Clients that send ApiVersions before version 4 cannot parse a minimum feature level of 0 (KAFKA-17492), so omit
+      // the features with that minimum.
       supportedFeatures: context.apiVersion >= 4 ? supported : supported.filter((each) => each.minVersion > 0),
       finalizedFeaturesEpoch: finalizedEpoch,
       // Level 0 means that the feature is disabled, and Kafka omits it.

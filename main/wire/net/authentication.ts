@@ -22,7 +22,10 @@ export type AuthenticationStep =
     };
 
 export type Authenticator = {
-  /** Once true, it stays true, and frames may be as large as any request. */
+  /**
+   * Whether the client has logged in. It stays true after the first login. From that point, frames are limited by the
+   * maximum request size instead of the smaller SASL limit.
+   */
   readonly isAuthenticated: boolean;
   /** Processes one frame, and sets the principal on `source` when authentication succeeds. */
   take(frame: Buffer, source: RequestSource): AuthenticationStep;
@@ -31,7 +34,10 @@ export type Authenticator = {
 export type Authentication = {
   /** Creates the authenticator for one connection. */
   begin(): Authenticator;
-  /** `connection.failed.authentication.delay.ms`. */
+  /**
+   * How long to wait before closing a connection that failed authentication
+   * (`connection.failed.authentication.delay.ms`).
+   */
   readonly failureDelayMs: number;
   /** `sasl.server.max.receive.size`: the maximum frame size before the client has authenticated. */
   readonly tokenBytesMax: number;

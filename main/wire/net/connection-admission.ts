@@ -11,11 +11,20 @@ import { HeldConnection } from './held-connection.ts';
 import { QuotaRate } from './quota-rate.ts';
 
 export type AdmissionLimits = {
-  /** `listener.name.<listener>.max.connections`. Further connections wait. */
+  /**
+   * The listener's maximum number of connections (`listener.name.<listener>.max.connections`). Connections beyond it
+   * wait to be admitted.
+   */
   readonly listenerCountMax: number;
-  /** `listener.name.<listener>.max.connection.creation.rate`, per second. Further connections wait. */
+  /**
+   * The listener's maximum number of new connections per second
+   * (`listener.name.<listener>.max.connection.creation.rate`). Connections beyond it wait to be admitted.
+   */
   readonly listenerRateMax: number;
-  /** `quota.window.num`, `quota.window.size.seconds`. */
+  /**
+   * The number of samples over which the connection rate is measured (`quota.window.num`). `rateSampleMs` is the length
+   * of each (`quota.window.size.seconds`).
+   */
   readonly rateSampleCount: number;
   readonly rateSampleMs: number;
 };
@@ -67,7 +76,10 @@ export class ConnectionAdmission {
     quotas.onCapacity(() => this.#retryWaiting());
   }
 
-  /** The number of connections above `max.connections` that this listener may close. */
+  /**
+   * The number of connections by which the node exceeds `max.connections`. Always 0 for the protected inter-broker
+   * listener, whose connections are not closed to meet that limit.
+   */
   get excessCount(): number {
     return this.#isProtected ? 0 : this.#quotas.excessCount;
   }
@@ -76,8 +88,8 @@ export class ConnectionAdmission {
   offer(connection: Connection): void {
     const address = canonicalAddress(connection.remoteAddress);
     if (this.#isClosed || this.#waiting.length >= waitingMax) return this.#refuse(connection);
-    // Only the first waiting connection counts against the creation rate, because the others have not been accepted
-    // yet.
+    // Count this connection against the creation rate only if no other connection is waiting. A queued connection is
+    // counted when it reaches the front of the queue.
     const waitMs = this.#waiting.length === 0 ? this.#waitMs() : null;
     if (waitMs === 0 && this.#hasRoom()) {
       if (this.#checkAddressLimits(connection, address)) this.#admit(connection, address);
@@ -90,7 +102,7 @@ export class ConnectionAdmission {
     this.#arm();
   }
 
-  /** Records that an admitted connection has closed. */
+  /** Frees the slot of an admitted connection that has closed. */
   left(address: string): void {
     this.#count--;
     this.#quotas.left(address);
@@ -141,7 +153,7 @@ export class ConnectionAdmission {
     for (let first = this.#waiting[0]; first !== undefined; first = this.#waiting[0]) {
       first.notBeforeMs ??= this.#clock.monotonicMs() + this.#waitMs();
       if (first.notBeforeMs > this.#clock.monotonicMs()) return this.#arm();
-      // The next connection that closes frees a slot and triggers another pass.
+      // Stop while the connection count is at its limit. Admission resumes when another connection closes.
       if (!this.#hasRoom()) return;
       this.#waiting.shift();
       this.#outcome.waiting(this.#waiting.length);

@@ -5,22 +5,30 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { QuotaRate } from './quota-rate.ts';
 
 export type ConnectionQuotaLimits = {
-  /** `max.connections`. Further connections wait. */
+  /** The node's maximum number of connections (`max.connections`). Connections beyond it wait to be admitted. */
   readonly connectionCountMax: number;
-  /** `max.connections.per.ip`. Further connections are closed. */
+  /**
+   * The maximum number of connections from one address (`max.connections.per.ip`). Connections beyond it are closed.
+   */
   readonly connectionsPerAddressMax: number;
-  /** `max.connections.per.ip.overrides`, by address. */
+  /** Per-address exceptions to `connectionsPerAddressMax` (`max.connections.per.ip.overrides`). */
   readonly connectionsPerAddressOverrides: ReadonlyMap<string, number>;
-  /** `max.connection.creation.rate`, per second. Further connections wait. */
+  /**
+   * The node's maximum number of new connections per second (`max.connection.creation.rate`). Connections beyond it
+   * wait to be admitted.
+   */
   readonly connectionRateMax: number;
   /** Returns the `connection_creation_rate` quota of an address, per second. */
   readonly connectionRateMaxOf: (address: string) => number;
-  /** `quota.window.num`, `quota.window.size.seconds`. */
+  /**
+   * The number of samples over which the connection rate is measured (`quota.window.num`). `rateSampleMs` is the length
+   * of each (`quota.window.size.seconds`).
+   */
   readonly rateSampleCount: number;
   readonly rateSampleMs: number;
 };
 
-/** Kafka's default for these settings, which means "no limit". */
+/** Kafka's default value for the connection count and rate limits, which means "no limit". */
 export const noConnectionLimit = 2_147_483_647;
 const rateIdleMsMax = 3_600_000;
 const addressRatesToTidy = 1000;
@@ -74,8 +82,8 @@ export class ConnectionQuotas {
   }
 
   /**
-   * Counts one connection against its address's rate and returns the throttle time. A throttled connection is not
-   * counted.
+   * Counts one connection against its address's creation rate and returns the throttle time. If the connection is
+   * throttled, the count is undone.
    */
   addressThrottleMs(address: string): number {
     const bound = this.#limits.connectionRateMaxOf(address);

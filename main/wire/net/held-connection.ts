@@ -46,7 +46,9 @@ export class HeldConnection implements Connection {
     this.#receivers = receivers;
   }
 
-  /** Delivers the buffered data and resumes reading. Call it after `handle`. */
+  /**
+   * Delivers the buffered data and resumes reading. Call this method after `handle` has installed the data callbacks.
+   */
   release(): void {
     for (const chunk of this.#early) this.#receivers?.onData(chunk);
     this.#early = [];

@@ -19,8 +19,9 @@ export class LatencyHistogram {
   }
 
   /**
-   * Returns the count per bucket for the last five to ten minutes, or since the previous call if that was longer ago.
-   * The windows rotate only in this method, so they cost nothing while they are not read.
+   * Returns the sample count of each bucket, summed over the current and the previous window. A window lasts at least
+   * five minutes. Windows rotate only when this method is called, so rotation costs nothing while the histogram is not
+   * read.
    */
   counts(nowMs: number): number[] {
     if (nowMs - this.#recentSinceMs > windowMs) {

@@ -67,7 +67,8 @@ export class NodeConnections {
    * LoginError after a rejected login (see `refusedLoginMs`).
    */
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
-    // Always await the promise, so that a request never overtakes one that is waiting for the connection.
+    // Await the connection promise even if the connection is already open, so that this request cannot overtake an
+    // earlier one that is still awaiting it.
     const client = await this.#connected(nodeId, this.#state(nodeId));
     return client.send(api, body, options);
   }
@@ -87,7 +88,7 @@ export class NodeConnections {
     return this.#nodes.get(nodeId)?.open?.isOpen === true;
   }
 
-  /** False only if the node is connected and does not support any version of this API. */
+  /** Whether the node supports the API. Returns true if that is not known yet because there is no connection. */
   serves(nodeId: number, api: Api): boolean {
     return this.#nodes.get(nodeId)?.open?.serves(api) ?? true;
   }
@@ -169,8 +170,8 @@ export class NodeConnections {
   }
 
   /**
-   * Remembers and returns the LoginError behind `error`. Returns null for other errors, or if `refusedLoginMs` is not
-   * set.
+   * If `error` was caused by a rejected login, stores and returns that LoginError. Returns null for other errors, or if
+   * `refusedLoginMs` is not set.
    */
   #refusedLoginOf(error: unknown): LoginError | null {
     const { clock, refusedLoginMs } = this.#options;

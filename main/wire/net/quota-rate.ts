@@ -1,5 +1,5 @@
-// A per-second rate over the most recent samples, measured as Kafka's quota metrics do. The elapsed time is taken to be
-// at least all samples but one, so that an initial burst does not count as a high rate.
+// Measures a per-second rate over a sliding window of samples, as Kafka's quota metrics do. The total is always divided
+// by at least the duration of `sampleCount - 1` samples, so that a burst at the start does not count as a high rate.
 
 export class QuotaRate {
   readonly #sampleCount: number;
@@ -12,7 +12,7 @@ export class QuotaRate {
     this.#sampleMs = sampleMs;
   }
 
-  /** A negative value undoes an earlier call. */
+  /** Adds `value` to the current sample. Pass a negative value to undo an earlier call. */
   record(value: number, nowMs: number): void {
     this.lastUsedMs = nowMs;
     const current = this.#samples.at(-1);

@@ -21,7 +21,7 @@ export class RequestMemory {
     this.#wake();
   }
 
-  /** Records that a connection's usage changed from `before` to `after` bytes. */
+  /** Updates the total after one connection's request memory changed from `before` to `after` bytes. */
   change(before: number, after: number): void {
     this.#usedBytes += after - before;
     if (after < before) this.#wake();

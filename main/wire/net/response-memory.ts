@@ -7,7 +7,10 @@
 const unreadBytesMax = 128 * 1024 * 1024;
 /** Fraction of the remaining memory that one response may use for records. */
 const share = 1 / 4;
-/** Minimum record budget, so that clients that do read keep making progress when memory is full. */
+/**
+ * The minimum number of record bytes allowed in a response, so that clients that are reading their responses keep
+ * making progress when memory is full.
+ */
 const recordBytesMin = 64 * 1024;
 
 /** A connection with unread responses. */
@@ -18,7 +21,10 @@ export class ResponseMemory {
   readonly #holders = new Map<ConnectionWithUnreadResponses, number>();
   #heldBytes = 0;
 
-  /** The number of record bytes that one response may contain now. A larger batch is sent on its own. */
+  /**
+   * The number of record bytes that one response may contain now. A single batch that exceeds this limit is still sent,
+   * on its own.
+   */
   get recordBudgetBytes(): number {
     return Math.max(recordBytesMin, Math.floor((unreadBytesMax - this.#heldBytes) * share));
   }
@@ -30,7 +36,7 @@ export class ResponseMemory {
     else this.#holders.set(holder, bytes);
     while (this.#heldBytes > unreadBytesMax) {
       const [first] = this.#holders.keys();
-      // Never close the current connection: its client has not had time to read the new response.
+      // Never close the connection that is being updated, because its client has not had time to read the new response.
       if (first === undefined || first === holder) return;
       this.hold(first, 0);
       first.lose();

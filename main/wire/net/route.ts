@@ -6,7 +6,10 @@ import type { Api, Writable } from '../protocol/schema.ts';
 import type { Handler, ListenerKind } from './handler.ts';
 
 export type RouteOptions = {
-  /** The default range is every version that the API defines, except an unstable latest version. */
+  /**
+   * The lowest version served. By default, `minVersion` and `maxVersion` cover every version that the API defines,
+   * except an unstable latest version.
+   */
   readonly minVersion?: number;
   readonly maxVersion?: number;
   /** Defaults to the listeners on which Kafka serves the API. */

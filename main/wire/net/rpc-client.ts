@@ -40,13 +40,13 @@ export type SendOptions = {
   readonly timeoutMs?: number;
   /** Defaults to the latest version that both sides support. */
   readonly version?: number;
-  /** Caps the default version. */
+  /** An upper limit on the version that is chosen when `version` is not given. */
   readonly versionMax?: number;
 };
 
 /**
- * Buffers for responses up to this size are allocated as soon as their length is known. It is twice the size of a
- * follower's largest fetch.
+ * For a response up to this size, the whole buffer is allocated as soon as the length prefix arrives. The limit is
+ * twice the size of a follower's largest fetch.
  */
 const trustedResponseBytesMax = 20 * 1024 * 1024;
 
@@ -124,8 +124,8 @@ export class RpcClient {
   }
 
   /**
-   * The node's ApiVersions response, or null without `negotiate`. It is kept because a SASL listener accepts only one
-   * ApiVersions request before the login.
+   * The node's ApiVersions response, or null if the `negotiate` option is off. The response is cached because a SASL
+   * listener accepts only one ApiVersions request before the login.
    */
   get apiVersions(): ApiVersionsResponse | null {
     return this.#apiVersions;
@@ -145,7 +145,7 @@ export class RpcClient {
     return version;
   }
 
-  /** False only if versions were negotiated and the node did not list this API. */
+  /** Whether the node listed the API in its ApiVersions response. Returns true if versions were not negotiated. */
   serves(api: Api): boolean {
     return this.#served?.has(api.key) ?? true;
   }
@@ -227,7 +227,8 @@ export class RpcClient {
   #renewLogin(): void {
     this.#renewLoginAtMs = Infinity;
     this.#renewal = this.#logIn().catch(() => undefined);
-    // Clear `#renewal` in a later tick, so that the requests that waited for it are sent before any new ones.
+    // Clear `#renewal` in a later event-loop iteration, so that the requests that waited for the re-authentication are
+    // sent before any new requests.
     void this.#renewal.then(() => this.#options.clock.soon(() => (this.#renewal = null)));
   }
 
@@ -300,7 +301,10 @@ export class RpcClient {
     this.#deadlineTimer = this.#options.clock.at(deadlineMs, () => this.#checkDeadlines());
   }
 
-  /** All requests share one timer. Completed requests leave it armed, and it finds the next deadline when it fires. */
+  /**
+   * Closes the connection if a pending request has timed out, and otherwise re-arms the timer for the earliest
+   * deadline. All requests share this one timer, which is not cancelled when a request completes.
+   */
   #checkDeadlines(): void {
     this.#deadlineTimer = null;
     this.#armedForMs = Infinity;

@@ -25,11 +25,14 @@ import type { ServerCounters } from './server-counters.ts';
 import type { ListenerTls } from './tls/listener-tls.ts';
 
 export type ConnectionLimits = {
-  /** `socket.request.max.bytes`. */
+  /** The maximum size of a request (`socket.request.max.bytes`). */
   readonly requestBytesMax: number;
   /** Reading pauses when this many requests of one connection are queued or running. */
   readonly connectionInFlightMax: number;
-  /** Reading pauses when the queued requests reach this size. A single request is always accepted. */
+  /**
+   * Reading from a connection pauses when its queued requests total this many bytes. A single request is accepted even
+   * if it is larger.
+   */
   readonly connectionWaitingBytesMax: number;
 };
 
@@ -46,9 +49,9 @@ export type ConnectionEnvironment = {
   readonly router: Router;
   readonly limits: ConnectionLimits;
   readonly counters: ServerCounters;
-  /** Shared by all connections of the listener. */
+  /** Limits the memory held by requests. It is shared by all connections of the listener. */
   readonly memory: RequestMemory;
-  /** Shared by all connections of the node. */
+  /** Limits the memory held by unread responses. It is shared by all connections of the node. */
   readonly answers: ResponseMemory;
   /** Null if the listener does not use SASL. */
   readonly authentication: Authentication | null;
@@ -89,7 +92,10 @@ export class ServerConnection implements RequestSource {
   /** The client id of the latest request, or null before the first. */
   clientId: string | null = null;
   lastActiveMs: number;
-  /** False until the principal has been derived from the client's certificate. */
+  /**
+   * False while the principal still has to be derived from the client's TLS certificate. True from the start on
+   * plaintext and SASL connections.
+   */
   #isIdentified: boolean;
   readonly #connection: Connection;
   readonly #environment: ConnectionEnvironment;
@@ -169,8 +175,8 @@ export class ServerConnection implements RequestSource {
       });
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      // As in Kafka, complete frames before the bad one are still served. Responses that are ready immediately are
-      // sent.
+      // As in Kafka, serve the complete frames that arrived before the invalid one, and send any responses that are
+      // ready immediately, before closing the connection.
       this.#startRequests();
       this.#flush();
       return this.#close('bad-frame', error);
@@ -379,7 +385,8 @@ export class ServerConnection implements RequestSource {
   }
 
   /**
-   * Updates memory usage as Kafka counts it: queued requests, a partly received frame, and in-flight Produce requests.
+   * Updates this connection's share of `queued.max.request.bytes`. As in Kafka, it consists of the queued requests, the
+   * full size of a partly received frame, and the in-flight Produce requests.
    */
   #countHeld(): void {
     let held = this.#waitingBytes + this.#splitter.announcedBytes;
@@ -389,7 +396,10 @@ export class ServerConnection implements RequestSource {
     if (held !== before) this.#environment.memory.change(before, held);
   }
 
-  /** A partly received request may finish even when memory is full, because its size is already accounted for. */
+  /**
+   * Whether reading must pause because request memory is full. A partly received request may still be finished, because
+   * its full size is already counted.
+   */
   #mustWaitForRoom(): boolean {
     const { memory } = this.#environment;
     if (!memory.isFull || this.#splitter.announcedBytes > 0) return false;
@@ -403,7 +413,7 @@ export class ServerConnection implements RequestSource {
       this.#flush();
       this.destroy();
     } else if (error instanceof RequestRefused) {
-      // Earlier requests have completed, but their responses may still be waiting to be written.
+      // Before closing the connection, write out any buffered responses to earlier requests.
       this.#flush();
       this.#environment.counters.requestsRefused++;
       this.#close('request-refused', error);
@@ -419,7 +429,8 @@ export class ServerConnection implements RequestSource {
     // Close gracefully instead of resetting, so that responses in flight still arrive.
     this.#connection.end();
     this.#stop();
-    // The socket's close event has already fired and will not fire again.
+    // If the client has already disconnected, run the close handler now, because the socket's close event will not fire
+    // again.
     if (this.#isPeerClosed) this.#onClose();
     this.#environment.onProblem({ kind, connectionId, clientAddress, message, error });
   }

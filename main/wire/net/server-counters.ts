@@ -4,7 +4,7 @@ import { LatencyHistogram } from './latency-histogram.ts';
 
 export type ApiCounters = {
   requestCount: number;
-  /** By API version. */
+  /** The number of requests, indexed by API version. */
   readonly requestCountOfVersion: number[];
   responseCount: number;
   /** Request and response sizes, including their length prefixes. */
@@ -24,7 +24,7 @@ export class ServerCounters {
   /** Connections closed without being served, usually because their address exceeded its count or rate limit. */
   connectionsRefused = 0;
   connectionsIdleClosed = 0;
-  /** Requests rejected by closing the connection. */
+  /** The number of requests that could not be served and caused their connection to be closed. */
   requestsRefused = 0;
   handlersFailed = 0;
   /** Connections whose client failed to authenticate. */

@@ -239,7 +239,7 @@ describe('client disconnects', () => {
 });
 
 describe('ApiVersions', () => {
-  it('responds to an unsupported version in version 0 with error 35 and the supported range', async () => {
+  it('responds to an unsupported version with a version 0 response that has UNSUPPORTED_VERSION and the supported range', async () => {
     const { server } = await start();
     const client = await connectRawTcpClient(server.port);
     client.send(Buffer.concat([encodeRawRequestFrame(18, 99, 7), encodeHeartbeatFrame(8)]));
@@ -557,7 +557,8 @@ describe('shared request memory (queued.max.request.bytes)', () => {
     const other = await connectRawTcpClient(server.port);
     other.send(encodeHeartbeatFrame(2));
     await until(() => server.counters.bytesIn > head.length);
-    // This request arrived complete and is served, but the connection reads no more while memory is full.
+    // This request is served because it was received in full. The server reads no further requests from the connection
+    // while request memory is full.
     expect(correlationIds(await other.frames(1))).toEqual([2]);
     other.send(encodeHeartbeatFrame(3));
     const before = server.counters.bytesIn;

@@ -75,7 +75,10 @@ export type ServerOptions = {
   readonly quotas?: ConnectionQuotas;
   /** Response memory shared with the node's other listeners. If absent, the server creates its own. */
   readonly answers?: ResponseMemory;
-  /** Exempts a dedicated inter-broker listener from the node's total connection count and rate limits. */
+  /**
+   * If true, this listener is exempt from the node-wide connection count and rate limits. Set for a dedicated
+   * inter-broker listener.
+   */
   readonly isProtected?: boolean;
   /** Returns the monotonic time until which a connection is throttled, or 0 if it is not. */
   readonly mutedUntilMs?: (connectionId: string) => number;
@@ -90,7 +93,7 @@ export type ServerOptions = {
 
 const defaultNames = { client: 'PLAINTEXT', controller: 'CONTROLLER' } as const;
 
-/** The number of idle checks per idle timeout. */
+/** How many times the server checks for idle connections within one `connections.max.idle.ms` period. */
 const idleChecksPerPeriod = 4;
 const idleCheckMsMin = 100;
 
@@ -154,7 +157,10 @@ export class RpcServer {
     return this.#connections.keys();
   }
 
-  /** Applies new limits immediately. Open connections are closed only if they exceed `max.connections`. */
+  /**
+   * Applies new limits immediately. Existing connections are closed only if their number exceeds the new
+   * `max.connections`.
+   */
   updateLimits(limits: Partial<ServerLimits>): void {
     Object.assign(this.#limits, limits);
     this.#memory.setBound(this.#limits.queuedRequestBytesMax);

@@ -55,7 +55,10 @@ export function compileIsDefault(field: Field): IsDefault {
   return (value) => value === undefined || (value === null ? field.default === null : isDefault(value));
 }
 
-/** The default check for a value that is neither undefined nor null. */
+/**
+ * Returns a predicate that checks whether a value equals the field's default. The value must be neither undefined nor
+ * null.
+ */
 function isDefaultPresent({ kind, element, default: standard }: Field): IsDefault {
   if (standard === null) return () => false;
   switch (kind) {
@@ -68,8 +71,8 @@ function isDefaultPresent({ kind, element, default: standard }: Field): IsDefaul
       return isDefaultStruct(isStructFields(element) ? element : {});
     case 'int64':
     case 'int64Saturating':
-      // Kafka's default of 2^63−1 is the only one beyond the safe integers. Highwater represents it as 2^53−1, so treat
-      // the two as equal.
+      // Some Kafka fields default to 2^63−1, which a JavaScript number cannot hold. Highwater represents that default
+      // as 2^53−1, so treat the two values as equal.
       return (value) => value === standard || (value === 0x7fffffffffffffffn && standard === Number.MAX_SAFE_INTEGER);
     case 'float64':
       return (value) => Object.is(value, standard);
@@ -272,7 +275,8 @@ function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
 
 function compileArray(field: Field, version: number, flexible: boolean, nullable: boolean): ValueCodec {
   const element = toFunctionCodec(elementCodec(field.element, version, flexible));
-  // In old versions an element can be empty. Like Kafka, count it as at least one byte.
+  // In old message versions, an array element can be encoded in zero bytes. Like Kafka, assume at least one byte per
+  // element when validating the array length.
   const elementBytesMin = Math.max(1, element.bytesMin);
   const readElement = element.read;
   const writeElement = element.write;

@@ -7,8 +7,8 @@ import { FrameSizeError } from './protocol-error.ts';
 const prefixBytes = 4;
 const eagerFrameBytesMax = 1024 * 1024;
 /**
- * The socket reads directly into a frame's buffer only if at least this much is missing. For less, the extra read costs
- * more than the copy that it saves.
+ * The socket reads directly into a frame's buffer only if at least this many bytes of the frame are still missing. For
+ * fewer bytes, the extra read call costs more than the copy that it saves.
  */
 const roomBytesMin = 16 * 1024;
 

@@ -122,7 +122,7 @@ describe('stored records', () => {
 test('randomUuid retries an id that starts with a dash and returns an unreserved one', () => {
   let drawn = 0;
   const random = {
-    // The first draw encodes to an id that starts with "-". Later draws do not.
+    // The first random bytes encode to a UUID that starts with "-". The bytes returned by later calls do not.
     bytes: (count: number) => new Uint8Array(count).fill(drawn++ === 0 ? 0xfb : 0x11),
   };
   const id = randomUuid(random);

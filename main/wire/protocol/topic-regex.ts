@@ -10,7 +10,8 @@ import type * as Re2 from 're2js';
 const load = createRequire(import.meta.url);
 
 /**
- * Limit on the size of an expression with its repetitions expanded, which bounds the matching cost per input character.
+ * The maximum size of a regular expression once repetitions such as `a{1000}` are expanded. This bounds the matching
+ * cost per input character.
  */
 const stepsMax = 2000;
 

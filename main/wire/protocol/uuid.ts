@@ -21,7 +21,7 @@ export function isUuid(text: string): boolean {
   return /^[A-Za-z0-9_-]{22}$/.test(text);
 }
 
-/** The first 100 ids are reserved by Kafka for special meanings. */
+/** Whether the UUID is one of the 100 lowest values, which Kafka reserves for special meanings. */
 export function isReservedUuid(text: string): boolean {
   const bytes = uuidToBytes(text);
   return (

@@ -100,8 +100,9 @@ export class WireReader {
     throw new ProtocolError(`64-bit integer ${value} is outside ±(2^53−1)`);
   }
 
-  // Reads a saturating int64 in wide mode. Here ±(2^53−1) itself also becomes a bigint, to distinguish a value that was
-  // really sent from the field's default, which Highwater represents as 2^53−1.
+  // Reads a saturating int64 when the `wide` option is set. Values of magnitude 2^53−1 or more are returned as bigint.
+  // That includes 2^53−1 itself, so that a value that was really sent can be told apart from a field's default of
+  // 2^63−1, which Highwater represents as the number 2^53−1.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);

@@ -3,8 +3,8 @@
 import type { CompressionType } from './compression-type.ts';
 
 /**
- * The source of an append. Only client batches are untrusted. A raft leader must already have set its epoch in the
- * batch.
+ * The source of an append. Batches from clients are validated most strictly. Batches from the raft leader must already
+ * carry the leader's epoch.
  */
 export type AppendOrigin = 'client' | 'coordinator' | 'raft';
 
@@ -22,9 +22,9 @@ export type LeaderAppendSettings = {
   readonly timestampType: 'CreateTime' | 'LogAppendTime';
   readonly timestampBeforeMaxMs: number;
   readonly timestampAfterMaxMs: number;
-  /** `max.message.bytes`. */
+  /** The maximum size of a batch (`max.message.bytes`). */
   readonly messageBytesMax: number;
-  /** `segment.bytes`. */
+  /** The maximum size of a log segment (`segment.bytes`). */
   readonly segmentBytesMax: number;
   /** True if `cleanup.policy` contains `compact`. */
   readonly isCompacted: boolean;

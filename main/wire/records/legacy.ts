@@ -131,7 +131,10 @@ function readInnerMessages(inner: Buffer, wrapperMagic: number, logAppendTime: n
   return messages;
 }
 
-/** Format 1 counts inner offsets from 0 and stores the last one's absolute offset in the wrapper. */
+/**
+ * Converts the offsets of a compressed format 1 batch to absolute ones. Its inner messages count from 0, and the
+ * wrapper message holds the absolute offset of the last inner message.
+ */
 function withAbsoluteOffsets(messages: LegacyMessage[], wrapperOffset: number): LegacyMessage[] {
   const lastInner = messages[messages.length - 1]?.offset ?? 0;
   // Some versions of librdkafka left the wrapper's offset at 0.

@@ -39,8 +39,9 @@ export function assignOffsets(
   checkClientBatch(first, settings);
   const cursor = new RecordCursor(first, limitsOf(settings));
   const scan = checkRecords(cursor, first, settings);
-  // As in Kafka, control records are not compressed unless they arrived compressed. Irregular offset deltas are
-  // tolerated in an uncompressed batch, but cause a compressed batch to be rebuilt.
+  // Decide whether the batch can be patched in place instead of rebuilt. As in Kafka, an uncompressed control batch
+  // stays uncompressed even if the topic compresses. Non-consecutive offset deltas are tolerated in an uncompressed
+  // batch, but force a compressed batch to be rebuilt.
   const isInPlace =
     (source === 'none' && (target === 'none' || first.isControl)) || (source === target && scan.hasExactOffsetDeltas);
   return isInPlace ? patch(records, first, scan, settings) : rebuild(first, cursor.rewind(), target, scan, settings);

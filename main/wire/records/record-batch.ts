@@ -249,8 +249,9 @@ export class RecordBatch {
   }
 
   /**
-   * Patches the timestamp type and the max timestamp in place and updates the checksum. Format 2 only. If the type
-   * already matches, does nothing when the value is unchanged or is not a safe integer (and so may have been rounded).
+   * Patches the timestamp type and the max timestamp in place and updates the checksum. Format 2 only. The batch is
+   * left unchanged if it already has this type and this timestamp. A timestamp beyond the safe integers counts as
+   * unchanged, because it may have been rounded.
    */
   setMaxTimestamp(type: 'CreateTime' | 'LogAppendTime', maxTimestamp: number): void {
     const isSame = this.maxTimestamp === maxTimestamp || !Number.isSafeInteger(maxTimestamp);

@@ -41,7 +41,7 @@ export class RecordCursor {
   private remaining = 0;
   private baseOffset = 0;
   private baseTimestamp = 0;
-  /** Null if `baseTimestamp` is already exact. */
+  /** The unrounded base timestamp if it is beyond the safe integers, or null if `baseTimestamp` is already exact. */
   private exactBaseTimestamp: bigint | null = null;
   private baseSequence = -1;
   private logAppendTime: number | null = null;
@@ -120,7 +120,8 @@ export class RecordCursor {
 
   /** The timestamp without rounding. */
   get exactTimestamp(): Timestamp {
-    // Check the operands too, because the sum of two rounded numbers can be a safe integer.
+    // Check the base timestamp and the delta as well as their sum, because the sum of two rounded numbers can look like
+    // a safe integer.
     const isRounded = this.exactBaseTimestamp !== null || !Number.isSafeInteger(this.timestampDelta);
     if (this.logAppendTime !== null || (!isRounded && Number.isSafeInteger(this.timestamp))) return this.timestamp;
     let at = this.position;
@@ -288,7 +289,8 @@ export class RecordCursor {
       low |= (byte & 0x7f) << shift;
       if (byte < 0x80) return (low >>> 1) ^ -(low & 1);
     }
-    // For values over 28 bits, split the 64 bits into 28 low and 36 high bits.
+    // The value is longer than 28 bits. `low` holds the first 28 bits; collect the remaining 36 bits in `high`, because
+    // JavaScript's bit operations cover only 32.
     let high = 0;
     let scale = 1;
     for (let index = 4; index < 10; index++) {

@@ -28,16 +28,19 @@ export type ValidatedAppend = {
   readonly ok: true;
   /** The bytes to append: the input patched in place, or a rebuilt batch. Empty if the input had no complete batch. */
   readonly records: Buffer;
-  /** −1 when a follower receives a legacy format, whose first offset may only be known after decompression. */
+  /**
+   * The offset of the first record. It is −1 when a follower receives message format 0 or 1, where the first offset may
+   * be known only after decompression.
+   */
   readonly firstOffset: number;
-  /** −1 when there is nothing to append. */
+  /** The offset of the last record, or −1 when there is nothing to append. */
   readonly lastOffset: number;
   /** The last offset of the first batch. Unlike `firstOffset`, it is also known for legacy formats. */
   readonly lastOffsetOfFirstBatch: number;
   readonly maxTimestamp: number;
   /** The last offset of the batch with the greatest timestamp, as stored in the time index. */
   readonly offsetOfMaxTimestamp: number;
-  /** −1 unless the topic uses LogAppendTime. */
+  /** The timestamp that the leader assigned if the topic uses LogAppendTime, and otherwise −1. */
   readonly logAppendTimeMs: number;
   /** The leader epoch of the last batch, or −1 if unknown. */
   readonly lastLeaderEpoch: number;

@@ -74,8 +74,8 @@ const findCoordinatorGuard = guard(findCoordinatorApi, (access, context, request
     key,
     ...noCoordinator,
     errorCode: refusalOf(key)?.errorCode ?? errorCode,
-    // Only brokers may look up a share coordinator. That denial includes an error message, unlike those for other key
-    // types.
+    // Only brokers may look up a share coordinator. Denials for share keys carry an error message, while denials for
+    // group and transaction keys carry an empty one.
     errorMessage: keyType === CoordinatorType.SHARE ? authorizationErrors.cluster.errorMessage : '',
   }));
   return mapResponse(serve({ ...request, coordinatorKeys: allowed }), (response) => ({

@@ -24,8 +24,8 @@ export type Guard<Request, Response> = (
 export type GuardEntry = { readonly api: Api; readonly guard: Guard<unknown, unknown> };
 
 export function guard<Request, Response>(api: Api<Request, Response>, check: Guard<Request, Response>): GuardEntry {
-  // The cast erases the types so that one table can hold all guards. Each guard only receives requests decoded by its
-  // own API.
+  // The cast erases the request and response types so that one table can hold all guards. It is safe because a guard
+  // only receives requests of the API that it is registered for.
   return { api: api as Api, guard: check as unknown as Guard<unknown, unknown> };
 }
 
@@ -62,8 +62,8 @@ export function mapResponse<Response>(
 }
 
 /**
- * Splits a list into allowed and refused items, preserving order. If nothing is refused, `allowed` is the input array
- * itself.
+ * Splits a list into allowed and refused items, preserving their order. If no item is refused, `allowed` is the input
+ * array itself.
  */
 export function splitByAuthorization<T>(
   all: readonly T[],

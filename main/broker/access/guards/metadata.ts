@@ -54,7 +54,7 @@ const metadataGuard = guard(metadataApi, (access, context, request, serve) => {
           : shown),
         ...refused,
       ],
-      // Only set this field in the versions that have it.
+      // Set `clusterAuthorizedOperations` only in the Metadata versions that have this field.
       ...(request.includeClusterAuthorizedOperations && clusterOperationsIn(context.apiVersion)
         ? { clusterAuthorizedOperations: clusterOperations(access, context) }
         : {}),
@@ -95,7 +95,10 @@ function withOperations<
   return { ...topic, topicAuthorizedOperations: access.operations(context, ResourceType.TOPIC, topic.name) };
 }
 
-/** Returns no operations if the client cannot describe the cluster. */
+/**
+ * Returns the "authorized operations" bit set for the cluster resource, or 0 if the client lacks DESCRIBE on the
+ * cluster.
+ */
 function clusterOperations(access: Access, context: GuardContext): number {
   if (!access.cluster(context, AclOperation.DESCRIBE)) return 0;
   return access.operations(context, ResourceType.CLUSTER, clusterResourceName);
@@ -120,7 +123,7 @@ export function configAuthorizationError(
     case ConfigResourceType.CLIENT_METRICS:
       return access.cluster(context, operation) ? null : authorizationErrors.cluster;
     default:
-      // The handler rejects unknown resource types.
+      // Do not deny an unknown resource type here, because the handler rejects it.
       return null;
   }
 }
@@ -153,7 +156,7 @@ export const sharedDescribeGuards: readonly GuardEntry[] = [
   clusterGuard(describeAclsApi, AclOperation.DESCRIBE, (_request, refusal) => ({ ...refusal, resources: [] })),
   clusterGuard(describeUserScramCredentialsApi, AclOperation.DESCRIBE, (_request, refusal) => {
     const { errorCode: code } = refusal;
-    // Return a single result with an empty user name, regardless of which users were requested.
+    // A denied request gets a single result with an empty user name, regardless of which users it named.
     return { errorCode: code, results: [{ user: '', errorCode: code }] };
   }),
   clusterGuard(describeQuorumApi, AclOperation.DESCRIBE, (_request, refusal) => refusal),
@@ -168,7 +171,8 @@ export const metadataGuards: readonly GuardEntry[] = [
       access.topic(context, AclOperation.DESCRIBE, name),
     );
     const failed = wantsAllTopics ? [] : refused.map(({ name }) => ({ errorCode, name }));
-    // Skip the handler, which would treat an empty list as all topics.
+    // If no topic is authorized, do not call the handler, because it treats an empty topic list as a request for all
+    // topics.
     if (allowed.length === 0) return { topics: failed, nextCursor: null };
     return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,

@@ -85,7 +85,7 @@ describe('offset guards', () => {
     expect(await codes(acls)).toEqual([transactionalIdDenied, transactionalIdDenied]);
     const id = 'ALLOW User:alice WRITE on TRANSACTIONAL_ID tx';
     expect(await codes([id])).toEqual([groupDenied, groupDenied]);
-    // The stub handler returns no topics, so only the denied topic appears.
+    // The stub handler's response lists no topics, so the only error code comes from the topic that the guard denied.
     expect(await codes([id, ...acls])).toEqual([topicDenied]);
   });
 });

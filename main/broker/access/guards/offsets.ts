@@ -130,7 +130,7 @@ function nameOf({ name, topicId }: { readonly name: string; readonly topicId: st
   return { name, topicId };
 }
 
-// The remaining declarations are helpers for OffsetFetch.
+// ── OffsetFetch helpers ──
 
 type RequestedGroup = OffsetFetchRequest['groups'][number];
 type RequestedTopic = NonNullable<RequestedGroup['topics']>[number];
@@ -152,7 +152,8 @@ function filterOf(access: Access, context: GuardContext, group: RequestedGroup):
   const same = (groupResponse: GroupResponse): GroupResponse => groupResponse;
   if (!access.group(context, AclOperation.DESCRIBE, groupId)) return { groupId, allowed: null, merge: same };
   if (topics === null) {
-    // The request covers all of the group's topics. Omit those that the client cannot describe.
+    // The client requested the offsets of all topics. Omit from the response the topics that the client may not
+    // describe.
     const isShown = ({ name, topicId }: TopicResponse): boolean =>
       mayUse(access, context, AclOperation.DESCRIBE, { name: name ?? '', topicId: topicId ?? '' });
     const merge = (groupResponse: GroupResponse): GroupResponse => ({

@@ -64,7 +64,8 @@ describe('Produce guard', () => {
     const context = { ...alice, apiVersion: 7 };
     const decoded = produceApi.request.decodeFrom(encoded, 7);
     const answer = serveAuthorized(access, 'client', produceApi.key, context, decoded, failing);
-    // The failure must reach the caller. An unhandled rejection would terminate the process.
+    // The handler's error must reach the caller. If it became an unhandled promise rejection, it would terminate the
+    // process.
     await expect(answer).rejects.toThrow('it can not be written');
   });
 

@@ -49,7 +49,8 @@ export const recordGuards: readonly GuardEntry[] = [
     if (allowed.length === 0) return respondOrClose(request, failed);
     const result = serve({ ...request, topicData: allowed });
     if (request.acks === 0) {
-      // Writing the authorized topics may be asynchronous and may fail, so wait for it before closing the connection.
+      // The append to the authorized topics may be asynchronous and may fail, so wait for its result before closing the
+      // connection.
       return result instanceof Promise
         ? result.then(() => respondOrClose(request, failed))
         : respondOrClose(request, failed);
@@ -114,7 +115,8 @@ export const recordGuards: readonly GuardEntry[] = [
       topics: [...(response.topics ?? []), ...failed],
     }));
   }),
-  // Versions before 3 have no top-level error code, so those clients only see an empty list, as they do with Kafka.
+  // DescribeLogDirs has no top-level error code before version 3, so a denied older client sees only an empty result
+  // list, as it does with Kafka.
   clusterGuard(describeLogDirsApi, AclOperation.DESCRIBE, (_request, refusal) => ({
     errorCode: refusal.errorCode,
     results: [],

@@ -32,7 +32,7 @@ import {
 
 type RequestedState = { readonly topicId: string; readonly partitions: readonly { readonly partition: number }[] };
 
-/** Builds the error response for a share state request from a client. Only brokers may call these APIs. */
+/** Builds the authorization error response to a share group state request. Only brokers may call these APIs. */
 function refusedState(request: { readonly topics: readonly RequestedState[] }, refusal: AuthorizationError) {
   return {
     results: request.topics.map(({ topicId, partitions }) => ({

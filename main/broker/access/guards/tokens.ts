@@ -14,7 +14,8 @@ export const tokenCreationGuards: readonly GuardEntry[] = [
     const { ownerPrincipalType, ownerPrincipalName } = request;
     const owner = ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : context.principal;
     const isAllowed = owner === context.principal || access.user(context, AclOperation.CREATE_TOKENS, owner);
-    // If the connection may not use the token APIs at all, the handler's error takes precedence.
+    // If this connection may not use the delegation token APIs at all, let the handler return that error instead of an
+    // authorization failure.
     if (isAllowed || !mayUseTokenApis(context)) return serve(request);
     return {
       errorCode: ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED,

@@ -51,7 +51,7 @@ export const transactionGuards: readonly GuardEntry[] = [
       !isInternalTopic(name) && access.topic(context, AclOperation.WRITE, name);
     const { refused } = splitByAuthorization(topics, ({ name }) => mayWrite(name));
     if (refused.length === 0) return serve(request);
-    // If one topic is denied, the whole request fails.
+    // If any topic is denied, no partition is added. The authorized topics that exist get OPERATION_NOT_ATTEMPTED.
     return results((name) => {
       if (!mayWrite(name)) return authorizationErrors.topic.errorCode;
       return access.hasTopic(name) ? ErrorCode.OPERATION_NOT_ATTEMPTED : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;

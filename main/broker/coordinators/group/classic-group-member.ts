@@ -68,8 +68,8 @@ export class ClassicGroupMember {
   }
 
   /**
-   * A member that is waiting for a JoinGroup or SyncGroup response counts as alive without heartbeats, unless it is
-   * new.
+   * Whether the member may skip heartbeats without expiring. That applies while it waits for a JoinGroup or SyncGroup
+   * response, except during its very first JoinGroup.
    */
   get isExcusedFromHeartbeat(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);

@@ -46,11 +46,13 @@ export class ClassicGroup {
   leaderId: string | null = null;
   /** Wall-clock time of the last state change, or null if unknown. */
   stateTimestampMs: number | null;
-  /** Set when a member joins during the initial rebalance delay, which extends the delay. */
+  /**
+   * Set when a member joins during the initial rebalance delay. The coordinator extends the delay if this flag is set.
+   */
   newMemberAdded = false;
   /** Null if the members are not consumers or their subscriptions cannot be parsed. */
   subscribedTopics: ReadonlySet<string> | null = null;
-  /** The group's latest journal event, used as the cause of the next one. */
+  /** The id of the group's latest journal event. The group's next journal event names it as its cause. */
   lastEvent: EventId | null = null;
   readonly members = new Map<string, ClassicGroupMember>();
   /** Maps group instance ids to member ids. */
@@ -166,8 +168,8 @@ export class ClassicGroup {
     info: { protocols: readonly MemberProtocol[]; rebalanceTimeoutMs: number; sessionTimeoutMs: number },
     reply: JoinReply | null,
   ): void {
-    // A new JoinGroup supersedes one that is still waiting, so fail the earlier request. Kafka would leave it without a
-    // response.
+    // If the member still has an earlier JoinGroup waiting, fail that request with REBALANCE_IN_PROGRESS. Kafka would
+    // leave it without a response.
     if (reply !== null) {
       this.respondToJoin(member, { memberId: member.memberId, errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
     }
@@ -211,8 +213,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Holds a SyncGroup until the assignment is ready. An earlier SyncGroup from the same member fails, since its
-   * connection has probably been lost.
+   * Holds a SyncGroup response until the assignment is ready. If the member still has an earlier SyncGroup waiting,
+   * that request is failed, since its connection has probably been lost.
    */
   awaitSync(member: ClassicGroupMember, reply: SyncReply): void {
     this.respondToSync(member, { errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
@@ -236,8 +238,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Makes sure that the leader is a member that has rejoined, electing another one if needed. Returns false if no
-   * member has rejoined.
+   * Ensures that the group leader is a member that has rejoined, by electing a different leader if necessary. Returns
+   * false if no member has rejoined.
    */
   electJoinedLeader(): boolean {
     if (this.leaderId === null) return false;
@@ -292,7 +294,8 @@ export class ClassicGroup {
     try {
       for (const member of this.members.values()) {
         const metadata = member.metadata(protocolName ?? '') ?? noAssignment;
-        // Skip the version prefix. Every later version starts with the fields of version 0.
+        // Skip the subscription's version prefix and decode it as version 0, whose fields come first in every later
+        // version.
         for (const topic of consumerProtocolSubscription.decodeFrom(metadata.subarray(2), 0).topics) topics.add(topic);
       }
     } catch (error) {
@@ -331,7 +334,10 @@ export class ClassicGroup {
   }
 }
 
-/** Ties are broken as in Kafka, by the iteration order of a Java HashMap with up to 12 keys. */
+/**
+ * Orders protocol names as a Java HashMap with up to 12 keys iterates them. Kafka breaks ties in the protocol vote by
+ * that order.
+ */
 function byJavaHashOrder(a: string, b: string): number {
   return bucketOf(a) - bucketOf(b);
 }

@@ -154,8 +154,8 @@ export class ClassicMemberAdapter {
     if (isOtherType || (protocolName !== null && protocolName !== first?.name)) {
       throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
-    // Compare with the assignment epoch, not the group epoch: until the next assignment is computed, there is no reason
-    // to rejoin.
+    // Ask the member to rejoin only if a newer target assignment exists. A newer group epoch alone is no reason,
+    // because the assignment for that epoch may not have been computed yet.
     if (group.assignmentEpoch > member.memberEpoch && member.state !== 'unrevoked') {
       membership.awaitJoin(groupId, member);
       throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
@@ -193,8 +193,9 @@ export class ClassicMemberAdapter {
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
     if (member.memberEpoch !== generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     membership.touch(groupId, memberId, classic.sessionTimeoutMs);
-    // Only a ConsumerGroupHeartbeat or a JoinGroup computes a new assignment. If an assignment is due and all members
-    // are classic, make this member rejoin to trigger it. In Kafka, such a group keeps waiting.
+    // A new target assignment is computed only during a ConsumerGroupHeartbeat or a JoinGroup. If an assignment is due
+    // and all members use the classic protocol, ask this member to rejoin so that its JoinGroup triggers the
+    // computation. In Kafka, the group would keep waiting for the assignment.
     const isForgotten = group.classicMemberCount === group.memberCount && heartbeat.isTargetDue(group, group.epoch);
     // The member must rejoin to pick up a new assignment, to revoke partitions, or to receive partitions that were
     // released.

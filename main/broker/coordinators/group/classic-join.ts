@@ -23,7 +23,7 @@ const skipsAssignmentFrom = 9;
 type Join = {
   readonly client: ClientIdentity;
   readonly request: JoinGroupRequest;
-  /** The request's protocols, copied out of its frame. */
+  /** The request's protocols. They are copies, so they stay valid after the request frame is reused. */
   readonly protocols: readonly MemberProtocol[];
   readonly reply: JoinReply;
 };
@@ -86,8 +86,8 @@ export class ClassicJoin {
       case 'Dead':
         return true;
       case 'PreparingRebalance':
-        // Count only the members that have rejoined, so that the last members to rejoin are rejected if the maximum
-        // group size was lowered.
+        // During a rebalance, only members that have already rejoined count towards `group.max.size`. If the limit was
+        // lowered, the last members to rejoin are therefore rejected.
         return group.members.get(memberId)?.isAwaitingJoin === true || group.awaitingJoinCount < groupMaxSize;
       case 'CompletingRebalance':
       case 'Stable':
@@ -168,12 +168,13 @@ export class ClassicJoin {
             `Updating metadata for member ${memberId} during CompletingRebalance`,
           );
         }
-        // The member may have missed its first JoinGroup response. Resend it without a rebalance.
+        // The member's metadata is unchanged, so it probably missed its JoinGroup response. Resend the response without
+        // starting a rebalance.
         reply(this.#rebalance.joinResponse(group, memberId));
         return noOpDecision;
       case 'Stable':
-        // A rejoining leader triggers a rebalance. It may have seen a change, such as new partitions, that is not part
-        // of its member metadata.
+        // A JoinGroup from the group leader always triggers a rebalance. The leader may have seen a change, such as new
+        // partitions, that is not reflected in its member metadata.
         if (group.isLeader(memberId)) {
           return this.#update(join, group, member, `Leader ${memberId} re-joining group during Stable`);
         }
@@ -254,8 +255,8 @@ export class ClassicJoin {
   }
 
   /**
-   * Completes the JoinGroup of a static member once the write of its new id has finished. If the write failed, the old
-   * id is restored.
+   * Completes the JoinGroup of a static member after the write of its new member id has succeeded or failed. If the
+   * write failed, the member's old id is restored.
    */
   #replacedStatic(
     { client, reply }: Join,
@@ -276,7 +277,8 @@ export class ClassicJoin {
     }
     if (group.state !== 'Stable') return;
     if (client.apiVersion >= skipsAssignmentFrom) {
-      // A leader needs the member list to monitor the subscribed topics, but must not compute a new assignment.
+      // A static group leader still needs the member list to monitor the subscribed topics. `skipAssignment` tells it
+      // not to compute a new assignment (KIP-814).
       group.respondToJoin(member, { ...present, skipAssignment: group.isLeader(memberId) });
     } else {
       // Older clients cannot skip the assignment. Return the previous leader id, so that the member does not consider

@@ -76,7 +76,8 @@ export class ClassicMembership {
       response: null,
       isReplayed: false,
       onSettled: (errorCode) => {
-        // A member may have joined or left during the write, in which case another rebalance has started.
+        // Do nothing if another rebalance has started because a member joined or left while the assignments were being
+        // written.
         if (group.state !== 'CompletingRebalance' || group.generationId !== generationId) return;
         if (errorCode === ErrorCode.NONE) this.#rebalance.stabilize(group, assignments);
         else this.#rebalance.assignmentFailed(group, responseErrorCode(errorCode), memberId);
@@ -175,7 +176,7 @@ function syncError(group: ClassicGroup, request: SyncGroupRequest): number {
   return group.state === 'PreparingRebalance' ? ErrorCode.REBALANCE_IN_PROGRESS : ErrorCode.NONE;
 }
 
-/** A protocol field is only inconsistent if both the request and the group have a value for it. */
+/** Whether a protocol type or name in a request conflicts with the group's. A null on either side is not a conflict. */
 function differs(requested: string | null, present: string | null): boolean {
   return requested !== null && present !== null && requested !== present;
 }

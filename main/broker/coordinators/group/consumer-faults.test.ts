@@ -74,7 +74,7 @@ it('no partition is ever owned by two members, and all are assigned in the end',
       checkDisjoint(clients);
     }
     harness.log.appendError = null;
-    // Run long enough for the sessions of members whose leave could not be written to expire.
+    // Run long enough for session timeouts to remove the members whose departure could not be written to the log.
     for (let round = 0; round < 60; round++) {
       for (const client of clients) {
         await beat(harness, client);

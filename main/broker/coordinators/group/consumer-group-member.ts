@@ -44,8 +44,8 @@ export type ConsumerGroupMember = {
 };
 
 /**
- * The member epochs with which a heartbeat leaves the group. With `leaveStaticEpoch`, a static member leaves
- * temporarily and keeps its membership and assignment.
+ * The member epochs that a heartbeat sends to leave the group. With -1 the member leaves permanently. With -2 a static
+ * member leaves temporarily and keeps its membership and assignment.
  */
 export const leaveEpoch = -1;
 export const leaveStaticEpoch = -2;
@@ -97,7 +97,8 @@ export function advanceMemberEpoch(member: ConsumerGroupMember, memberEpoch: num
 }
 
 /**
- * Whether two members have the same self-reported metadata. This compares every such field, not only the subscription.
+ * Whether two members agree on all the metadata that a member reports about itself, including but not limited to the
+ * subscription.
  */
 export function isSameMemberMetadata(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean {
   return (
@@ -174,7 +175,10 @@ export function applyMemberMetadataRecord(
   };
 }
 
-/** Copies the protocol metadata, because a member outlives the request frame or log chunk that it was decoded from. */
+/**
+ * Copies a classic-protocol member's metadata buffers, because the member outlives the request frame or log chunk that
+ * they point into.
+ */
 function copyClassicMetadata({ sessionTimeoutMs, supportedProtocols }: ClassicMetadata): ClassicMetadata {
   return {
     sessionTimeoutMs,
@@ -197,7 +201,10 @@ export function applyCurrentAssignmentRecord(
   };
 }
 
-/** Kafka before 4.2 did not store per-partition assignment epochs. The member epoch is used in that case. */
+/**
+ * Converts stored partitions to a map of assignment epochs. Records written before Kafka 4.2 have no per-partition
+ * epochs, so the member epoch is used for them.
+ */
 function ownedFrom(stored: StoredPartitions, memberEpoch: number): OwnedPartitions {
   return new Map(
     stored.map(({ topicId, partitions, assignmentEpochs }) => [

@@ -46,14 +46,17 @@ export class ConsumerGroup {
   /** Wall-clock time of the last target assignment. 0 if there was none, or if it was written before Kafka 4.3. */
   assignmentTimestampMs = 0;
   /**
-   * Whether the log has a subscription metadata record from Kafka 4.0. It is tombstoned at the next metadata refresh.
+   * Whether the log contains a subscription metadata record for this group, as written by Kafka 4.0. The next metadata
+   * refresh writes a tombstone for that record.
    */
   hasSubscriptionMetadata = false;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The group's latest journal event, used as the cause of the next one. */
+  /** The id of the group's latest journal event. The group's next journal event names it as its cause. */
   lastEvent: EventId | null = null;
-  /** The group state at the last journal check, used to detect state transitions. */
+  /**
+   * The group state that was last compared for the journal. A difference from the current state indicates a transition.
+   */
   reportedState: ConsumerGroupState = 'Empty';
   readonly #members = new Map<string, ConsumerGroupMember>();
   readonly #targets = new Map<string, TopicPartitions>();
@@ -169,7 +172,8 @@ export class ConsumerGroup {
 
   /** Throws if an offset commit from this member and epoch must be rejected. */
   validateOffsetCommit(memberId: string, memberEpoch: number, apiVersion: number, topics: CommitTopics): void {
-    // The commit comes from an admin client or from a consumer with manually assigned partitions.
+    // Accept a commit without a member epoch while the group is empty. It comes from an admin client or from a consumer
+    // with manually assigned partitions.
     if (memberEpoch < 0 && this.isEmpty) return;
     const member = this.member(memberId);
     if (member.classic === null && apiVersion < consumerCommitsFrom) {
@@ -179,8 +183,9 @@ export class ConsumerGroup {
   }
 
   /**
-   * An older epoch is accepted for partitions that the member has owned since that epoch (KIP-1251), because a
-   * heartbeat may have bumped the member epoch while the commit was in flight.
+   * Throws STALE_MEMBER_EPOCH unless the commit's epoch is valid. An epoch older than the member's is valid if each
+   * committed partition was assigned to the member at or before that epoch (KIP-1251). This allows for a heartbeat that
+   * bumps the member epoch while the commit is in flight.
    */
   validateCommitEpoch(member: ConsumerGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
@@ -195,8 +200,8 @@ export class ConsumerGroup {
   }
 
   /**
-   * A request without a member id and epoch is always allowed. It comes from an admin client, or from a client that
-   * does not send them.
+   * Throws unless an OffsetFetch names a current member and its epoch. A request with neither member id nor epoch is
+   * always allowed, as sent by admin clients and older consumers.
    */
   validateOffsetFetch(memberId: string | null, memberEpoch: number): void {
     if (memberId === null && memberEpoch < 0) return;
@@ -261,14 +266,16 @@ export class ConsumerGroup {
     if (value !== null) {
       return this.setMember(memberId, applyCurrentAssignmentRecord(known ?? newConsumerGroupMember(memberId), value));
     }
-    // This tombstone only releases the member's partitions. The member itself is removed by its metadata tombstone.
+    // A current-assignment tombstone only releases the member's partitions. The member itself is removed by its
+    // metadata tombstone.
     if (known === undefined) return () => {};
     const released = { memberEpoch: -1, previousMemberEpoch: -1, assigned: noPartitions };
     return this.setMember(memberId, { ...known, ...released, pendingRevocation: noPartitions });
   }
 
   setEpoch(epoch: number, metadataHash: bigint): Undo {
-    // On undo, force a metadata refresh, so that a topic change that was not persisted is detected again.
+    // Undoing this record also forces a topic metadata refresh, so that the next heartbeat detects again the topic
+    // change whose record was not written.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
     Object.assign(this, { epoch, metadataHash });
     return () => void Object.assign(this, before);
@@ -314,7 +321,8 @@ export class ConsumerGroup {
     for (const owned of [member.assigned, member.pendingRevocation]) {
       for (const [topicId, partitions] of owned) {
         const owners = this.#owners.get(topicId);
-        // In a compacted log, the records of several members may claim the same partition. The later record wins.
+        // Release only the partitions that are still registered to this member. When a compacted log is replayed, a
+        // later record may already have given a partition to another member.
         for (const partition of partitions.keys()) {
           if (owners?.get(partition) === memberId) owners.delete(partition);
         }

@@ -77,7 +77,10 @@ export class ConsumerHeartbeat {
     this.#hashes = parts.hashes;
   }
 
-  /** Errors are returned as a response rather than thrown, so that the client receives their message. */
+  /**
+   * Handles one heartbeat. Errors are returned in the response rather than thrown, so that the client receives the
+   * error message as well as the code.
+   */
   heartbeat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupDecision<Response> {
     try {
       return request.memberEpoch < 0 ? this.#leave(request) : this.#beat(client, request);
@@ -93,7 +96,10 @@ export class ConsumerHeartbeat {
     return { ...decision, response: { memberId, memberEpoch } };
   }
 
-  /** `what` selects the error text, which differs between a regular heartbeat and a leave. */
+  /**
+   * Returns the consumer group or throws GROUP_ID_NOT_FOUND. `what` starts the error message, which differs between a
+   * regular heartbeat and one that leaves the group.
+   */
   #existing(groupId: string, what: 'Consumer group' | 'Group' = 'Consumer group'): ConsumerGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ConsumerGroup) return group;
@@ -112,8 +118,8 @@ export class ConsumerHeartbeat {
     }
     const { group, records: upgrade } = this.#migration.upgrade(known);
     records.push(...upgrade);
-    // Start the members' timers now. If the upgrade cannot be written, the timers find no consumer group when they fire
-    // and do nothing.
+    // Start the members' timers before the upgrade records are written. If that write fails, the timers find no
+    // consumer group when they fire, and do nothing.
     this.#membership.loaded(group);
     return group;
   }
@@ -178,14 +184,17 @@ export class ConsumerHeartbeat {
         : 'the subscribed topics changed';
       records.push(this.#membership.newEpoch(group, hash, why));
     }
-    // This deadline is kept in memory only. Replaying a new group's records recreates the group without it, so such a
-    // group refreshes its metadata again at its second heartbeat.
+    // The refresh deadline is not persisted. A new group object is recreated when its first records are replayed and
+    // loses the deadline, so a new group refreshes its topic metadata again at its second heartbeat.
     group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
     if (group.hasSubscriptionMetadata) records.push(subscriptionMetadataTombstone(group.groupId));
     return hasNewEpoch ? group.epoch + 1 : group.epoch;
   }
 
-  /** Whether `epoch` has no target assignment yet and the assignment interval has passed since the last one. */
+  /**
+   * Whether a new target assignment should be computed: `epoch` has none yet, and the assignment interval has passed
+   * since the previous assignment.
+   */
   isTargetDue(group: ConsumerGroup, epoch: number): boolean {
     if (epoch <= group.assignmentEpoch) return false;
     const { config, clock, image } = this.#context;

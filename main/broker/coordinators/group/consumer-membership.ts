@@ -137,8 +137,8 @@ export class ConsumerMembership {
   }
 
   /**
-   * Returns the records that remove members and bump the group epoch. The members' timers are left running and do
-   * nothing when they fire.
+   * Returns the records that remove members and bump the group epoch. It does not cancel the removed members' timers,
+   * which do nothing when they fire.
    */
   removal(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupCoordinatorRecord[] {
     const { groupId } = group;
@@ -226,8 +226,8 @@ export class ConsumerMembership {
         ...decision,
         onSettled: (errorCode) => {
           decision.onSettled?.(errorCode);
-          // The removal could not be written, so the member is still in the group. Retry, or the member would never be
-          // removed.
+          // If the removal could not be written, the member is still in the group. Restart its session timer with a
+          // short delay to retry, or the member would never be removed.
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },
       };
@@ -268,8 +268,8 @@ function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, repo
   // A fenced member may rejoin with the same id and epoch 0.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isAhead = memberEpoch > member.memberEpoch;
-  // The response with the new epoch may have been lost. Accept the previous epoch if the member only reports partitions
-  // that are assigned to it.
+  // The heartbeat response that announced the new epoch may have been lost. Accept the previous epoch, provided that
+  // every partition the member reports is currently assigned to that member.
   if (!isAhead && memberEpoch === member.previousMemberEpoch && holdsOnly(reported, member)) return;
   throw new CoordinatorError(
     ErrorCode.FENCED_MEMBER_EPOCH,

@@ -38,7 +38,7 @@ async function twoMembers(): Promise<GroupHarness> {
   return harness;
 }
 
-it('a partition count change is detected again if the records for it could not be written', async () => {
+it('the next heartbeat detects added partitions again if the records for that change could not be written', async () => {
   const harness = await withTopic(2);
   await harness.enter('a');
   harness.createTopics({ orders: 5 });
@@ -186,7 +186,7 @@ describe('a departing member', () => {
     expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('is fenced on a retry if the first attempt could not be written', async () => {
+  it('is fenced on a second attempt if the first removal could not be written to the log', async () => {
     const harness = await withTopic(2);
     await harness.enter('a');
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
@@ -261,7 +261,8 @@ describe('subscribed topics', () => {
   it('a regex also matches a topic that is created while resolution is in progress', async () => {
     const harness = await GroupHarness.create(atOnce);
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1, 'logs-asia': 1 });
-    // Slow the clock down so that each topic is matched in a separate event-loop iteration.
+    // Make each clock reading advance by 15 ms, so that regex matching uses up its time slice and continues in later
+    // event-loop iterations.
     const { clock } = harness;
     const monotonicMs = clock.monotonicMs.bind(clock);
     let lostMs = 0;

@@ -44,7 +44,8 @@ describe('coordinator failover', () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     await harness.settle(harness.commit(7));
-    // The new leader has both records but does not know yet that the second is committed.
+    // Lower the high watermark, so that the new leader has both offset commits in its log but does not know that the
+    // second one is replicated.
     harness.log.highWatermark = 1;
     harness.log.commitsAtOnce = false;
     await harness.failOver();
@@ -83,7 +84,7 @@ describe('coordinator failover', () => {
     expect(await harness.settle(harness.commit(6))).toBe(ErrorCode.NONE);
   });
 
-  it('a coordinator that may have lost leadership commits a write before it returns offsets', async () => {
+  it('a coordinator that may have lost leadership replicates a no-op record before it responds to OffsetFetch', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     harness.isLeadershipCertain = false;
@@ -109,7 +110,7 @@ describe('coordinator failover', () => {
     expect(await harness.settle(harness.commit(1, { memberId: a, generationIdOrMemberEpoch: generationId }))).toBe(0);
   });
 
-  it('reloads the partition if another writer appended records to it', async () => {
+  it('reloads the offsets partition if records were appended to it outside the coordinator', async () => {
     const harness = await GroupHarness.create();
     expect(await harness.settle(harness.commit(7))).toBe(ErrorCode.NONE);
     const [written = Buffer.alloc(0)] = harness.log.batches;

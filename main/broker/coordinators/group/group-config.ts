@@ -96,7 +96,10 @@ export type ConsumerGroupSettings = {
   readonly assignmentIntervalMs: number;
 };
 
-/** Returns a group's effective settings: its overrides, clamped to the broker's limits, or else the broker's values. */
+/**
+ * Returns a consumer group's effective settings. A group-level override is clamped to the broker's limits, and a
+ * setting without an override takes the broker's value.
+ */
 export function consumerGroupSettings(
   config: GroupCoordinatorConfig,
   image: MetadataImage,

@@ -66,11 +66,14 @@ export type GroupCoordinatorOptions = {
   readonly image: () => MetadataImage;
   readonly shares: Pick<ShareGroupsOptions, 'state' | 'endOffsets'>;
   /**
-   * Returns false if this broker may have lost leadership without knowing it. An OffsetFetch then commits a write
-   * first, to prove that this broker is still the leader.
+   * Returns false if this broker may have lost partition leadership without knowing it. In that case, the coordinator
+   * responds to an OffsetFetch only after replicating a no-op record, which proves that it is still the leader.
    */
   readonly isLeadershipCertain?: () => boolean;
-  /** Called when a partition fails to load. It has no coordinator until its next leader election. */
+  /**
+   * Called when a `__consumer_offsets` partition fails to load. Its groups have no coordinator until the partition's
+   * next leader election.
+   */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
 
@@ -119,7 +122,8 @@ export class GroupCoordinator {
   onMetadataUpdate(delta: MetadataDelta, image: MetadataImage): void {
     if (delta.topics === null || !this.#isActive) return;
     const { leading, following, removed } = delta.topics.localChanges(this.#options.nodeId);
-    // Handle removals first, because the same delta may recreate the topic.
+    // Unload removed partitions before loading new ones, because the same metadata delta may delete and recreate the
+    // offsets topic.
     for (const { topic, partition } of removed) if (topic === offsetsTopic) this.onResignation(partition, null);
     for (const { topic, partition, registration } of leading) {
       if (topic === offsetsTopic) this.onElection(partition, registration.leaderEpoch);
@@ -127,8 +131,8 @@ export class GroupCoordinator {
     for (const { topic, partition, registration } of following) {
       if (topic === offsetsTopic) this.onResignation(partition, registration.leaderEpoch);
     }
-    // Include topics that were recreated under the same name. Their stored offsets all belong to the old topic, because
-    // none can have been committed for the new one yet.
+    // Delete the committed offsets of every deleted topic, even if this delta recreates it under the same name. All
+    // stored offsets belong to the old topic, because none can have been committed for the new one yet.
     const deleted = new Set([...delta.topics.deleted.values()].map(({ name }) => name));
     deleted.delete(offsetsTopic);
     this.#onTopicsChanged(delta.topics, image);
@@ -241,7 +245,8 @@ export class GroupCoordinator {
     return this.#write(
       this.partitionFor(request.groupId),
       (machine) => machine.membership.heartbeat(request),
-      // While the partition is loading, there is no reason yet to reject the member, so the heartbeat succeeds.
+      // A Heartbeat succeeds while the offsets partition is still loading, because the coordinator cannot yet tell
+      // whether the member is invalid.
       (code) => ({ errorCode: code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.NONE : code }),
     );
   }
@@ -254,7 +259,8 @@ export class GroupCoordinator {
       (machine) => machine.membership.leave(groupId, members),
       (code) => {
         if (code !== ErrorCode.UNKNOWN_MEMBER_ID) return { errorCode: code, members: [] };
-        // The group does not exist. Report UNKNOWN_MEMBER_ID for each member rather than for the request.
+        // The group does not exist. Return UNKNOWN_MEMBER_ID in each member's result, and NONE as the top-level error
+        // code.
         const unknown = members.map(({ memberId, groupInstanceId }) => ({
           memberId,
           groupInstanceId,
@@ -318,9 +324,10 @@ export class GroupCoordinator {
         failed,
       );
     }
-    // Run the fetch as a write operation, so that it waits for in-flight offset commits and includes them. If
-    // leadership is uncertain, also write a record, which only the real leader can commit. Otherwise a coordinator that
-    // was frozen could return offsets that its successor has already advanced.
+    // Run the OffsetFetch as a write operation, so that it waits for in-flight offset commits and includes them. If
+    // this broker may have lost leadership, also append a no-op record, which only the real leader can get replicated.
+    // Without that record, a coordinator resuming from a freeze could return offsets that its successor has already
+    // advanced.
     const operation = (machine: GroupMachine): GroupDecision<FetchedOffsets> => ({
       records: isCertain ? [] : [leadershipCheckRecord(query.groupId)],
       isReplayed: false,
@@ -467,8 +474,9 @@ export function failedTxnOffsetCommit(
 }
 
 /**
- * Consumers before 3.9 do not handle COORDINATOR_NOT_AVAILABLE in OffsetFetch. NOT_COORDINATOR makes them rediscover
- * the coordinator and retry.
+ * Maps an internal error to the code that OffsetFetch returns. Replication errors become NOT_COORDINATOR, which makes
+ * consumers rediscover the coordinator and retry. COORDINATOR_NOT_AVAILABLE is avoided because consumers before 3.9 do
+ * not handle it in OffsetFetch.
  */
 function fetchErrorCode(code: number): number {
   switch (code) {

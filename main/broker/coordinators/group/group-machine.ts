@@ -243,7 +243,8 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
       return;
     }
     if (this.groups.get(groupId) === null) {
-      // Offsets without a group come from consumers with manually assigned partitions. Create a simple group for them.
+      // Offsets without a group record come from consumers with manually assigned partitions. Create an empty classic
+      // group without a protocol type for them, which Kafka calls a simple group.
       this.groups.put(new ClassicGroup(groupId, null), offset);
     }
     const committed = {
@@ -298,7 +299,8 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
     for (const group of this.groups.revertFrom(offset)) {
       if (group instanceof ClassicGroup) this.#rebalance.dissolve(group, ErrorCode.COORDINATOR_NOT_AVAILABLE);
       this.#context.changed(group.groupId);
-      // If a migration was rolled back, restart the timers of the restored group's members.
+      // If the rollback restored an earlier group under this id, as after a failed protocol migration, restart the
+      // timers of that group's members.
       const restored = this.groups.get(group.groupId);
       if (restored instanceof ClassicGroup) this.#rebalance.restored(restored);
       else if (restored instanceof ConsumerGroup) this.#consumerMembership.loaded(restored);

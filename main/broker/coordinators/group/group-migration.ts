@@ -102,8 +102,9 @@ export class GroupMigration {
     member: ClassicGroupMember,
     refuse: (why: string) => CoordinatorError,
   ): ConsumerGroupMember {
-    // Use the metadata of the member's first protocol if it has none for the group's protocol. No protocol is selected
-    // before the first generation, and a member that joined later may not support the selected one.
+    // If the member has no metadata for the group's selected protocol, use the metadata of its own first protocol. This
+    // happens before the first generation, when no protocol is selected yet, or if a later member does not support the
+    // selected protocol.
     const metadata = member.metadata(classic.protocolName ?? '') ?? member.protocols[0]?.metadata ?? null;
     const assignment = readAssignment(member.assignment);
     const subscription = metadata === null ? null : readSubscription(metadata);
@@ -196,8 +197,8 @@ export class GroupMigration {
   ): GroupDecision<null> & { readonly classic: ClassicGroup } {
     const members = [...group.members.values()].filter(({ memberId }) => memberId !== replaced.memberId);
     const classic = this.#classicGroup(group, [...members, joining]);
-    // The records in `before` have moved the replaced member's state to the joining member's id, so write its
-    // tombstones under that id.
+    // The records in `before` have already moved the replaced member's state to the joining member's id, so the member
+    // tombstones must use the joining member's id.
     const tombstones = group
       .tombstones()
       .map((record) =>
@@ -223,8 +224,8 @@ export class GroupMigration {
     groups.put(classic, nextOffset());
     for (const member of classic.members.values()) this.#rebalance.touch(classic, member);
     changed(group.groupId);
-    // The in-memory state was updated directly, because the rebalance needs the classic group immediately. A failed
-    // write rolls it back.
+    // Do not replay these records: the classic group was installed in memory above, because the rebalance needs it
+    // immediately. The group registry rolls that change back if the write fails.
     return { records: [...tombstones, record], response: null, isReplayed: false };
   }
 

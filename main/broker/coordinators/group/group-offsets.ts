@@ -72,8 +72,8 @@ export class GroupOffsets {
     const { groupId, memberId } = request;
     const group = this.#context.groups.get(groupId);
     if (group === null) {
-      // The group does not exist. That is an error only if the commit has a generation. Otherwise, replaying the commit
-      // creates a simple group.
+      // The group does not exist. A commit that carries a generation or member epoch is rejected. A commit without one
+      // is accepted, and replaying it creates an empty classic group (a simple group).
       if (request.generationIdOrMemberEpoch >= 0) {
         throw new CoordinatorError(
           apiVersion >= groupNotFoundFrom ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION,
@@ -137,8 +137,9 @@ export class GroupOffsets {
   }
 
   /**
-   * Returns the topic's current id, used to hide offsets of an earlier topic with the same name. Such offsets remain if
-   * the group had no coordinator when the topic was deleted. Kafka would return them for the recreated topic.
+   * Returns the topic's current id, used to hide offsets that were committed for a deleted topic with the same name.
+   * Those stale offsets remain if the group had no coordinator when the topic was deleted. Kafka would return them for
+   * the recreated topic.
    */
   #idOf(topic: string): string {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;
@@ -264,8 +265,8 @@ function retentionStart(group: Group): ((committed: OffsetAndMetadata) => number
   if (!(group instanceof ClassicGroup)) return sinceCommit;
   if (group.protocolType === null) return sinceCommit;
   if (group.isEmpty) return (committed) => group.stateTimestampMs ?? committed.commitTimestampMs;
-  // The group is active. Offsets can only expire if its subscriptions are known, and only for topics that it no longer
-  // subscribes to.
+  // The group has members. Its offsets can expire only if it is a Stable group of consumers whose subscriptions are
+  // known, and only for topics that the group no longer subscribes to.
   return group.hasConsumers && group.subscribedTopics !== null && group.state === 'Stable' ? sinceCommit : null;
 }
 
@@ -279,7 +280,8 @@ function validateClassicCommit(group: ClassicGroup, request: OffsetCommitRequest
   }
   group.validateMember(memberId, groupInstanceId);
   if (generationId !== group.generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
-  // Reject the commit, because the member's partitions may move to another member once the leader sends the assignment.
+  // Reject commits while the group waits for the leader's assignment, because that assignment may move the member's
+  // partitions to another member.
   if (group.state === 'CompletingRebalance') throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
 }
 

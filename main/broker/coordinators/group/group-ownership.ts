@@ -32,7 +32,8 @@ export class GroupOwnership {
   }
 
   /**
-   * Registers the members of a loaded group without journaling them. Their partitions are journaled at the next change.
+   * Remembers the members of a freshly loaded group without adding journal events. A member's partitions are journaled
+   * the next time that they change.
    */
   loaded(group: Group): void {
     for (const memberId of group.members.keys()) this.#of(group.groupId).set(memberId, '');
@@ -57,8 +58,8 @@ export class GroupOwnership {
   // ── classic groups ──
 
   /**
-   * Journals the owned partitions from a JoinGroup: none with an eager assignor, and the retained ones with a
-   * cooperative assignor.
+   * Journals the partitions that a member still owns when it sends JoinGroup: none with an eager assignor, and the
+   * partitions that it kept with a cooperative assignor.
    */
   rejoined(group: ClassicGroup, member: ClassicGroupMember): void {
     if (!group.hasConsumers) return;
@@ -78,7 +79,7 @@ export class GroupOwnership {
     const { memberId } = record.key;
     const member = group.members.get(memberId);
     if (member === undefined) return this.removed(group.groupId, memberId);
-    // The member is being removed. The code that removes it journals that event.
+    // A tombstone means that the member is being removed. The code that removes the member adds the journal event.
     if (record.value === null) return;
     if (record.name.endsWith('MemberMetadata')) this.joined(group, member);
     if (!record.name.endsWith('CurrentMemberAssignment')) return;
@@ -108,7 +109,8 @@ export class GroupOwnership {
     const text = JSON.stringify(partitions);
     const known = this.#of(group.groupId);
     const before = known.get(memberId);
-    // Skip the event if the member's partitions are unchanged, or if it has none and none were journaled before.
+    // Add no journal event if the member's partitions are unchanged. Also add none for a new member that has no
+    // partitions yet.
     if (before === text || (before === '' && held.length === 0)) return;
     known.set(memberId, text);
     const { groupId } = group;
@@ -144,7 +146,7 @@ function ownedBy(metadata: Buffer | undefined): Partition[] {
     const { ownedPartitions } = consumerProtocolSubscription.decodeFrom(metadata.subarray(2), version);
     return ownedPartitions.flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition })));
   } catch (error) {
-    // The metadata is opaque to the coordinator, so a parse failure is not an error.
+    // Clients may send any bytes as protocol metadata, so treat metadata that cannot be parsed as owning no partitions.
     if (error instanceof ProtocolError) return [];
     throw error;
   }

@@ -100,7 +100,8 @@ export class GroupRebalance {
     group.lastEvent = journal.record(entry, group.lastEvent);
     changed(groupId);
     if (isInitial) {
-      // The group was empty, so apply the initial rebalance delay. More members are probably starting at the same time.
+      // The group was empty, so wait for `group.initial.rebalance.delay.ms`, because more members are probably starting
+      // at the same time.
       const delayMs = config.groupInitialRebalanceDelayMs;
       this.#delayInitial(groupId, delayMs, Math.max(group.rebalanceTimeoutMs - delayMs, 0));
       return noOpDecision;
@@ -145,7 +146,8 @@ export class GroupRebalance {
     if (group.isEmpty) {
       const entry = { kind: 'group.empty', groupId, generation: group.generationId } as const;
       group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
-      // A failed write is harmless: after a reload, the previous generation's members would simply time out.
+      // Ignore a failure to write this record. After a reload, the previous generation's members would reappear and
+      // then expire with their sessions.
       return { records: [groupMetadataRecord(group, new Map())], response: null, isReplayed: false };
     }
     this.#respondToJoins(group);
@@ -243,7 +245,8 @@ export class GroupRebalance {
         protocolName: isFine ? group.protocolName : null,
         assignment: member.assignment,
       });
-      // The member's session could not expire while it was waiting for the leader, so restart its timer now.
+      // Restart the member's session timer, because the session was exempt from expiry while the member waited for its
+      // SyncGroup response.
       if (wasWaiting) this.touch(group, member);
     }
   }

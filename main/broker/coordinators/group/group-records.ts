@@ -106,9 +106,9 @@ export function offsetCommitRecord(
 }
 
 /**
- * Builds a no-op record: an offset tombstone for the empty topic name, which cannot exist. Committing it proves that
- * the in-sync replicas still follow this leader. Every Kafka version replays it without effect, and compaction removes
- * it.
+ * Builds a no-op record: an offset tombstone for the empty topic name, which cannot exist. If the high watermark passes
+ * this record, the in-sync replicas still follow this leader. Kafka replays the record without effect, and compaction
+ * removes it.
  */
 export function leadershipCheckRecord(groupId: string): GroupCoordinatorRecord {
   return offsetTombstone(groupId, '', 0);

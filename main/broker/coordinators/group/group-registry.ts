@@ -1,5 +1,5 @@
-// The groups of one partition, keyed by id. A change must be rolled back if its record cannot be appended, so each one
-// is kept in an undo log until its offset is committed.
+// The groups of one `__consumer_offsets` partition, keyed by group id. Each change to a group stays in an undo log
+// until the high watermark passes its record, so that the change can be rolled back if the append fails.
 
 import { assert } from '../../../core/assert.ts';
 import { ClassicGroup } from './classic-group.ts';
@@ -11,7 +11,9 @@ export type Group = ClassicGroup | ConsumerGroup | ShareGroup | StreamsGroup;
 
 type Undo =
   | { readonly offset: number; readonly groupId: string; readonly before: Group | null }
-  /** The undo entry for a change inside a group, as opposed to adding or removing the group. */
+  /**
+   * An undo entry for a change within a group. The other kind of entry undoes the addition or removal of a whole group.
+   */
   | { readonly offset: number; readonly groupId: string; readonly undo: () => void };
 
 export class GroupRegistry {
@@ -67,7 +69,10 @@ export class GroupRegistry {
     this.#undos = this.#undos.filter((undo) => undo.offset >= offset);
   }
 
-  /** Rolls back all changes from `offset` on. Returns the group objects that this removed or replaced. */
+  /**
+   * Rolls back all changes made by records at or after `offset`. Returns the group objects that the rollback removed or
+   * replaced.
+   */
   revertFrom(offset: number): Group[] {
     const gone = new Map<string, Group>();
     for (let undo = this.#undos.at(-1); undo !== undefined && undo.offset >= offset; undo = this.#undos.at(-1)) {

@@ -104,11 +104,12 @@ function hostOf(clientHost: string): string {
 export function parseAssignedPartitions(assignment: Buffer): { topic: string; partition: number }[] {
   if (assignment.length < 2) return [];
   try {
-    // Skip the version prefix. Every later version starts with the fields of version 0.
+    // Skip the assignment's version prefix and decode it as version 0, whose fields come first in every later version.
     const { assignedPartitions } = consumerProtocolAssignment.decodeFrom(assignment.subarray(2), 0);
     return assignedPartitions.flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition })));
   } catch (error) {
-    // The assignment is opaque to the coordinator, so a parse failure is not an error.
+    // Clients may send any bytes as an assignment, so treat an assignment that cannot be parsed as having no
+    // partitions.
     if (error instanceof ProtocolError) return [];
     throw error;
   }

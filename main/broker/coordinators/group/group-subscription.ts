@@ -1,5 +1,5 @@
-// Computes a consumer group's combined subscription, including member changes that are not replayed yet, and the hash
-// that detects changes to the subscribed topics.
+// Computes a consumer group's combined subscription, including member changes whose records are not replayed yet. Also
+// computes the metadata hash that detects changes to the subscribed topics.
 
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import type { TopicImage } from '../../metadata/topics-image.ts';
@@ -8,7 +8,10 @@ import type { ConsumerGroupMember } from './consumer-group-member.ts';
 import type { ResolvedRegex } from './consumer-group-records.ts';
 import { xxh3 } from './xxh3.ts';
 
-/** A member that is joining, changing or leaving, before its records are replayed. */
+/**
+ * A pending change to one member, whose records are not replayed yet. `before` is null for a joining member, and
+ * `after` is null for a leaving one.
+ */
 export type MemberChange = { readonly before: ConsumerGroupMember | null; readonly after: ConsumerGroupMember | null };
 
 export type Subscription = {
@@ -84,8 +87,8 @@ const hashFormat = 0;
 type KnownHash = { readonly topic: TopicImage; readonly cluster: MetadataImage['cluster']; readonly hash: bigint };
 
 /**
- * Computes topic metadata hashes exactly as Kafka does, so that a hash stored by either implementation is valid for the
- * other.
+ * Computes topic metadata hashes exactly as Kafka does, so that a hash stored by Kafka is valid in Highwater and vice
+ * versa.
  */
 export class MetadataHashes {
   readonly #known = new Map<string, KnownHash>();

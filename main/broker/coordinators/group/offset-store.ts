@@ -1,6 +1,6 @@
-// The committed offsets of all groups in one `__consumer_offsets` partition, kept in two layers. `newest` includes
-// records that are not replicated yet, and is used for decisions. `committed` includes only records below the high
-// watermark, and serves client reads.
+// The committed offsets of all groups in one `__consumer_offsets` partition, kept in two layers. The `newest` layer
+// includes records that are not replicated yet, and is what write operations see. The `committed` layer includes only
+// records below the high watermark, and serves read-only requests.
 
 import { assert } from '../../../core/assert.ts';
 import type { OffsetAndMetadata } from './group-records.ts';
@@ -31,7 +31,7 @@ export type OffsetLayer = 'newest' | 'committed';
 
 export class OffsetStore {
   readonly #groups = new Map<string, Topics>();
-  /** The uncommitted changes, in offset order. */
+  /** The offset changes whose records are not below the high watermark yet, in log order. */
   #changes: Change[] = [];
   /** Offsets in open transactions, by producer id and group. */
   readonly #pending = new Map<number, Map<string, PendingTopics>>();
@@ -87,7 +87,10 @@ export class OffsetStore {
     if (value === null) this.#forgetPending(groupId, topic, partition);
   }
 
-  /** Commits the changes below `offset`. Returns the groups whose committed offsets changed. */
+  /**
+   * Moves the changes whose records are below log offset `offset` into the `committed` layer. Returns the groups whose
+   * offsets changed in that layer.
+   */
   commitUpTo(offset: number): ReadonlySet<string> {
     const groups = new Set<string>();
     let count = 0;
@@ -144,8 +147,9 @@ export class OffsetStore {
   }
 
   /**
-   * Applies or discards a transaction's offsets. A plain commit that was written after the transactional one takes
-   * precedence. `markerOffset` is the log offset of the transaction marker.
+   * Applies a transaction's pending offsets on COMMIT, or discards them on ABORT. A non-transactional offset commit
+   * that comes later in the log than the transactional one takes precedence. `markerOffset` is the log offset of the
+   * transaction marker.
    */
   endTransaction(producerId: number, type: 'COMMIT' | 'ABORT', markerOffset: number): void {
     const groups = this.#pending.get(producerId);

@@ -22,7 +22,10 @@ export type ReconcileInput = {
   readonly targetEpoch: number;
   readonly target: TopicPartitions;
   readonly subscribedTopicIds: ReadonlySet<string>;
-  /** Whether this request changed the subscription. Partitions of unsubscribed topics are then revoked immediately. */
+  /**
+   * Whether this request changed the member's subscription. If so, the member must revoke the partitions of
+   * unsubscribed topics without waiting for a new target assignment.
+   */
   readonly hasSubscriptionChanged: boolean;
   readonly isOwned: (topicId: string, partition: number) => boolean;
   readonly reported: ReportedPartitions;
@@ -41,7 +44,8 @@ export function reconcile(input: ReconcileInput): ConsumerGroupMember {
     case 'unreleased':
       return advance(input, member.memberEpoch);
     case 'unknown':
-      // The state was written by a newer Kafka version. The member must rejoin without partitions.
+      // The member's state was written by a newer Kafka version and is not understood here. Fence the member unless it
+      // reports that it owns no partitions.
       if (reported === null || reported.length > 0) {
         throw new CoordinatorError(
           ErrorCode.FENCED_MEMBER_EPOCH,
@@ -52,7 +56,10 @@ export function reconcile(input: ReconcileInput): ConsumerGroupMember {
   }
 }
 
-/** Whether the member may still own any of the revoked partitions. Without a report, assume that it does. */
+/**
+ * Whether the member may still own any of the revoked partitions. True if its heartbeat did not list its owned
+ * partitions.
+ */
 function stillHolds(reported: ReportedPartitions, revoked: OwnedPartitions): boolean {
   if (reported === null) return true;
   return reported.some(({ topicId, partitions }) => {
@@ -62,8 +69,8 @@ function stillHolds(reported: ReportedPartitions, revoked: OwnedPartitions): boo
 }
 
 /**
- * Revokes only the partitions of unsubscribed topics. This is cheaper than a full step and does not advance the member
- * epoch.
+ * Revokes the member's partitions of topics that it no longer subscribes to. Unlike a full reconciliation step, this
+ * assigns nothing and does not advance the member epoch.
  */
 function dropUnsubscribed({ member, subscribedTopicIds, reported }: ReconcileInput): ConsumerGroupMember {
   const gone = [...member.assigned].filter(([topicId]) => !subscribedTopicIds.has(topicId));
@@ -95,7 +102,8 @@ function advance(input: ReconcileInput, memberEpoch: number): ConsumerGroupMembe
       epochs.set(partition, epoch);
     }
     const missing = [...(wanted ?? [])].filter((partition) => held?.has(partition) !== true);
-    // A partition that this member itself is revoking can be assigned back to it.
+    // A partition that is pending revocation from this same member does not count as owned by another member, so it can
+    // be assigned again immediately.
     const ownRevoked = member.pendingRevocation.get(topicId);
     const free = missing.filter((partition) => !isOwned(topicId, partition) || ownRevoked?.has(partition) === true);
     if (free.length < missing.length) isWaiting = true;

@@ -24,7 +24,7 @@ export type RegexChange = 'none' | 'changed' | 'resolved';
 
 /** The minimum interval between two resolutions of a group's regexes, as in Kafka. */
 const refreshMinIntervalMs = 10_000;
-/** Matching yields to the event loop after this long. */
+/** Regex matching yields to the event loop after running for this long. */
 const timeSliceMs = 20;
 
 /** The progress of matching all of a group's regexes against all topic names. */
@@ -130,7 +130,8 @@ export class RegexSubscriptions {
     const timerKey = `regex\0${groupId}`;
     if (matching.at < names.length) timers.schedule(timerKey, 0, () => this.#continueMatching(matching));
     else if (group === null || wantedBy(group).every(isKnown)) this.#context.run(() => this.#resolveAll(matching));
-    // A member subscribed to another regex in the meantime, so start over.
+    // A member subscribed to an additional regex while the matching was in progress, so restart the matching with all
+    // current regexes.
     else timers.schedule(timerKey, 0, () => this.#begin(groupId, mayDescribe));
   }
 
@@ -147,7 +148,7 @@ export class RegexSubscriptions {
     const resolved = new Map<string, ResolvedRegex>();
     let hasChanged = false;
     for (const { regex, topics: matched } of expressions) {
-      // The regex's last subscriber may have left in the meantime.
+      // Skip a regex whose last subscriber left while the matching was in progress.
       if (countOf(group, regex) === 0) continue;
       const topics = matched
         .filter((name) => image.topics.byName.has(name) && (mayDescribe === null || mayDescribe(name)))

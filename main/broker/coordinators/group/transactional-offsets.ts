@@ -16,7 +16,10 @@ import type { OffsetCommitTopics } from './group-offsets.ts';
 import { type GroupDecision, offsetCommitRecord } from './group-records.ts';
 import type { Group } from './group-registry.ts';
 
-/** Validate as OffsetCommit version 9, which consumer and streams groups require. */
+/**
+ * A TxnOffsetCommit is validated as if it were OffsetCommit version 9, the lowest version that consumer and streams
+ * groups accept.
+ */
 const offsetCommitValidationVersion = 9;
 
 export class TransactionalOffsets {
@@ -59,12 +62,13 @@ export class TransactionalOffsets {
 function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: OffsetCommitTopics): void {
   const { memberId, groupInstanceId, generationId } = request;
   if (group === null) {
-    // The group does not exist. That is an error only if the commit has a generation. Otherwise, replaying the commit
-    // creates a simple group.
+    // The group does not exist. A commit that carries a generation or member epoch is rejected. A commit without one is
+    // accepted, and replaying it creates an empty classic group (a simple group).
     if (generationId >= 0) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     return;
   }
-  // Requests before version 3 carry no group membership.
+  // TxnOffsetCommit before version 3 carries no generation, member id or instance id, so its sender cannot be validated
+  // as a member.
   const saysNothing = generationId < 0 && memberId === '' && groupInstanceId === null;
   if (group instanceof ClassicGroup) {
     if (group.state === 'Dead') throw new CoordinatorError(ErrorCode.COORDINATOR_NOT_AVAILABLE);
@@ -78,7 +82,7 @@ function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: 
     group.validateOffsetCommit(memberId, generationId, offsetCommitValidationVersion, topics);
   } catch (error) {
     if (!(error instanceof CoordinatorError) || error.code !== ErrorCode.STALE_MEMBER_EPOCH) throw error;
-    // Return ILLEGAL_GENERATION instead, because TxnOffsetCommit does not define STALE_MEMBER_EPOCH.
+    // Convert STALE_MEMBER_EPOCH to ILLEGAL_GENERATION, because TxnOffsetCommit does not define the former error.
     throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
   }
 }

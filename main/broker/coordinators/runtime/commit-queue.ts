@@ -1,6 +1,6 @@
-// The operations that are waiting for the high watermark of one coordinator partition. Offsets and deadlines both
-// increase in arrival order, so commits, timeouts and failures all release entries from the front. The queue is bounded
-// by the number of in-flight requests, and no entry outlives the write timeout.
+// A queue of the operations that are waiting for the high watermark of one coordinator partition. Required offsets and
+// deadlines both increase in arrival order, so entries always leave from the front, whether they succeed, time out or
+// fail. The queue holds only in-flight operations, and each is removed when its write timeout expires.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';

@@ -1,10 +1,11 @@
-// The replicated state machine of one internal topic partition, for as long as this broker leads it.
+// The replicated state machine of one internal topic partition, for as long as this broker leads the partition.
 //
-// An operation's records are replayed immediately and written in one batch with those of concurrent operations. Its
-// response is sent once the high watermark has passed them.
+// An operation's records are applied to the in-memory state immediately, and are appended in one batch together with
+// the records of concurrent operations. The operation's response is sent once the high watermark has passed its
+// records.
 //
 // The lifecycle is initial → loading → active → closed. A partition that fails to load stays `failed` until an election
-// in a later epoch replaces it.
+// in a later leader epoch replaces it.
 
 import { toOffset, type LeaderEpoch, type PartitionId } from '../../../core/ids.ts';
 import { assert, present } from '../../../core/assert.ts';
@@ -41,7 +42,7 @@ export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M exte
   readonly batchBytesMax: number;
   /** Bytes per read while loading. */
   readonly loadBytes: number;
-  /** How long an operation waits for its commit (`offsets.commit.timeout.ms`). */
+  /** How long an operation waits for the high watermark to pass its records (`offsets.commit.timeout.ms`). */
   readonly writeTimeoutMs: number;
   /** Called if the log cannot be read or replayed. The partition has no coordinator until the next election. */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
@@ -53,7 +54,10 @@ export type SettleCallback<Response> = (errorCode: number, response: Response | 
 export type TransactionContext = {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** Null if the log already has the transaction open. */
+  /**
+   * Shows that the transaction coordinator has verified the transaction. Null if the transaction is already open in
+   * this partition's log.
+   */
   readonly verificationGuard: VerificationGuard | null;
 };
 
@@ -79,12 +83,13 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   leaderEpoch: LeaderEpoch;
   readonly #options: CoordinatorPartitionOptions<R, M>;
   /**
-   * Called when another writer has appended to the log. The state is then stale, and the partition must be reloaded.
+   * Called when records were appended to the log by something other than this coordinator. The in-memory state lacks
+   * those records, so the partition must be reloaded.
    */
   readonly #onForeignRecords: () => void;
   readonly #timers: KeyedTimers;
   readonly #commits: CommitQueue;
-  /** Reads that are waiting for the high watermark to reach `#readableFrom`. */
+  /** The read operations that are waiting for the high watermark to reach `#readableFrom`. */
   readonly #reads: CommitQueue;
   #machine: M | null = null;
   #stopWatching: () => void = () => {};
@@ -92,9 +97,9 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   /** Offset of the next record, counting the records in the open batch. */
   #nextOffset = 0;
   /**
-   * The log end offset at load time. Reads wait until the high watermark reaches it. A new leader's high watermark can
-   * lag behind the old leader's, so records below this offset may already have been acknowledged to clients, and a read
-   * that ignored them would go back in time.
+   * The log end offset at load time. Read operations wait until the high watermark reaches this offset. A new leader's
+   * high watermark can lag behind the old leader's, so records below this offset may already have been acknowledged to
+   * clients. A read that ignored those records would return older state than a client has already seen.
    */
   #readableFrom = 0;
   #batch: OpenBatch | null = null;
@@ -143,7 +148,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
       isWanted: () => this.state === 'loading',
       onLoaded: ({ endOffset, recordCount }) => {
         this.#activate(machine, endOffset);
-        // Most partitions are empty, and journaling their load would only add noise.
+        // Add no journal event for loading an empty partition, because most partitions are empty.
         if (recordCount === 0) return;
         const tookMs = clock.monotonicMs() - startedMs;
         this.#options.journal.record({
@@ -178,7 +183,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#machine = null;
     this.state = 'failed';
     this.#timers.cancelAll();
-    // A ReplicationError means that leadership was lost, and an unload follows. Report any other error.
+    // A ReplicationError means that this broker lost leadership, and the partition will be unloaded anyway. Report only
+    // other errors as a failed load.
     if (!(error instanceof ReplicationError)) this.#options.onLoadFailed?.(this.partition, error);
   }
 
@@ -218,8 +224,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
       settle(errorCode, errorCode === ErrorCode.NONE ? response : null);
     };
     if (records.length > 0) this.#stage(machine, decision, done);
-    // Even a decision without records may depend on uncommitted state, so its response waits for that state to be
-    // committed.
+    // An operation that writes no records may still have read state that is not replicated yet, so its response also
+    // waits until the earlier records are replicated.
     else if (this.#batch !== null) this.#batch.waits.push(done);
     else if (this.#nextOffset > this.#highWatermark) this.#await(done);
     else done(ErrorCode.NONE);
@@ -282,7 +288,10 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#settleWhenCommitted(machine, settle);
   }
 
-  /** Appends immediately; the caller must flush the open batch first. Errors from the log are rethrown. */
+  /**
+   * Appends a batch to the log immediately and returns its first offset. The caller must first flush the batch that is
+   * being accumulated. Errors from the log propagate to the caller.
+   */
   #append(records: Buffer, terms: TransactionalAppendOptions): number {
     const { host, topic } = this.#options;
     const { firstOffset, lastOffset, committed } = host.append(topic, this.partition, records, this.leaderEpoch, terms);
@@ -296,7 +305,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   #settleWhenCommitted(machine: M, settle: (errorCode: number) => void): void {
-    // Apply the high watermark again, because the append may have advanced it before the records were replayed.
+    // Pass the current high watermark to the state machine again, because the append may have advanced it before the
+    // appended records were replayed.
     machine.commitUpTo(this.#highWatermark);
     this.#await(settle);
     this.#commits.release(this.#highWatermark);
@@ -336,8 +346,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     const { batchBytesMax } = this.#options;
     const room = batchBytesMax - (this.#batch?.builder.sizeInBytes ?? new BatchBuilder().sizeInBytes);
     if (bytes > room && this.#batch !== null) {
-      // This decision may depend on the records in the open batch. Flush them first, and fail if they cannot be
-      // written.
+      // This operation's records do not fit in the current batch, so append that batch first. If that append fails,
+      // fail this operation too, because it may depend on the records in that batch.
       const { waits } = this.#batch;
       let failure: number = ErrorCode.NONE;
       waits.push((errorCode) => void (failure = errorCode));
@@ -398,8 +408,9 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     try {
       const appended = host.append(topic, this.partition, batch.builder.build(), this.leaderEpoch);
       appended.committed.catch((error: unknown) => this.#commitFailed(error));
-      // Another writer appended to the partition, so reload it as Kafka does. This can happen because the client id
-      // `__admin_client` may write to internal topics.
+      // An unexpected offset means that something other than this coordinator appended to the partition, so reload the
+      // partition as Kafka does. This can happen because a producer with the client id `__admin_client` may write to
+      // internal topics.
       if (appended.firstOffset !== batch.firstOffset) return this.#onForeignRecords();
       this.#batch = null;
     } catch (error) {
@@ -424,10 +435,14 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     for (const wait of batch.waits) wait(errorCode);
   }
 
-  /** Handles an append that will never be committed, normally because leadership was lost, by closing the partition. */
+  /**
+   * Closes the partition after an appended batch failed to replicate, which normally means that this broker lost
+   * leadership.
+   */
   #commitFailed(error: unknown): void {
     if (!(error instanceof ReplicationError)) throw error;
-    // The records were committed, although with too few replicas. As in Kafka, nothing is rolled back.
+    // With this error the high watermark did pass the records, although the ISR was smaller than `min.insync.replicas`.
+    // As in Kafka, nothing is rolled back.
     if (error.code === ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND) return;
     this.close();
   }

@@ -23,8 +23,8 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
   }
 
   /**
-   * Called when this broker becomes the leader. Loads the partition, unless the broker was already its leader and only
-   * the epoch changed.
+   * Called when this broker becomes the partition's leader. Loads the partition, or only updates its leader epoch if it
+   * is already loaded or loading.
    */
   onElection(partition: number, leaderEpoch: LeaderEpoch): void {
     if (this.#isClosed) return;

@@ -24,7 +24,10 @@ export type LoaderOptions<R extends CoordinatorRecordShape> = {
   readonly machine: StateMachine<R>;
   /** Bytes per read (`offsets.load.buffer.size`). */
   readonly loadBytes: number;
-  /** Returns false once the load is obsolete. The loader then stops without calling back. */
+  /**
+   * Returns false once the result of the load is no longer needed. The loader then stops without calling `onLoaded` or
+   * `onFailed`.
+   */
   readonly isWanted: () => boolean;
   readonly onLoaded: (result: { readonly endOffset: Offset; readonly recordCount: number }) => void;
   readonly onFailed: (error: unknown) => void;
@@ -58,7 +61,8 @@ export class PartitionLoader<R extends CoordinatorRecordShape> {
       step();
     } catch (error) {
       if (!(error instanceof CodecNotLoaded)) this.#options.onFailed(error);
-      // No record of that batch was replayed yet, so the read can be repeated once the codec is loaded.
+      // Load the missing compression codec and read the chunk again. That is safe because no record of the compressed
+      // batch has been replayed yet.
       else prepareCompression(error.codec).then(() => this.#guarded(() => this.#readChunk()), this.#options.onFailed);
     }
   }

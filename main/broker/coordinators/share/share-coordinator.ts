@@ -55,8 +55,8 @@ export type ShareCoordinatorOptions = {
   readonly journal: Journal;
   readonly image: () => MetadataImage;
   /**
-   * Returns false if this broker may have lost leadership without knowing it. A read then commits a write first, to
-   * prove that this broker is still the leader.
+   * Returns false if this broker may have lost partition leadership without knowing it. In that case, the coordinator
+   * responds to a state read only after replicating a record, which proves that it is still the leader.
    */
   readonly isLeadershipCertain?: () => boolean;
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
@@ -106,7 +106,8 @@ export class ShareCoordinator {
   onMetadataUpdate(delta: MetadataDelta): void {
     if (delta.topics === null || !this.#isActive) return;
     const { leading, following, removed } = delta.topics.localChanges(this.#options.nodeId);
-    // Handle removals first, because the same delta may recreate the topic.
+    // Unload removed partitions before loading new ones, because the same metadata delta may delete and recreate the
+    // share state topic.
     for (const { topic, partition } of removed) if (topic === shareStateTopic) this.#resign(partition, null);
     for (const { topic, partition, registration } of leading) {
       if (topic === shareStateTopic) this.#runtime.onElection(partition, registration.leaderEpoch);
@@ -281,8 +282,8 @@ export class ShareCoordinator {
    */
   #prune(): void {
     for (const partition of this.#runtime.partitions) {
-      // Use a write without records, which completes once all earlier records are committed. This ensures that records
-      // are deleted only after the snapshots that supersede them are committed.
+      // Run this as a write operation without records, which completes only when all earlier records are replicated.
+      // Old records are thus deleted only after the snapshots that supersede them are safe.
       this.#runtime.write(
         partition,
         (machine) => ({ records: [], response: machine.redundantBefore }),

@@ -144,9 +144,9 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
   }
 
   /**
-   * Returns the state to a new partition leader and records its leader epoch, which fences late writes from previous
-   * leaders. With `needsProof`, a record is always written: committing it proves that this coordinator is still the
-   * leader.
+   * Returns a share partition's state to its new leader and stores that leader's epoch, which fences late writes from
+   * previous leaders. If `needsProof` is true, a record is written even if the epoch is unchanged, because replicating
+   * it proves that this coordinator still leads its own partition.
    */
   read(
     key: SharePartitionKey,
@@ -199,8 +199,8 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
     const { clock, config } = this.#options;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
-    // Write nothing if every partition's latest snapshot is already a cold snapshot (one written without a state
-    // change). More snapshots would not allow further pruning.
+    // Write nothing if the latest snapshot of every share partition is already a cold snapshot, that is, one written
+    // periodically without a state change. Further snapshots would not allow more of the log to be pruned.
     if (states.every((state) => state.createTimestampMs !== state.writeTimestampMs)) return [];
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)
@@ -250,8 +250,9 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
 }
 
 /**
- * Keeps a write from lowering the start offset. Such a write is a delayed request from the same leader epoch that later
- * writes have overtaken. Its state batches beyond the current start offset still apply.
+ * Returns the write request with its start offset raised to the stored one, if it was lower. A lower start offset
+ * indicates a delayed request from the same leader epoch that later writes have overtaken. The request's state batches
+ * beyond the stored start offset still apply.
  */
 function clampStartOffset(
   { startOffset, deliveryCompleteCount }: ShareState,

@@ -40,7 +40,7 @@ it('drops offsets below the start offset', () => {
   expect(combineStateBatches([batch(0, 9)], [batch(10, 19, 2)], 12)).toEqual([batch(12, 19, 2)]);
 });
 
-it('a batch that spans several others applies only to the gaps between them if they take precedence', () => {
+it('a batch that spans several higher-priority batches fills only the gaps between them', () => {
   const before = [batch(0, 4, 0, 2), batch(10, 14, 0, 2)];
   expect(combineStateBatches(before, [batch(2, 20, 0, 1)], -1)).toEqual([
     batch(0, 4, 0, 2),

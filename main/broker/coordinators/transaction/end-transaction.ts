@@ -26,11 +26,11 @@ export type EndTransactionRequest = {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly type: 'COMMIT' | 'ABORT';
-  /** Derived from the request's API version. */
+  /** The transaction version that the client uses, derived from the API version of its EndTxn request. */
   readonly transactionVersion: number;
 };
 
-/** A fresh producer id that the decision may use, or null if none is available. */
+/** An unused producer id to switch to if the current id's epoch is exhausted, or null if none is available. */
 type NextProducerId = number | null;
 
 /**
@@ -62,7 +62,10 @@ export function decideFencingAbort(
   return prepare(current, 'ABORT', transactionVersion, nextProducerId, nowMs);
 }
 
-/** Whether ending this transaction needs a new producer id, because the epoch bump would exhaust the current one. */
+/**
+ * Whether ending this transaction requires a new producer id, because the current id has no epochs left for the epoch
+ * bump.
+ */
 export function needsNewProducerId(current: TransactionMetadata, transactionVersion: number): boolean {
   return supportsEpochBump(transactionVersion) && isEpochExhausted(current.producerEpoch);
 }
@@ -102,8 +105,8 @@ function decideWithEpochBump(
   nowMs: number,
 ): TransactionMetadata | null {
   const { producerId, producerEpoch, type, transactionVersion } = request;
-  // Check this before the epochs. While the previous transaction is completing, the client may already use a newer
-  // epoch than the stored one.
+  // Check for a pending state change before validating the producer epoch. While the previous transaction is
+  // completing, the client may already use a newer epoch than the stored one.
   if (isPending) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
   const isAfterOverflow =
     current.previousProducerId === producerId && producerEpoch === producerEpochMax - 1 && current.producerEpoch === 0;
@@ -145,7 +148,8 @@ function prepare(
   if (!needsNewProducerId(current, transactionVersion)) {
     return transitionToPrepared(current, { type, transactionVersion, nextProducerId: noProducerId, nowMs });
   }
-  // The error is retriable: by the next attempt, a producer id block may have been allocated.
+  // No new producer id is available. Return a retriable error, because the controller may have allocated a block of ids
+  // by the client's next attempt.
   if (nextProducerId === null) throw new CoordinatorError(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
   return transitionToPrepared(current, { type, transactionVersion, nextProducerId, nowMs });
 }

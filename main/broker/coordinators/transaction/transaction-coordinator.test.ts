@@ -121,7 +121,7 @@ describe('EndTxn with transaction version 2', () => {
 });
 
 describe('EndTxn before transaction version 2', () => {
-  it('keeps the epoch, and accepts a retry only with the same result', async () => {
+  it('keeps the producer epoch, and accepts a retry only if it repeats the same commit or abort', async () => {
     const { harness, producer } = await withOpenTransaction(0);
     expect(await harness.end(producer, true, 0)).toMatchObject(fine);
     await harness.world.runFor(soon);
@@ -231,7 +231,8 @@ describe('timeouts, expiry and write failures', () => {
     await harness.world.runFor(2000);
     expect(await harness.state()).toBe('CompleteAbort');
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
-    // As in Kafka, an epoch one below the stored one is treated as a retry of the previous EndTxn.
+    // The timeout bumped the epoch. As in Kafka, an EndTxn with the previous epoch counts as a retry, and a retried
+    // commit of an aborted transaction gets INVALID_TXN_STATE.
     expect(await harness.end(producer, true)).toMatchObject(invalidState);
     expect(await harness.add(producer)).toBe(ErrorCode.PRODUCER_FENCED);
   });

@@ -123,7 +123,8 @@ export class TransactionCoordinator {
   onMetadataUpdate(delta: MetadataDelta): void {
     if (delta.topics === null || !this.#isActive) return;
     const { leading, following, removed } = delta.topics.localChanges(this.#options.nodeId);
-    // Handle removals first, because the same delta may recreate the topic.
+    // Unload removed partitions before loading new ones, because the same metadata delta may delete and recreate the
+    // transaction state topic.
     for (const { topic, partition } of removed) if (topic === transactionsTopic) this.onResignation(partition, null);
     for (const { topic, partition, registration } of leading) {
       if (topic === transactionsTopic) this.onElection(partition, registration.leaderEpoch);
@@ -244,8 +245,9 @@ export class TransactionCoordinator {
   // ── background operations ──
 
   /**
-   * Starts sending the markers of a prepared transaction. This is deferred because it is called while a commit is being
-   * applied, and a transaction without partitions would write its next record in the middle of that.
+   * Starts sending the markers of a prepared transaction. Sending is deferred because this method is called while the
+   * state machine is applying newly replicated records. A transaction without partitions completes at once, and would
+   * otherwise write its next record in the middle of that step.
    */
   #prepared(partition: number, metadata: TransactionMetadata): void {
     this.#options.clock.soon(() => {
@@ -254,8 +256,9 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Resumes writing markers for prepared transactions after a load. The read waits until the loaded log is committed,
-   * because markers must not be sent for a prepare record that could still be truncated.
+   * Resumes sending the markers of prepared transactions after the partition was loaded. It first waits until the high
+   * watermark has passed the loaded log, because markers must not be sent for a prepare record that could still be
+   * truncated.
    */
   #resume(partition: number): void {
     void this.#read(partition, (machine) => machine.prepared()).then(({ errorCode, value }) => {
@@ -281,7 +284,7 @@ export class TransactionCoordinator {
     const machine = this.#runtime.machine(partition);
     const takesId = machine?.endNeedsProducerId(seen.transactionalId, transactionVersion) === true;
     const freshId = takesId ? await this.#options.nextProducerId() : null;
-    // A failed abort is retried at the next timeout check.
+    // The result is ignored, because the next periodic check for timed-out transactions retries a failed abort.
     await this.#write(partition, (current) => current.abortTimedOut(seen, freshId));
   }
 
@@ -338,11 +341,14 @@ export class TransactionCoordinator {
 
 function settled<T>(code: number, value: T | null): Settled<T> {
   if (code !== ErrorCode.NONE) return { errorCode: responseErrorCode(code), value: null };
-  // A successful operation may have null as its response.
+  // Cast instead of checking for null, because null is a valid response of a successful operation.
   return { errorCode: ErrorCode.NONE, value: value as T };
 }
 
-/** Whether the error is retriable, meaning that this broker still appears to own the partition. */
+/**
+ * Whether an operation that failed with this error should be retried. These errors do not indicate that this broker has
+ * lost the partition.
+ */
 function isRetriable(errorCode: number): boolean {
   return (
     errorCode === ErrorCode.COORDINATOR_NOT_AVAILABLE ||

@@ -1,5 +1,6 @@
-// Journal events for transactions. An application that commits a hundred times per second would flood the journal, so
-// commits are sampled, and each event counts the skipped ones. Aborts and fencings are always recorded.
+// Adds journal events for transactions. An application that commits a hundred transactions per second would flood the
+// journal, so only a sample of the commits is journaled, with a count of the commits skipped. Aborts and fenced
+// producers are always journaled.
 
 import type { Journal, JournalEntry } from '../../../core/journal.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
@@ -31,7 +32,8 @@ export class TransactionJournal {
   }
 
   /**
-   * Records what is ending the transaction, for its journal event. If this is not called, the event names the client.
+   * Notes what is ending the transaction, such as a timeout or a new producer instance, for use in its journal event.
+   * By default, the event attributes the end to the client.
    */
   endedBy(transactionalId: string, by: EndedBy): void {
     this.#of(transactionalId).by = by;

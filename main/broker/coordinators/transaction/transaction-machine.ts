@@ -209,8 +209,8 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     if (isUsedUp && (expected === null || expected.producerEpoch === known.producerEpoch)) {
       return this.#begin(rotateProducerId(known, required(freshId), timeoutMs, expected !== null, nowMs));
     }
-    // The stored epoch is exhausted and is not the caller's, so a newer producer instance owns it. Fence the caller
-    // instead of allocating a new producer id.
+    // The stored epoch is exhausted and differs from the epoch in the request, so a newer producer instance owns this
+    // transactional id. Fence the requester instead of allocating a new producer id.
     if (isUsedUp) throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
     return this.#begin(bumpProducerEpoch(known, timeoutMs, expected?.producerEpoch ?? null, nowMs));
   }
@@ -281,7 +281,10 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     );
   }
 
-  /** Aborts a timed-out transaction, unless its state has changed since it was observed. */
+  /**
+   * Aborts a timed-out transaction, unless the transaction has changed since the timeout check took the snapshot
+   * `seen`.
+   */
   abortTimedOut(seen: TransactionMetadata, freshId: number | null): TransactionDecision<boolean> {
     const entry = this.#entries.get(seen.transactionalId);
     if (entry?.committed !== seen || entry.pending !== null) return { records: [], response: false };
@@ -335,7 +338,8 @@ function checked(current: TransactionMetadata | null, producerId: number, produc
 }
 
 /**
- * Whether the caller has the current producer id, or the previous one from before an exhausted epoch caused a new id.
+ * Whether the request carries the transactional id's current producer id. The previous producer id is also accepted if
+ * the request's epoch is exhausted, since that is what caused the id to change.
  */
 function isKnownProducer(
   known: TransactionMetadata,

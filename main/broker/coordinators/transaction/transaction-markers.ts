@@ -1,6 +1,6 @@
-// Sends the markers of prepared transactions to the partition leaders, and retries until all are written. Each broker
-// has at most one request in flight, which batches the markers queued for it. There is at most one job per
-// transactional id.
+// Sends the markers of prepared transactions to the partition leaders, and retries until all are written. At most one
+// WriteTxnMarkers request per broker is in flight, and it carries the markers queued for that broker. Each
+// transactional id has at most one transaction whose markers are being sent.
 
 import type {
   WriteTxnMarkersRequest,
@@ -31,7 +31,7 @@ type Job = {
   isOver: boolean;
 };
 
-/** The subset of a job's partitions that is sent to one broker. */
+/** The partitions of one prepared transaction whose markers are sent to the same broker. */
 type Part = { readonly job: Job; readonly partitions: Map<string, number[]> };
 
 type Destination = { queue: Part[]; isBusy: boolean };

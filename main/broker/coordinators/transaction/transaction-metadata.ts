@@ -42,7 +42,10 @@ export type TransactionMetadata = {
   readonly nextProducerId: number;
   /** The producer epoch, or −1 until the first one is assigned. */
   readonly producerEpoch: number;
-  /** The epoch before the producer's own last bump, used to recognize a retry. −1 if none. Not persisted. */
+  /**
+   * The epoch that the producer had before it last requested an epoch bump, used to recognize a retry of that request.
+   * −1 if there is none. Not persisted.
+   */
   readonly lastProducerEpoch: number;
   readonly timeoutMs: number;
   readonly state: TransactionState;
@@ -102,8 +105,8 @@ function transition(before: TransactionMetadata, change: Partial<TransactionMeta
 }
 
 /**
- * The InitProducerId transition to the next epoch. `expectedEpoch` is the producer's current epoch, or null for a new
- * instance.
+ * Returns the transaction metadata after InitProducerId has bumped the producer epoch. `expectedEpoch` is the epoch
+ * that the producer sent, or null for a new producer instance.
  */
 export function bumpProducerEpoch(
   before: TransactionMetadata,
@@ -131,7 +134,10 @@ export function bumpProducerEpoch(
   throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
 }
 
-/** The InitProducerId transition for an exhausted epoch. */
+/**
+ * Returns the transaction metadata after InitProducerId has switched to a new producer id because the old id's epoch is
+ * exhausted.
+ */
 export function rotateProducerId(
   before: TransactionMetadata,
   producerId: number,
@@ -176,13 +182,16 @@ export type PrepareOptions = {
   readonly nowMs: number;
 };
 
-/** The transition to PrepareCommit or PrepareAbort. Once its record is committed, the outcome cannot change. */
+/**
+ * Returns the transaction metadata in state PrepareCommit or PrepareAbort. Once the record for this state is
+ * replicated, the transaction's outcome cannot change.
+ */
 export function transitionToPrepared(before: TransactionMetadata, options: PrepareOptions): TransactionMetadata {
   const { type, transactionVersion, nextProducerId, nowMs } = options;
   const { producerEpoch } = before;
   const bump = supportsEpochBump(transactionVersion);
-  // Do not bump past the maximum epoch. Only an abort can get here with that epoch, and it must succeed, or the
-  // transaction could never end.
+  // Keep the epoch if it is already at the maximum. Only an abort can start from the maximum epoch, and that abort must
+  // succeed, or the transaction could never end.
   const nextEpoch = bump && producerEpoch < producerEpochMax ? producerEpoch + 1 : producerEpoch;
   return transition(before, {
     state: type === 'COMMIT' ? 'PrepareCommit' : 'PrepareAbort',

@@ -14,7 +14,10 @@ import {
   type TransactionState,
 } from './transaction-metadata.ts';
 
-/** A record that also carries `lastProducerEpoch` from the operation to its replay. That field is not persisted. */
+/**
+ * A transaction record with an extra in-memory field. `lastProducerEpoch` is passed from the operation to the replay of
+ * its record, and is not written to the log.
+ */
 type LiveRecord = TransactionCoordinatorRecord & { readonly lastProducerEpoch: number };
 
 export type TransactionDecision<Response> = Decision<TransactionCoordinatorRecord, Response>;

@@ -11,7 +11,7 @@ export type PlainMechanismOptions = {
   readonly sessionMsMax: number;
 };
 
-/** Kafka splits the message into at most this many parts. */
+/** Kafka splits a PLAIN authentication message at NUL bytes into at most this many parts. */
 const partsMax = 4;
 
 export function plainMechanism({ users, sessionMsMax }: PlainMechanismOptions): SaslMechanism {

@@ -110,7 +110,8 @@ describe('SaslAuthenticator states', () => {
     expect(response).toMatchObject({ errorCode: ErrorCode.NONE, errorMessage: '', sessionLifetimeMs: 0 });
     expect(client.source.principal).toBe('User:alice');
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
-    // The request goes to its handler, which returns ILLEGAL_SASL_STATE as on a plaintext listener.
+    // After the login, a further SaslHandshake goes to the ordinary handler, which returns ILLEGAL_SASL_STATE as on a
+    // plaintext listener.
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });
   });
 

@@ -66,7 +66,8 @@ const nonceBytes = 18;
  */
 export async function logIn(client: LoginChannel, credentials: SaslCredentials, random: Random): Promise<number> {
   const { mechanism } = credentials;
-  // Get the token before the handshake, because that may take longer than the listener is willing to wait.
+  // Obtain the OAuth token before the SASL handshake, because obtaining it may take longer than the broker waits for
+  // the next message.
   const token = mechanism === 'OAUTHBEARER' ? await credentials.token() : null;
   const handshake = await client.send(saslHandshakeApi, { mechanism });
   if (handshake.errorCode !== ErrorCode.NONE) {

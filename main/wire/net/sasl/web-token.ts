@@ -158,7 +158,7 @@ function jsonObject(text: string): Claims {
     const value = JSON.parse(text) as unknown;
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Claims;
   } catch {
-    // Invalid JSON is reported by the error below.
+    // Fall through to the "malformed JSON" error below.
   }
   throw new TokenRefused('malformed JSON');
 }

@@ -7,7 +7,7 @@ import { nativeLibrary } from '../native-library.ts';
 
 type Lz4Blocks = {
   compressSync(plain: Buffer): Buffer;
-  /** Treats the length prefix as an upper bound. */
+  /** Decompresses one block. The block's length prefix may be larger than the real uncompressed size. */
   uncompressSync(packed: Buffer): Buffer;
 };
 

@@ -37,7 +37,8 @@ export function snappyDecompress(source: Buffer, outputBytesMax: number): Buffer
 function decompressBlock(block: Buffer, outputBytesMax: number): Buffer {
   const { declared, start } = snappyBlockHeader(block);
   if (declared > outputBytesMax) throw new OutputTooLarge(outputBytesMax);
-  // Three input bytes expand to at most 64, so a much larger declared size is invalid. Reject it before allocating.
+  // Snappy expands three input bytes to at most 64 output bytes, so a declared size above 64 times the input is
+  // impossible. Reject the block before allocating its output.
   if (declared > block.length * 64) throw new Error('FAILED_TO_UNCOMPRESS: declares more than it can hold');
   return decodeSnappyBlock(block, start, Buffer.allocUnsafe(declared));
 }

@@ -16,7 +16,7 @@ const defaultLevel = 3;
 
 type Loading = { codec: ZstdCodec | null; promise: Promise<void> | null };
 
-/** A process-wide cache of the loaded library. The codec is set only once. */
+/** The zstd implementation in use, and its pending load if any, shared by the whole process. */
 const loaded: Loading = { codec: nativeCodec(), promise: null };
 
 export function isZstdReady(): boolean {
@@ -72,8 +72,8 @@ function decompressFrame(frame: Buffer, outputBytesMax: number, isTight: boolean
   try {
     return codec().decompress(frame, outputBytesMax);
   } catch (error) {
-    // If the buffer was smaller than the frame's maximum size, assume that the output did not fit. Otherwise the frame
-    // is corrupt.
+    // The codec's error does not say why it failed. If the output limit was below the frame's maximum size, assume that
+    // the output did not fit. Otherwise the frame is corrupt.
     if (isTight) throw new OutputTooLarge(outputBytesMax);
     throw error;
   }
@@ -119,7 +119,7 @@ function measureFrame(source: Buffer, start: number): FrameMeasure {
   if ((descriptor & 0x04) !== 0) at += 4;
   if (at > source.length) throw new Error('truncated inside a checksum');
   if (declared !== null && declared > bound) throw new Error('declares more than its blocks can hold');
-  // Report at least one byte, to distinguish an empty frame from a skippable one.
+  // Return an output size of at least one byte, because a size of 0 denotes a skippable frame rather than an empty one.
   return { endPosition: at, outputBytesMax: Math.max(1, declared ?? bound), declaredBytes: declared };
 }
 

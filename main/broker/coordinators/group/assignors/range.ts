@@ -8,7 +8,10 @@ import type { AssignorMember, AssignmentSpec } from './assignor.ts';
 type TopicShare = {
   readonly partitionCount: number;
   memberCount: number;
-  /** How many of the remaining members get one extra partition. */
+  /**
+   * How many of the members that have no range yet get one extra partition, because the partitions do not divide
+   * evenly.
+   */
   extraCount: number;
   nextPartition: number;
 };

@@ -120,7 +120,9 @@ function mostLoaded(
   return most;
 }
 
-/** Yields members in order of increasing load. Taking a member counts as adding one partition to its load. */
+/**
+ * A queue that returns the least loaded member first. Each time a member is taken, its load increases by one partition.
+ */
 class LoadQueue {
   readonly #order: number[];
   readonly #loads: Map<number, number>;

@@ -36,7 +36,7 @@ export class ShareGroup {
   topics: ShareTopics = noShareTopics;
   /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The group's latest journal event, used as the cause of the next one. */
+  /** The id of the group's latest journal event. The group's next journal event names it as its cause. */
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, ShareGroupMember>();
   readonly #targets = new Map<string, TopicPartitions>();
@@ -111,7 +111,8 @@ export class ShareGroup {
       }
       case 'ShareGroupCurrentMemberAssignment': {
         const { memberId } = record.key;
-        // This tombstone only releases the member's partitions. The member itself is removed by its metadata tombstone.
+        // A current-assignment tombstone only releases the member's partitions. The member itself is removed by its
+        // metadata tombstone.
         if (record.value === null && !this.#members.has(memberId)) return () => {};
         return this.#setMember(memberId, applyShareAssignmentRecord(this.#memberOrNew(memberId), record.value));
       }
@@ -147,7 +148,8 @@ export class ShareGroup {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
-    // On undo, force a metadata refresh, so that a topic change that was not persisted is detected again.
+    // Undoing this record also forces a topic metadata refresh, so that the next heartbeat detects again the topic
+    // change whose record was not written.
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 

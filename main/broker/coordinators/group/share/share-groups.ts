@@ -62,8 +62,8 @@ const invalidGroupId = { errorCode: ErrorCode.INVALID_GROUP_ID, errorMessage: 'T
 const noOffsets = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 
 /**
- * Kafka's share state persister rejects an empty or negative partition list, which fails the request for the whole
- * group.
+ * Whether a partition list is non-empty and has no negative index. In Kafka, an invalid list fails the request for the
+ * whole group, because its share state persister rejects the list.
  */
 const isValidPartitionList = (partitions: readonly number[]): boolean =>
   partitions.length > 0 && partitions.every((partition) => partition >= 0);
@@ -94,7 +94,8 @@ export class ShareGroups {
     );
     if (outcome.value === null) return { errorCode: outcome.errorCode };
     const { response, initialize } = outcome.value;
-    // Do not delay the response. The member gets these partitions in a later heartbeat.
+    // Initialize the share state in the background, without delaying the heartbeat response. The member is assigned
+    // these partitions in a later heartbeat.
     if (initialize !== null) void this.#initialize(groupId, initialize.stateEpoch, initialize.partitions);
     return response;
   }
@@ -289,8 +290,8 @@ export class ShareGroups {
 
   #write<T>(groupId: string, operation: (machine: GroupMachine) => GroupDecision<T>): Promise<Settled<T>> {
     const { runtime, partitionFor } = this.#options;
-    // The operation runs synchronously inside `write`. Capture its error, because the runtime passes on the code but
-    // not the message.
+    // Capture any CoordinatorError that the operation throws, because the runtime passes only the error code to the
+    // callback and the response also needs the message.
     let refusal: CoordinatorError | null = null;
     return new Promise((resolve) =>
       runtime.write(

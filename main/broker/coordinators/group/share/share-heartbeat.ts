@@ -93,7 +93,10 @@ export class ShareHeartbeat {
     this.#hashes = hashes;
   }
 
-  /** Errors are returned as a response rather than thrown, so that the client receives their message. */
+  /**
+   * Handles one heartbeat. Errors are returned in the response rather than thrown, so that the client receives the
+   * error message as well as the code.
+   */
   heartbeat(client: ClientIdentity, request: ShareGroupHeartbeatRequest): GroupDecision<ShareHeartbeatOutcome> {
     try {
       return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#beat(client, request);
@@ -110,7 +113,10 @@ export class ShareHeartbeat {
     return { records, response: { response: { memberId, memberEpoch }, initialize: null } };
   }
 
-  /** `what` selects the error text, which differs between a regular heartbeat and a leave. */
+  /**
+   * Returns the share group or throws GROUP_ID_NOT_FOUND. `what` starts the error message, which differs between a
+   * regular heartbeat and one that leaves the group.
+   */
   #existing(groupId: string, what: 'Share group' | 'Group' = 'Share group'): ShareGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ShareGroup) return group;
@@ -169,7 +175,8 @@ export class ShareHeartbeat {
     if (group.assignmentEpoch < group.epoch || group.isEmpty) return false;
     const { byId } = this.#context.image().topics;
     for (const [topicId, { name, partitions }] of group.topics.initialized) {
-      // A topic that was deleted while the group had no coordinator is still listed here, but can never be assigned.
+      // Skip topics that no longer exist. A topic that was deleted while the group had no coordinator is still listed
+      // as initialized, but can never be assigned.
       if (!group.isSubscribedTo(name) || !byId.has(topicId)) continue;
       const assigned = new Set<number>();
       for (const target of group.targets.values()) for (const each of target.get(topicId) ?? []) assigned.add(each);

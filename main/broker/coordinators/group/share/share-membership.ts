@@ -71,8 +71,8 @@ export class ShareMembership {
       if (!(group instanceof ShareGroup) || member === undefined) return noOpDecision;
       return {
         ...this.remove(group, member, `no heartbeat within ${timeoutMs} ms`),
-        // If the removal could not be written, the member is still in the group. Retry, or the member would never be
-        // removed.
+        // If the removal could not be written, the member is still in the group. Schedule another attempt, or the
+        // member would never be removed.
         onSettled: (errorCode) => {
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },

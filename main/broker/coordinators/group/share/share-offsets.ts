@@ -1,6 +1,7 @@
-// Decisions that track which partitions of a share group have state at the share coordinators (KIP-932). They cover
-// initialization, altering and deleting offsets, and group deletion. Each method is one decision on the group's latest
-// state, and share-groups.ts calls the share coordinators between them.
+// Coordinator operations that track which partitions of a share group have state at the share coordinators (KIP-932).
+// They cover initializing state, altering and deleting offsets, and deleting the group. Each method is one write
+// operation on the group's latest state. share-groups.ts sends the requests to the share coordinators between these
+// operations.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';

@@ -63,8 +63,8 @@ export function shareTopicsRecord(groupId: string, topics: ShareTopics, image: M
 }
 
 /**
- * Returns the subscribed partitions that have no state, including those whose initialization started so long ago that
- * it is assumed to have failed.
+ * Returns the subscribed partitions that have no share state yet. This includes partitions whose initialization started
+ * so long ago that it is assumed to have failed.
  */
 export function uninitializedPartitions(
   topics: ShareTopics,

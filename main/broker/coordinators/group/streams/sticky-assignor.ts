@@ -75,11 +75,13 @@ function compareSubtopologies(a: Task, b: Task): number {
   return a.subtopologyId < b.subtopologyId ? -1 : 1;
 }
 
-/** The order in which tasks are considered for staying with their member. */
+/**
+ * Sorts tasks by partition first. The assignor uses this order to decide which tasks stay with their current member.
+ */
 const byPartition = (a: Task, b: Task): number => a.partition - b.partition || compareSubtopologies(a, b);
 /**
- * The order in which the remaining tasks are distributed, so that each member gets a share of every subtopology,
- * including stateful ones.
+ * Sorts tasks by subtopology first. The assignor distributes unassigned tasks in this order, so that each member gets a
+ * share of every subtopology, including the stateful ones.
  */
 const bySubtopology = (a: Task, b: Task): number => compareSubtopologies(a, b) || a.partition - b.partition;
 
@@ -103,8 +105,8 @@ function previousHolders(members: readonly StreamsAssignorMember[], shares: read
 }
 
 /**
- * The task limit per member: remaining tasks divided by remaining members, rounded up. It is recomputed whenever a
- * member reaches it.
+ * The maximum number of tasks per member: the remaining tasks divided by the remaining members, rounded up. The limit
+ * is recomputed whenever a member reaches it.
  */
 class Quota {
   #perMember: number;
@@ -142,7 +144,10 @@ function assignActive(tasks: readonly Task[], shares: readonly Share[], before: 
     share.process.tasks.add(keyOf(task));
     quota.taken(share.active.length);
   };
-  /** Gives each task to the member that `holderOf` returns, if that member has room. Returns the tasks left over. */
+  /**
+   * Assigns each task to the member that `holderOf` returns, if that member is below its quota. Returns the tasks that
+   * remain unassigned.
+   */
   const keep = (open: readonly Task[], holderOf: (key: string) => Share | undefined): readonly Task[] =>
     open.filter((task) => {
       const holder = holderOf(keyOf(task));
@@ -151,7 +156,8 @@ function assignActive(tasks: readonly Task[], shares: readonly Share[], before: 
       return false;
     });
   const moving = keep(tasks, (key) => before.active.get(key));
-  // Prefer a member that had a standby of the task, because it does not need to restore the state.
+  // Prefer a member that had a standby copy of the task, because that member already has the task's state and need not
+  // restore it.
   const left = keep(moving, (key) => leastLoaded(before.standby.get(key) ?? []));
   for (const task of [...left].sort(bySubtopology)) {
     const share = leastLoaded(shares);

@@ -49,8 +49,8 @@ function describedTasks({ active, standby, warmup }: Tasks | HeldTasks) {
 }
 
 /**
- * Describes the group's topology. A topology that is ready has its resolved partition counts. Any other is described as
- * the members sent it.
+ * Describes the group's topology. If the topology is ready to run, the description includes its resolved partition
+ * counts. Otherwise it shows the topology as the members sent it.
  */
 function describedTopology({ topology, configured }: StreamsGroup): DescribedTopology | null {
   if (configured?.problem === null && configured.subtopologies !== null) {

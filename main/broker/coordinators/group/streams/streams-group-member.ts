@@ -130,7 +130,10 @@ function stateOf(code: number): StreamsMemberState {
   return code === stateCodes.unreleased ? 'unreleased' : 'unknown';
 }
 
-/** Kafka before 4.3 did not store per-task assignment epochs. The member epoch is used in that case. */
+/**
+ * Converts stored active tasks to a map of assignment epochs. Records written before Kafka 4.3 have no per-task epochs,
+ * so the member epoch is used for them.
+ */
 function epochsOf(stored: StreamsGroupCurrentMemberAssignmentValue['activeTasks'], memberEpoch: number): TaskEpochs {
   return new Map(
     stored.map(({ subtopologyId, partitions, assignmentEpochs }) => [

@@ -62,7 +62,9 @@ export class StreamsGroup {
   endpointEpoch = 0;
   /** The id of the member that requested a shutdown of the whole application. */
   shutdownRequestedBy: string | null = null;
-  /** The group state at the last journal check, used to detect state transitions. */
+  /**
+   * The group state that was last compared for the journal. A difference from the current state indicates a transition.
+   */
   reportedState: StreamsGroupState = 'Empty';
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, StreamsGroupMember>();
@@ -115,8 +117,8 @@ export class StreamsGroup {
   }
 
   /**
-   * Whether the topology needs this topic. This also applies to an empty group, which keeps its topology for future
-   * members.
+   * Whether the group's topology needs the given topic. This can be true for a group without members, because the group
+   * keeps its topology.
    */
   requires(topic: string): boolean {
     return this.topology !== null && requiredTopics(this.topology).has(topic);
@@ -138,8 +140,8 @@ export class StreamsGroup {
     const holds = (member: StreamsGroupMember, kind: keyof HeldTasks, id: string, partition: number): boolean =>
       has(member.assigned, kind, id, partition) || has(member.pendingRevocation, kind, id, partition);
     const own = this.#members.get(memberId);
-    // Count the member's assigned tasks as owned by its process, but not its tasks pending revocation. The member can
-    // then take a revoked task in another role as soon as it reports the revocation.
+    // The member's assigned tasks count as owned by its process, but its tasks pending revocation do not. This lets the
+    // member receive a revoked task in another role (active or standby) as soon as it reports the revocation.
     const isAssignedToSelf = (kind: keyof HeldTasks, id: string, partition: number): boolean =>
       own !== undefined && has(own.assigned, kind, id, partition);
     return {
@@ -162,14 +164,18 @@ export class StreamsGroup {
 
   /** Throws if an offset commit from this member and epoch must be rejected. */
   validateOffsetCommit(memberId: string, memberEpoch: number, apiVersion: number, topics: CommitTopics): void {
-    // The commit comes from an admin client or from a consumer with manually assigned partitions.
+    // Accept a commit without a member epoch while the group is empty. It comes from an admin client or from a consumer
+    // with manually assigned partitions.
     if (memberEpoch < 0 && this.isEmpty) return;
     const member = this.member(memberId);
     if (apiVersion < streamsCommitsFrom) throw new CoordinatorError(ErrorCode.UNSUPPORTED_VERSION);
     this.validateCommitEpoch(member, memberEpoch, topics);
   }
 
-  /** An older epoch is accepted for tasks that the member has owned since that epoch. */
+  /**
+   * Throws STALE_MEMBER_EPOCH unless the commit's epoch is valid. An epoch older than the member's is valid if the task
+   * of each committed partition was assigned to the member at or before that epoch.
+   */
   validateCommitEpoch(member: StreamsGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
     if (memberEpoch > member.memberEpoch) throw stale();
@@ -187,8 +193,8 @@ export class StreamsGroup {
   }
 
   /**
-   * A request without a member id and epoch is always allowed. It comes from an admin client, or from a client that
-   * does not send them.
+   * Throws unless an OffsetFetch names a current member and its epoch. A request with neither member id nor epoch is
+   * always allowed, as sent by admin clients and older consumers.
    */
   validateOffsetFetch(memberId: string | null, memberEpoch: number): void {
     if (memberId === null && memberEpoch < 0) return;
@@ -221,7 +227,8 @@ export class StreamsGroup {
       }
       case 'StreamsGroupCurrentMemberAssignment': {
         const { memberId } = record.key;
-        // This tombstone only releases the member's tasks. The member itself is removed by its metadata tombstone.
+        // A current-assignment tombstone only releases the member's tasks. The member itself is removed by its metadata
+        // tombstone.
         if (record.value === null && !this.#members.has(memberId)) return () => {};
         return this.#setMember(memberId, applyStreamsAssignmentRecord(this.#memberOrNew(memberId), record.value));
       }
@@ -253,7 +260,8 @@ export class StreamsGroup {
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
     Object.assign(this, values);
-    // On undo, force a metadata refresh, so that a topic change that was not persisted is detected again.
+    // Undoing this record also forces a topic metadata refresh, so that the next heartbeat detects again the topic
+    // change whose record was not written.
     return () =>
       void Object.assign(this, {
         ...epochs,

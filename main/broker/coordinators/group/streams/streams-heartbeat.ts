@@ -64,7 +64,10 @@ export class StreamsHeartbeat {
     this.#targets = new StreamsTargetAssignments(context);
   }
 
-  /** Errors are returned as a response rather than thrown, so that the client receives their message. */
+  /**
+   * Handles one heartbeat. Errors are returned in the response rather than thrown, so that the client receives the
+   * error message as well as the code.
+   */
   heartbeat(client: ClientIdentity, request: Request): GroupDecision<StreamsHeartbeatOutcome> {
     try {
       return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#beat(client, request);
@@ -264,7 +267,8 @@ function reportedTasks({ activeTasks, standbyTasks, warmupTasks }: Request): Tas
 function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, reported: Tasks | null): void {
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isGreater = memberEpoch > member.memberEpoch;
-  // The response with the latest epoch may have been lost, so the previous epoch can still be valid.
+  // The heartbeat response that announced the new epoch may have been lost. Accept the previous epoch, provided that
+  // every task the member reports is currently assigned to that member.
   const mayBeLate = memberEpoch === member.previousMemberEpoch && reported !== null;
   if (!isGreater && mayBeLate && isTaskSubset(reported, member.assigned)) return;
   throw new CoordinatorError(

@@ -90,8 +90,8 @@ export class StreamsMembership {
       if (!(group instanceof StreamsGroup) || member === undefined) return noOpDecision;
       return {
         ...this.remove(group, member, reason),
-        // If the removal could not be written, the member is still in the group. Retry, or the member would never be
-        // removed.
+        // If the removal could not be written, the member is still in the group. Schedule another attempt, or the
+        // member would never be removed.
         onSettled: (errorCode) => {
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },

@@ -54,7 +54,8 @@ export class StreamsTargetAssignments {
   #delayedTarget(groupId: string): GroupDecision<null> {
     const group = this.#context.groups.get(groupId);
     if (!(group instanceof StreamsGroup) || group.isEmpty || group.configured === null) return noOpDecision;
-    // The assignment interval applies to the delayed assignment too.
+    // Even after the initial rebalance delay, compute an assignment only if the group epoch is ahead and the assignment
+    // interval has passed.
     if (group.epoch <= group.assignmentEpoch || this.#isTooSoon(group)) return noOpDecision;
     const members = [...group.members.values()];
     const { records } = this.#compute(group, members, group.epoch, group.configured, group.assignmentConfigs);
