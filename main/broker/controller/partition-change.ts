@@ -168,7 +168,7 @@ function updateEligible(options: PartitionChangeOptions, target: Target): void {
     return;
   }
   const { partition, uncleanShutdownReplicas: unclean = [] } = options;
-  // Drop brokers that are removed from the replica set from the ELR, although Kafka keeps them there. A removed broker
+  // A broker that leaves the replica set must also leave the ELR, although Kafka keeps it there. A removed broker
   // deletes its log, and would start empty if it were assigned again.
   const isStillReplica = (id: number): boolean => partition.replicas.includes(id) && target.replicas.includes(id);
   const candidates = [...new Set([...target.eligible, ...partition.inSyncReplicas])].sort((a, b) => a - b);

@@ -64,7 +64,7 @@ export class TailCache {
     return new LogTailCache(this, isReadWhileFollowing);
   }
 
-  /** Called by LogTailCache to queue an entry. Evicts the oldest entries if the budget is exceeded. */
+  /** Called by LogTailCache to queue an entry. Evicts the oldest entries if the cache exceeds its memory limit. */
   add(entry: TailEntry): void {
     this.#queue.push(entry);
     this.#bytes += entry.heldBytes + entryOverheadBytes;
@@ -75,7 +75,7 @@ export class TailCache {
     while (this.#queue.length - this.#head > queueEntriesMax / 2) this.#dropOldest();
   }
 
-  /** Called by LogTailCache to release an entry. It stays in the queue until eviction reaches and skips it. */
+  /** Called by LogTailCache to release an entry. The entry stays in the queue until eviction reaches and skips it. */
   forget(entry: TailEntry): void {
     entry.isDropped = true;
     this.#bytes -= entry.heldBytes + entryOverheadBytes;

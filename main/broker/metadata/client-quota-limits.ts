@@ -15,7 +15,7 @@ export function resolveQuota(image: ClientQuotasImage, key: string, client: Quot
   const { principal } = client;
   const user = principal.startsWith(principalPrefix) ? principal.slice(principalPrefix.length) : principal;
   const clientId = client.clientId ?? '';
-  // In a quota entity, a null name stands for the default user or default client id. An entity that omits the user or
+  // In a quota entity, a null name represents the default user or default client id. An entity that omits the user or
   // the client id matches any value of it.
   const both = (userName: string | null, clientName: string | null): QuotaEntity => [
     { entityType: 'user', entityName: userName },

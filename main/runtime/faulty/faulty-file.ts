@@ -14,7 +14,7 @@ export type FaultyFileDependencies = {
   beginNames(): number;
   finishNames(mark: number): void;
   /**
-   * Tells the disk how many more bytes of memory this file uses for copies of synced data that was overwritten or
+   * Adds to the disk's total the extra memory that this file uses for copies of synced data that was overwritten or
    * truncated.
    */
   noteKept(bytes: number): void;
