@@ -1,6 +1,6 @@
 // Reads and formats the offset checkpoints, leader-epoch-checkpoint and partition.metadata in Kafka's text formats.
-// Parsing is strict. A missing file returns null and a damaged one throws DamagedCheckpointError, so the caller can handle
-// the two differently.
+// Parsing is strict. A missing file returns null and a damaged one throws DamagedCheckpointError, so the caller can
+// handle the two differently.
 
 import { toLeaderEpoch, toOffset, toTopicId, type TopicId } from '../../core/ids.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
