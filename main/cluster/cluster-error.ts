@@ -53,5 +53,5 @@ function denial(code: string): string {
   return `this user lacks a permission on the ${what}`;
 }
 
-/** Matches the message for a denied cluster operation, in which Kafka dumps the whole request with its buffers. */
+/** Matches Kafka's error message for a denied cluster operation, which contains a dump of the whole request. */
 const requestDump = /^Request Request\(.*\) needs (\w+) permission\.?$/s;

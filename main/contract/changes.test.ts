@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { endpointEffect } from './changes.ts';
 
-test('effectOf classifies validateOnly requests as harmless and an unclean election as a loss', () => {
+test('endpointEffect() classifies a validateOnly request as harmless and an unclean election as a loss', () => {
   expect(endpointEffect('topic.alterConfigs', { validateOnly: true })).toBe('none');
   expect(endpointEffect('topic.alterConfigs', { validateOnly: false })).toBe('loss');
   expect(endpointEffect('topic.electLeaders', { unclean: false })).toBe('change');

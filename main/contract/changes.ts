@@ -1,8 +1,9 @@
-// Classifies every cluster endpoint as reading, changing, or possibly causing a loss. Pure.
+// Classifies every cluster endpoint by its effect: `none` (read-only), `change`, or `loss` (may lose data, offsets,
+// access or availability). Pure.
 //
 // Two safeguards depend on this table. A read-only connection serves only requests whose effect is `none`, and the page
-// asks for confirmation before a `loss` on a production cluster. An endpoint that is classified too mildly bypasses
-// both.
+// asks for confirmation before a `loss` on a production cluster. Understating an endpoint's effect can disable both
+// safeguards for it.
 
 import type { ClusterEndpoint } from './contract.ts';
 
@@ -10,8 +11,8 @@ import type { ClusterEndpoint } from './contract.ts';
 export type EndpointEffect = 'none' | 'change' | 'loss';
 
 /**
- * The effect of each endpoint. The type requires an entry for every one, because read-only connections reject endpoints
- * that have none.
+ * The effect of each endpoint. The type requires an entry for every endpoint, because a read-only connection rejects an
+ * endpoint that has no entry.
  */
 const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'cluster.snapshot': 'none',
@@ -82,8 +83,8 @@ const effects: Readonly<Record<ClusterEndpoint, EndpointEffect>> = {
   'samples.group': 'none',
   'producers.presets': 'none',
   'producers.measurements': 'none',
-  // The remaining endpoints exist only on local clusters. Users break those on purpose, so none of these counts as a
-  // `loss`.
+  // The remaining endpoints exist only on local clusters, which users break on purpose. None of these endpoints is
+  // therefore classified as a `loss`.
   'broker.logTail': 'none',
   'drill.list': 'none',
   'drill.check': 'none',

@@ -60,7 +60,7 @@ export function javaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
  * .NET.
  */
 export function librdkafkaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
-  // The application must supply the tokens through a callback. See `loginNote`.
+  // With librdkafka, the application must supply AWS IAM tokens through a callback. See `loginNote`.
   if (mechanism === 'AWS_MSK_IAM') return [['sasl.mechanism', 'OAUTHBEARER']];
   if (mechanism !== 'OAUTHBEARER') {
     return [

@@ -70,7 +70,10 @@ export function librdkafkaSettings({ protocol, authorityFile, clientFile, login 
   ];
 }
 
-/** Returns entries for the kafkajs options object. They may call `readFileSync` from node:fs. */
+/**
+ * Returns the TLS and SASL entries of a kafkajs options object, as source code. The code may call `readFileSync` from
+ * node:fs.
+ */
 export function kafkajsEntries({ protocol, authorityFile, clientFile, login }: ClientSecurity): string[] {
   const read = (file: string): string => `readFileSync(${javaScriptString(file)})`;
   const tls = [

@@ -17,8 +17,8 @@ export const environments = ['local', 'test', 'production'] as const;
 export type Environment = (typeof environments)[number];
 
 /**
- * The source of the SASL secret. For AWS, `environment` means the standard AWS variables and `profile` selects a
- * profile in the file.
+ * The source of the SASL secret. For AWS, `environment` means the standard AWS variables, and `profile` names a profile
+ * in the credentials file.
  */
 export type LoginSource =
   | { readonly from: 'form' }
@@ -28,7 +28,8 @@ export type LoginSource =
 /** How OAUTHBEARER obtains its token. */
 export type TokenSettings = {
   /**
-   * The token endpoint, which exchanges the client id and secret for a token. If empty, the secret itself is the token.
+   * The URL of the OAuth token endpoint, which exchanges the client id and secret for a token. If the URL is empty, the
+   * secret itself is used as the token.
    */
   readonly url: string;
   readonly scope: string;
@@ -97,7 +98,8 @@ export function canReuseSavedSecrets(before: SecretDestination, now: SecretDesti
 }
 
 /**
- * An OAuth client secret is sent to the token endpoint and a password to the cluster. An AWS secret key is never sent.
+ * Returns the party that receives the secret: the token endpoint for an OAuth client secret, and the cluster for a
+ * password. An AWS secret key is never sent.
  */
 function secretRecipient({ mechanism, token }: SecretDestination): string {
   if (mechanism === 'AWS_MSK_IAM') return 'nowhere';

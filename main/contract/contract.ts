@@ -127,8 +127,8 @@ export const channels = [
 export type Refusal = { readonly code: string; readonly message: string; readonly advice: string | null };
 
 /**
- * Maximum size of a message from the page. It fits the largest request that brokers accept by default (100 MiB) in
- * Base64, with room to spare.
+ * The maximum size of a message from the page. It is large enough for a Base64-encoded request of 100 MiB, the default
+ * limit of brokers.
  */
 export const clientMessageBytesMax = 160 * 1024 * 1024;
 

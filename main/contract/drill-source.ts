@@ -1,7 +1,7 @@
-// The limits of a drill file, shared by the engine, the page and the desktop shell. Pure.
+// The size limit and file extensions of a drill file, shared by the engine, the page and the desktop shell. Pure.
 
 /** The maximum length of a drill file, which bounds parsing time. Real drills are far smaller. */
 export const drillCharactersMax = 65_536;
 
-/** Checks only the file extension, so the file does not have to be read. */
+/** Whether the path has a YAML extension. The file's contents are not checked. */
 export const isDrillFile = (path: string): boolean => /\.ya?ml$/i.test(path);

@@ -55,7 +55,7 @@ export type DrillSample = {
   readonly atMs: number;
   readonly producers: Readonly<Record<string, ProducerSample>>;
   readonly groups: Readonly<Record<string, GroupSample>>;
-  /** Keyed by the drill's topic names. Absent in journals of earlier versions. */
+  /** Keyed by the drill's topic names. Absent in runs saved by earlier Highwater versions. */
   readonly topics?: Readonly<Record<string, TopicSample>>;
 };
 
@@ -83,7 +83,7 @@ export type GroupSample = {
   readonly members: number;
 };
 
-/** A client event, drawn in that client's lane of the timeline. */
+/** An event of one drill client, shown in that client's row of the timeline. */
 export type ClientTimelineEvent = {
   readonly atMs: number;
   readonly client: string;
@@ -149,8 +149,8 @@ export type ElectionRecord = {
   /** Time from the new leader taking over until a producer first got a response from it, even an error. */
   readonly discoveryMs: number | null;
   /**
-   * Time from the first rejection for too few in-sync replicas to the first acknowledgement. Null if no write was
-   * rejected. Absent in journals of earlier versions.
+   * Time from the first write rejected for too few in-sync replicas to the first acknowledgement. Null if no write was
+   * rejected. Absent in runs saved by earlier Highwater versions.
    */
   readonly refusedMs?: number | null;
   /** Time from the fault to the first acknowledgement. */
@@ -164,7 +164,7 @@ export type ProducerVerdict = {
   readonly sent: number;
   readonly acknowledged: number;
   readonly failed: number;
-  /** Records that the client reported as failed but that are in the log. */
+  /** The number of records that are in the log although the producer reported them as failed. */
   readonly failedButWritten: number;
   readonly lost: number;
   readonly duplicated: number;
@@ -177,11 +177,11 @@ export type ProducerVerdict = {
 
 export type GroupVerdict = {
   readonly group: string;
-  /** The group id used in the cluster and its journal. Absent in journals of earlier versions. */
+  /** The group id used in the cluster and its journal. Absent in runs saved by earlier Highwater versions. */
   readonly groupId?: string;
   readonly assignor: string;
   readonly consumed: number;
-  /** Deliveries of an offset that the group had already received. */
+  /** The number of times that the group received an offset that it had received before. */
   readonly deliveredAgain: number;
   readonly maxLag: number;
   readonly maxLagAtMs: number | null;
@@ -199,30 +199,36 @@ export type LostRecord = {
   readonly number: number;
   readonly topic: string;
   readonly partition: number;
-  /** The offset in the acknowledgement. */
+  /** The offset that the broker returned when it acknowledged the record. */
   readonly offset: number | null;
   readonly acknowledgedAtMs: number;
 };
 
 /**
- * A record's final state: in the log once, more than once, or lost. `unknown` means that it is not in the log and the
- * client saw neither success nor failure.
+ * A record's final state: in the log once, more than once, or lost. `unknown` means that the record is not in the log
+ * and the producer saw neither success nor failure.
  */
 export type LedgerBucket = 'once' | 'twice' | 'lost' | 'unknown';
 
 export type LedgerRecord = {
   readonly bucket: LedgerBucket;
-  /** The number that the producer gave the record. For a program, the offset of its input record. */
+  /**
+   * The number that the drill's producer gave the record. For a user program under test, it is the offset of the input
+   * record.
+   */
   readonly number: number;
   readonly partition: string;
-  /** How the producer sent the record. Null for programs. */
+  /** How the drill's producer sent the record. Null for a user program under test. */
   readonly sending: {
     readonly sentMs: number;
     readonly endMs: number | null;
     readonly attempts: number;
     readonly told: string;
   } | null;
-  /** Offsets of the record's copies in the final log. For a program, their offsets in its output topic. */
+  /**
+   * The offsets at which the record appears in the final log. For a user program under test, these are offsets in its
+   * output topic.
+   */
   readonly offsets: readonly number[];
   readonly readBy: readonly { readonly reader: string; readonly atMs: number; readonly offset: number }[];
 };
@@ -234,7 +240,7 @@ export type LedgerCounts = {
   readonly once: number;
   readonly twice: number;
   readonly lost: number;
-  /** Lost records that had been acknowledged to the client, or whose offsets the client had committed. */
+  /** The number of lost records that had been acknowledged to the client, or whose offsets the client had committed. */
   readonly lostAcknowledged: number;
   readonly unknown: number;
 };
@@ -264,7 +270,7 @@ export type DrillVerdict = {
   readonly passed: boolean;
   /** A one-sentence summary. */
   readonly summary: string;
-  /** The lesson stated in the drill file. Absent in journals of earlier versions. */
+  /** The lesson stated in the drill file. Absent in runs saved by earlier Highwater versions. */
   readonly teaches?: string;
   /** Why the run could not finish, or null if it finished. */
   readonly failure: string | null;
@@ -278,16 +284,16 @@ export type DrillVerdict = {
   /** The first 100 lost records. */
   readonly lostRecords: readonly LostRecord[];
   /**
-   * One ledger per producer and program. Empty if the logs could not be read back. Absent in journals of earlier
-   * versions.
+   * The record accounting of each producer and user program. Empty if the logs could not be read back. Absent in runs
+   * saved by earlier Highwater versions.
    */
   readonly ledgers?: readonly Ledger[];
   /** Kafka guarantees that were violated during the run. */
   readonly violations: readonly string[];
   readonly questions: readonly AnsweredQuestion[];
-  /** Absent in journals of earlier versions. */
+  /** Absent in runs saved by earlier Highwater versions. */
   readonly shortTimeouts?: readonly ShortTimeout[];
-  /** Null unless the drill is an incident. Absent in journals of earlier versions. */
+  /** Null unless the drill is an incident. Absent in runs saved by earlier Highwater versions. */
   readonly incident?: IncidentReport | null;
 };
 
@@ -326,7 +332,10 @@ export type DrillProgress = {
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
   readonly marks: readonly ClientTimelineEvent[];
-  /** Set while a user is diagnosing an incident. `steps`, `drill` and `title` then reveal nothing about the cause. */
+  /**
+   * Set while a user is diagnosing an incident. During that time, `steps`, `drill` and `title` reveal nothing about the
+   * cause.
+   */
   readonly onCall: OnCallView | null;
   /** True if the drill runs on a dedicated cluster instead of the one that the page shows. */
   readonly isOnOwnCluster?: boolean;

@@ -43,7 +43,7 @@ export type OffsetResetPlan = {
   readonly rows: readonly OffsetResetRow[];
   readonly skipped: number;
   readonly readAgain: number;
-  /** Why Kafka would reject the reset now, or null if it would accept it. */
+  /** Why Kafka would reject the offset reset now, or null if the reset would succeed. */
   readonly blocked: string | null;
 };
 

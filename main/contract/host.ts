@@ -78,7 +78,9 @@ export function singleClusterAppApi(api: EngineApi): AppApi {
 
 export type HostSession = { receive(message: unknown): void; close(): void };
 
-/** Requests beyond this limit are rejected. A page normally has only a few in flight. */
+/**
+ * The maximum number of requests in flight per session. Further requests are rejected. A page normally has only a few.
+ */
 const requestsInFlightMax = 256;
 
 const tooManyRequests: Refusal = {

@@ -1,5 +1,5 @@
 // Types for incidents: possible causes and repairs, the state shown to the user on call, and the final report. Every
-// incident offers the same causes and repairs, so the lists reveal nothing. Pure.
+// incident offers the same causes and repairs, so the choices do not give away the actual cause. Pure.
 
 /** The kind of component that a cause or repair applies to. `client` is one of the incident's own clients. */
 export type IncidentTargetKind = 'broker' | 'topic' | 'client';
@@ -119,7 +119,10 @@ export type RepairAttempt = {
   readonly refusal: string | null;
 };
 
-/** The diagnoses and repairs of the user on call so far. Their correctness is revealed only at the end. */
+/**
+ * The diagnoses and repairs that the user on call has made so far. Whether they were right is revealed only when the
+ * incident ends.
+ */
 export type OnCallView = {
   readonly level: 'first' | 'basic' | 'advanced';
   readonly places: IncidentTargets;
@@ -143,12 +146,12 @@ export type SignalReport = {
 /** The final report of an incident. All times are measured from the start of the run. */
 export type IncidentReport = {
   readonly cause: CauseKind;
-  /** The targets accepted as correct. There can be several, because a broken link has two ends. */
+  /** The targets that count as a correct diagnosis. There can be several, because a broken link has two ends. */
   readonly at: readonly string[];
   readonly why: string;
   readonly cure: string;
   readonly brokeAtMs: number | null;
-  /** When clients were first affected, according to their own records. `wellAtMs` is when they finally recovered. */
+  /** When clients were first affected, according to their own history. `wellAtMs` is when they finally recovered. */
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
   readonly signals: readonly SignalReport[];

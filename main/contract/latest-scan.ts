@@ -29,7 +29,10 @@ export class LatestScan {
     return [...this.#values.keys()];
   }
 
-  /** The values of finished partitions, in log order. Values in other partitions may still be superseded. */
+  /**
+   * The latest values of the fully scanned partitions, in log order. Unfinished partitions are left out, because their
+   * values may still be superseded.
+   */
   get messages(): MessageView[] {
     return [...this.#values.values()]
       .filter(({ partition }) => this.#isFinished(partition))
@@ -44,7 +47,8 @@ export class LatestScan {
     for (const bounds of step.bounds) this.#bounds.set(bounds.partition, bounds);
     for (const keyId of step.superseded) this.#values.delete(keyId);
     for (const { keyId, message } of step.values) this.#values.set(keyId, message);
-    // If retention overtook the scan, the skipped records may have superseded these values.
+    // Drop values below the log start offset. Retention may have deleted newer records for their keys before the scan
+    // read them.
     for (const [keyId, { partition, offset }] of this.#values) {
       if (offset < (this.#bounds.get(partition)?.logStartOffset ?? 0)) this.#values.delete(keyId);
     }

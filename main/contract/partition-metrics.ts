@@ -1,5 +1,5 @@
 // Packs a partition's frequently changing numbers into an array. With 10,000 partitions under load, sending full views
-// would be too expensive. The engine and the page both use this file, so they agree on the order. Pure.
+// would be too expensive. The engine and the page both use this file, so they agree on the order of the numbers. Pure.
 
 import type { PackedPartitionMetrics, PartitionView } from './views.ts';
 

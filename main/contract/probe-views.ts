@@ -23,7 +23,7 @@ export type ProbeMoment = {
 /** Summarizes the requests that the program sent to one Kafka API before any fault was injected. */
 export type ApiUsageSummary = {
   readonly api: string;
-  /** The partitions, group or topics of the first such request. */
+  /** The partitions, group or topics that the program's first request to this API concerned. */
   readonly subject: string;
   readonly count: number;
   /** `start` if the request is sent only at startup, `work` if it recurs while records are processed. */
@@ -34,7 +34,7 @@ export type RecordOutcome = {
   readonly id: string;
   readonly partition: number;
   readonly offset: number | null;
-  /** Number of results found for this record. */
+  /** The number of results that the program produced for this input record. */
   readonly copies: number;
   /** Time from writing the record to its first result, or null if there is no result. */
   readonly handledMs: number | null;
@@ -54,7 +54,7 @@ export type ProbeMomentResult = {
   readonly twice: number;
   readonly outOfOrder: number;
   readonly slowestMs: number | null;
-  /** True if the program processed nothing more until it was restarted. */
+  /** True if the program stopped processing records and continued only after it was restarted. */
   readonly stoodStill: boolean;
   /** Number of times that the program exited on its own. */
   readonly ended: number;
@@ -62,7 +62,7 @@ export type ProbeMomentResult = {
   readonly lastWords: string | null;
   /** Up to 20 records that were lost or processed twice. */
   readonly examples: readonly RecordOutcome[];
-  /** The `cause` of the finding that explains this result. */
+  /** Identifies the finding that explains this result, by that finding's `cause` field. */
   readonly cause: string | null;
 };
 

@@ -18,8 +18,8 @@ export type PresetView = {
 export type TrialPhase = 'warm-up' | 'throughput' | 'latency' | 'kill' | 'counting';
 
 /**
- * One round of measuring a preset. Presets alternate, so that background load on the machine does not penalize just one
- * of them.
+ * One round of measuring a producer preset. The presets take turns round by round, so that background load on the
+ * machine does not penalize just one of them.
  */
 export type TrialRound = {
   readonly recordsPerSecond: number;

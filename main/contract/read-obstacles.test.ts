@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { addObstacles, noObstacles, obstacleText } from './read-obstacles.ts';
 
-test('lists the first gaps of each cause, counts the rest, and keeps the longest throttle', () => {
+test('describes the first few gaps of each cause, the size of the remaining gaps, and the longest throttle', () => {
   const deleted = [0, 1, 2, 3, 4].map(
     (partition) => ({ partition, fromOffset: 10, toOffset: 20, cause: 'deleted' }) as const,
   );

@@ -1,4 +1,4 @@
-// Adds up the gaps and throttles of successive `messages.read` responses, and describes them in the same words for the
+// Accumulates the offset gaps and throttle times of successive `messages.read` responses, and describes them for the
 // page, exports and MCP. Pure.
 
 import type { MessageOutputs, ReadGap } from './endpoints/messages.ts';
@@ -16,7 +16,9 @@ export const noObstacles: ReadObstacles = { gaps: [], offsets: { deleted: 0, tru
 
 const examplesPerCause = 3;
 
-/** Returns `known` itself if the response adds nothing. */
+/**
+ * Adds a response's gaps and throttle time to `known`. Returns the same `known` object if the response has nothing new.
+ */
 export function addObstacles(
   known: ReadObstacles,
   response: Pick<MessageOutputs['messages.read'], 'gaps' | 'throttledMs'>,

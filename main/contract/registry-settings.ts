@@ -4,8 +4,8 @@ export const registryLogins = ['none', 'basic', 'bearer', 'oauth'] as const;
 
 export type RegistrySettings = {
   /**
-   * Connections that use the same registry name share these settings, so editing one edits all. If absent, the settings
-   * are not shared.
+   * The name under which several connections share these registry settings, so that editing one connection edits all.
+   * If absent, the settings are not shared.
    */
   readonly name?: string | undefined;
   /** One URL, or several comma-separated URLs of the same registry. */
@@ -13,13 +13,18 @@ export type RegistrySettings = {
   readonly login: (typeof registryLogins)[number];
   /** The user name or OAuth client id. */
   readonly user: string;
-  /** If true, Highwater rejects changes to the registry. It also does so if the whole connection is read-only. */
+  /**
+   * If true, Highwater rejects changes to the registry. Changes are also rejected if the whole connection is read-only.
+   */
   readonly readOnly: boolean;
   /** The OAuth endpoint that exchanges the client id and secret for a token. */
   readonly token?: { readonly url: string; readonly scope: string } | undefined;
   /** Confluent Cloud uses these ids to route a token to its registry. Either may be empty. */
   readonly cloud?: { readonly logicalCluster: string; readonly identityPool: string } | undefined;
-  /** Certificates as PEM text. If absent, those of the cluster connection are used. */
+  /**
+   * The registry's CA and client certificates as PEM text. If absent, the certificates of the cluster connection are
+   * used.
+   */
   readonly tls?: { readonly authority: string | null; readonly certificate: string | null } | undefined;
 };
 

@@ -23,7 +23,9 @@ export type ClientView = {
   readonly requests: number;
   readonly errors: number;
   readonly throttledMs: number;
-  /** Number of requests that were counted but not listed, because too many arrived at once. */
+  /**
+   * The number of requests that were counted but are missing from the request list, because too many arrived at once.
+   */
   readonly unlisted: number;
 };
 
@@ -57,8 +59,8 @@ export type RequestView = {
    */
   readonly state: 'under way' | 'answered' | 'none' | 'lost' | 'refused';
   /**
-   * This and the next three fields split the request's time into phases: queued behind earlier requests, being handled,
-   * waiting (for replicas, for example), and held behind earlier responses.
+   * The time that the request was queued behind earlier requests. The next three fields are the later phases: being
+   * handled, waiting (for replicas, for example), and held behind earlier responses.
    */
   readonly queuedMs: number;
   readonly handledMs: number;
@@ -105,8 +107,8 @@ export type MessageTree = {
 export type RequestDetails = {
   readonly correlationId: number;
   /**
-   * Null if the frame was not captured, because it may contain secrets or too many arrived at once. `answer` is also
-   * null if there was no response.
+   * The decoded request. Null if its frame was not captured, either because it may contain secrets or because too many
+   * requests arrived at once. The same holds for `answer`, which is also null if there was no response.
    */
   readonly request: MessageTree | null;
   readonly answer: MessageTree | null;

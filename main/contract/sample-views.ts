@@ -13,11 +13,14 @@ export type BrokerSample = {
 export type GroupSample = {
   /** Null if an end offset is unknown. */
   readonly lag: number | null;
-  /** Growth rate of the committed offsets. Null if there are none (as in a share group) or too few samples. */
+  /**
+   * Growth rate of the committed offsets. Null if the group commits no offsets (as in a share group) or there are too
+   * few samples.
+   */
   readonly consumedPerSecond: number | null;
   /** Growth rate of the partitions that the group commits to. Null in the same cases as `consumedPerSecond`. */
   readonly producedPerSecond: number | null;
-  /** Time until the lag reaches zero at the current rates. Null if it never will or a rate is unknown. */
+  /** Time until the lag reaches zero at the current rates. Null if the lag is not shrinking or a rate is unknown. */
   readonly timeToDrainMs: number | null;
   /** Keyed by `topic-partition`. */
   readonly partitionLags: Readonly<Record<string, number | null>>;

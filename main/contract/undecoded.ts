@@ -3,10 +3,7 @@
 
 export type UndecodedCount = { readonly reason: string; readonly count: number };
 
-/**
- * The most reasons that are listed. Further ones share one entry, so that the list stays short however many records
- * fail.
- */
+/** The maximum number of distinct failure reasons that are listed. Further reasons are counted in one shared entry. */
 const reasonsMax = 5;
 const otherReasons = 'other reasons';
 

@@ -75,11 +75,14 @@ export type BrokerView = {
 
 export type ReplicaView = {
   readonly brokerId: number;
-  /** `lagging` means alive but not in the ISR. `offline` means that the broker's process or registration is down. */
+  /**
+   * `lagging` means alive but not in the ISR. `offline` means that the replica is unavailable, for example because its
+   * broker is down or fenced.
+   */
   readonly state: 'leader' | 'in-sync' | 'lagging' | 'offline';
   /**
-   * Null until it is reported. For an external leader this is the high watermark, the only end offset visible to
-   * clients.
+   * Null until the broker reports it. For the leader in an external cluster, this is the high watermark, the only end
+   * offset visible to clients.
    */
   readonly logEndOffset: number | null;
   readonly highWatermark: number | null;
@@ -103,7 +106,8 @@ export type PartitionView = {
   readonly replicas: readonly ReplicaView[];
   readonly inSyncReplicas: readonly number[];
   /**
-   * The effective `min.insync.replicas`. Writes with acks=all are rejected if the ISR is smaller. Absent if unknown.
+   * The effective `min.insync.replicas`. Writes with acks=all are rejected while the ISR has fewer replicas. Absent if
+   * unknown.
    */
   readonly inSyncMin?: number;
   /** Absent if no reassignment is in progress. */
@@ -234,8 +238,8 @@ export type ClusterView = {
   /** The registry URL for clients that use authentication, TLS or both. */
   readonly securedSchemaRegistryUrl?: string | null;
   /**
-   * How clients authenticate with an external cluster's registry. Absent if they do not, or if they use the listener's
-   * login.
+   * How clients authenticate with an external cluster's registry. Absent if the registry needs no login or uses the
+   * same login as the brokers.
    */
   readonly schemaRegistryLogin?: Pick<RegistrySettings, 'login' | 'user' | 'token' | 'cloud'>;
   /** `dataDir` and `profile` are null for an external cluster. */
@@ -289,7 +293,7 @@ export type ClusterDelta = {
   readonly number: number;
   readonly cluster?: Partial<Omit<ClusterView, 'brokers' | 'topics' | 'partitions' | 'groups' | 'events'>>;
   readonly brokers?: readonly BrokerView[];
-  /** Absent in journals of earlier versions. */
+  /** Absent in drill runs saved by earlier Highwater versions. */
   readonly removedBrokers?: readonly number[];
   readonly topics?: readonly TopicView[];
   readonly removedTopics?: readonly string[];

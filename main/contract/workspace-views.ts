@@ -41,8 +41,8 @@ export type WorkspaceView = {
   /** True for the workspace that the app was started with. */
   readonly isHome: boolean;
   /**
-   * True if the directory was given on the command line and is outside the workspace root. The app does not overwrite
-   * or delete it.
+   * True if the workspace's directory was given on the command line and is outside the workspace root. The app does not
+   * overwrite or delete such a directory.
    */
   readonly isAdopted: boolean;
   /** True if the data is deleted when the workspace stops. */
@@ -66,7 +66,7 @@ export type WorkspaceMetrics = {
   readonly brokerCount: number;
   readonly topicCount: number;
   readonly messagesInPerSecond: number | null;
-  /** True if some leaders do not respond, so that the rate excludes their partitions. */
+  /** True if some leaders do not respond. The message rate excludes the partitions of those leaders. */
   readonly isRatePartial?: boolean;
   readonly bytesInPerSecond: number | null;
   readonly residentBytes: number | null;

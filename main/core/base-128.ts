@@ -1,5 +1,5 @@
-// 64-bit base-128 varints, least significant group first, as Protobuf, Avro and Kafka write them. Computed in two
-// 32-bit halves, because Node 20 occasionally crashes (V8's RepresentationChangerError) when it optimizes such loops
+// 64-bit base-128 varints, least significant group first, as Protobuf, Avro and Kafka write them. Values are processed
+// in two 32-bit halves, because Node 20 occasionally crashes (V8's RepresentationChangerError) when it optimizes loops
 // over 64-bit bigints. Pure.
 
 const half = 32n;

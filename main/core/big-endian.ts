@@ -1,6 +1,6 @@
 // Fast big-endian integer access for code that runs on every request or batch. Node's Buffer methods validate their
-// arguments in three extra calls, which cost more than the read until V8 optimizes the caller. Out-of-range positions
-// and values are delegated to those methods, so results and errors are identical.
+// arguments in three extra calls, which cost more than the read until V8 optimizes the caller. For out-of-range
+// positions and values, these functions fall back to the Buffer methods, so results and errors are identical.
 
 const twoTo32 = 0x1_0000_0000;
 
@@ -51,8 +51,8 @@ export function putInt32(buffer: Buffer, position: number, value: number): void 
 export function int64At(buffer: Buffer, position: number): number {
   const high = int32At(buffer, position);
   const low = int32At(buffer, position + 4);
-  // Most values fit in 32 bits, so skip the multiplication for them. It would make V8 store the result, and every
-  // offset computed from it, as a heap number.
+  // Skip the multiplication for values that fit in 32 bits, as most do. Multiplying would make V8 store the result, and
+  // every offset computed from it, as a heap number.
   return high === low >> 31 ? low : high * twoTo32 + (low >>> 0);
 }
 

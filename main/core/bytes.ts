@@ -59,8 +59,8 @@ const controls = /[\u0000-\u0008\u000e-\u001f]/g;
 
 /**
  * Returns the bytes as text if they are readable UTF-8, and null otherwise. Some control characters are allowed,
- * because FIX uses them as separators and logs contain color codes. Short values with a control character, and any
- * value with a zero byte, count as binary.
+ * because the FIX protocol uses them as separators and logs contain color codes. A value counts as binary if it has a
+ * zero byte, or if it is short and has a control character.
  */
 export function readableText(bytes: Uint8Array, isCut = false): string | null {
   const text = utf8Of(bytes, isCut);

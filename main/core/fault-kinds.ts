@@ -46,7 +46,7 @@ export type FaultParameter = NumberParameter | TextAmount<string | null> | WordA
 type StepWords = {
   readonly broker: string;
   readonly others: string;
-  /** The affected traffic, such as `what broker 1 sends to its clients`. */
+  /** The affected traffic, as a phrase such as "what broker 1 sends to its clients". */
   readonly traffic: string;
   readonly isBothWays: boolean;
 };
@@ -63,7 +63,10 @@ type Row<F extends Fault> = {
   readonly amounts: { readonly [Name in keyof Amounts<F>]-?: AmountFor<Amounts<F>[Name]> };
   /** Whether at least one of the fault's parameters must be given. */
   readonly needsOne?: boolean;
-  /** Describes the active fault. Follows the name of the broker or link, as in `broker 1 ↔ broker 2 cut`. */
+  /**
+   * Describes the active fault. The text is appended to the name of the broker or link, as in `broker 1 ↔ broker 2
+   * cut`.
+   */
   state(amounts: Amounts<F>): string;
   /** Describes the fault as a drill step. */
   step(amounts: Amounts<F>, words: StepWords): string;
@@ -99,7 +102,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
   flap: {
     on: 'link',
     does: 'cut and restored alternately every N ms, cut first',
-    // Shorter intervals would be indistinguishable from timer jitter.
+    // The flap interval has a lower limit, because shorter intervals would be indistinguishable from timer jitter.
     amounts: { everyMs: ms('ms', 'every', 'the interval of a flapping link', { least: 10 }) },
     state: ({ everyMs }) => `flaps every ${everyMs} ms`,
     step: ({ everyMs }, { traffic }) => `Cut and restore ${traffic} every ${faultDurationText(everyMs)}`,
@@ -126,7 +129,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
         option: 'percent',
         setting: 'percent',
         least: 0,
-        // The loss is limited to 99 %. A `cut` fault provides 100 %.
+        // Packet loss is limited to 99 %. For 100 %, use a `cut` fault.
         most: 0.99,
         name: 'the share of lost segments',
       },
@@ -241,7 +244,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
 
 export const faultKindNames = Object.keys(faultKinds) as readonly FaultKind[];
 
-/** A row of the fault table without its kind-specific types, for code that handles all kinds alike. */
+/** A row of the fault table without its kind-specific types, for code that handles every fault kind in the same way. */
 export type FaultKindDefinition = {
   readonly on: 'link' | 'message' | 'disk' | 'clock';
   readonly does: string;
@@ -255,7 +258,10 @@ export function faultKindDefinition(kind: FaultKind): FaultKindDefinition {
   return faultKinds[kind] as unknown as FaultKindDefinition;
 }
 
-/** Builds a fault from parameters known only at run time. The caller must ensure that they match the kind. */
+/**
+ * Builds a fault from parameters known only at run time. The caller must ensure that `amounts` holds the parameters of
+ * this fault kind.
+ */
 export function makeFault(kind: FaultKind, place: Place, amounts: Readonly<Record<string, unknown>>): Fault {
   const { brokerId, peer, direction } = place;
   const { on } = faultKinds[kind];
@@ -281,7 +287,7 @@ export function faultParameterProblem(fault: Fault): string | null {
       return `a ${fault.kind} needs at least one of ${amount.words.join(', ')}`;
     if (amount.form !== 'number') continue;
     const { least, most } = amount;
-    // The negated form also rejects NaN and undefined.
+    // The range check is negated as a whole, so that it also rejects NaN and undefined.
     if (!((value as number) >= least && (value as number) <= most))
       return `${amount.name} must be ${least} to ${most}, not ${String(value)}`;
   }

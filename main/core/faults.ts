@@ -17,8 +17,9 @@ type LinkFault = {
 export type MessagePart = 'request' | 'answer';
 
 /**
- * Holds the next matching request to the broker, or its response. Later messages on the same connection queue behind
- * it. The message is released when the fault is cleared, or after `forMs` at the latest.
+ * A fault that holds back the next matching request to the broker, or the response to that request. Later messages on
+ * the same connection queue behind the held one. The message is released when the fault is cleared, or after `forMs` at
+ * the latest.
  */
 export type MessageHold = {
   readonly kind: 'hold';
@@ -37,8 +38,8 @@ export type DiskOperation = 'read' | 'write' | 'sync';
 
 export type Fault =
   /**
-   * Traffic stalls silently, without a reset or refusal, and new connections time out. It resumes when the fault is
-   * cleared.
+   * Traffic stalls silently, without a reset or refusal, and new connections time out. Traffic resumes when the fault
+   * is cleared.
    */
   | ({ readonly kind: 'cut' } & LinkFault)
   /** Alternates between cut and connected every `everyMs`, starting with cut. */
@@ -53,7 +54,7 @@ export type Fault =
   | { readonly kind: 'disk-full'; readonly brokerId: number; readonly freeBytes: number }
   /** Adds latency to each sync and each write. */
   | { readonly kind: 'slow-disk'; readonly brokerId: number; readonly syncMs: number; readonly writeMs: number }
-  /** The operations fail with an I/O error, on all files or on those whose path contains `path`. */
+  /** The chosen disk operations fail with an I/O error, on all files or only on those whose path contains `path`. */
   | {
       readonly kind: 'disk-error';
       readonly brokerId: number;

@@ -9,14 +9,17 @@ const kafkaInternalTopics: ReadonlySet<string> = new Set([
   '__share_group_state',
 ]);
 
-/** Kafka's own definition, which the wire protocol reports as `isInternal`. Clients can't write to these topics. */
+/**
+ * Whether Kafka itself regards the topic as internal, as the wire protocol reports in `isInternal`. Clients cannot
+ * write to these topics.
+ */
 export function isInternalTopic(topic: string): boolean {
   return kafkaInternalTopics.has(topic);
 }
 
 /**
- * Whether Highwater's screens and commands treat the topic as internal. To brokers `_schemas` is an ordinary topic that
- * accepts any record, so only this check keeps stray records out of it.
+ * Whether Highwater's screens and commands treat the topic as internal. This includes `_schemas`: brokers treat it as
+ * an ordinary topic, so they would accept a stray record that the user produces to it.
  */
 export function countsAsInternal(topic: string): boolean {
   return isInternalTopic(topic) || topic === schemasTopic;

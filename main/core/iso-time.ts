@@ -1,4 +1,5 @@
-// Converts between epoch milliseconds and ISO 8601. It may use Date because it never reads the clock. Pure.
+// Converts between epoch milliseconds and ISO 8601. Using Date is allowed here, because this module never reads the
+// clock. Pure.
 
 /** Formats a time as ISO 8601, or returns null if it is outside the range of dates. */
 export function isoTime(wallMs: number): string | null {

@@ -1,5 +1,5 @@
-// The journal's event types. Every significant state change is an event with its cause. The timeline, the narrator, the
-// verdict, the simulation trace and the tests all read these events.
+// The journal's event types. Every significant state change is an event with its cause. The timeline, drill narration
+// and drill results, the simulation trace and the tests all read these events.
 
 import type { Fault, HeldMessage, MessageHold } from './faults.ts';
 
@@ -148,7 +148,10 @@ export type JournalEntry =
       readonly memberId: string;
       readonly clientId: string;
       readonly protocol: 'classic' | 'consumer' | 'share' | 'streams';
-      /** The previous member id of a static member, whose partitions this member takes over. */
+      /**
+       * If this is a returning static member, its previous member id. The new member id takes over the partitions of
+       * the previous one.
+       */
       readonly replaces: string | null;
     }
   /** A member's partitions changed, as seen by its coordinator. */
@@ -184,7 +187,8 @@ export type JournalEntry =
     }
   | {
       /**
-       * 'prepared' means that the decision is in the log and final. 'completed' means that all markers are written too.
+       * 'prepared' means that the commit or abort decision is in the transaction log and is final. 'completed' means
+       * that all transaction markers have been written too.
        */
       readonly kind: 'transaction.prepared' | 'transaction.completed';
       readonly transactionalId: string;
@@ -192,14 +196,15 @@ export type JournalEntry =
       readonly producerEpoch: number;
       readonly decision: 'commit' | 'abort';
       /**
-       * The trigger: the client's EndTxn, a successor that took over the transactional id, or the transaction timeout.
+       * What ended the transaction: the client's EndTxn, a new producer that took over the transactional id, or the
+       * transaction timeout.
        */
       readonly by: 'client' | 'successor' | 'timeout';
       readonly startedWallMs: number;
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
       /**
-       * The number of commits of this transactional id since its previous event. They came too frequently to get events
-       * of their own.
+       * The number of commits by this transactional id that were omitted from the journal since its previous event,
+       * because they were too frequent.
        */
       readonly untold: number;
     }
@@ -277,6 +282,6 @@ export type JournalEvent = {
 };
 
 export type Journal = {
-  /** Records an event and returns its id, for use as the cause of later events. Never throws or blocks. */
+  /** Adds an event to the journal and returns its id, for use as the cause of later events. Never throws or blocks. */
   record(entry: JournalEntry, cause?: EventId | string | null): EventId;
 };

@@ -41,7 +41,7 @@ export function isNetworkFault(fault: Fault): fault is NetworkFault {
 /** Whether a fault affects the traffic from `from` to `to`. */
 export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: LinkEnd, to: LinkEnd): boolean {
   if (brokerId === from) return direction !== 'in' && peerIncludes(peer, to);
-  // Otherwise the link is affected only if the fault is set on the receiving broker.
+  // The fault is not set on the sender, so it affects the link only if it is set on the receiving broker.
   return brokerId === to && direction !== 'out' && peerIncludes(peer, from);
 }
 
@@ -82,8 +82,8 @@ type Effect<K extends LinkKind> = {
 };
 
 /**
- * For each fault kind, `lay` applies the fault to a link condition, and `read` extracts the fault's parameters from
- * one.
+ * For each network fault kind, `lay` applies the fault to a link condition, and `read` recovers the fault's parameters
+ * from a link condition.
  */
 const effects: { readonly [K in LinkKind]: Effect<K> } = {
   cut: {

@@ -41,7 +41,7 @@ export class Loggers {
   /** The levels that were set explicitly. */
   readonly #levels: Map<string, LogLevel>;
 
-  /** `levels` holds the initial levels, and `names` lists further loggers that inherit theirs. */
+  /** `levels` holds the initial log levels. `names` lists additional loggers, which inherit their level. */
   constructor(names: readonly string[], levels: Readonly<Record<string, LogLevel>>, write: (text: string) => void) {
     this.#levels = new Map([[rootLogger, 'INFO'], ...Object.entries(levels)]);
     const all = [...new Set([...this.#levels.keys(), ...names])].sort();
@@ -58,7 +58,7 @@ export class Loggers {
     return new Map([...this.#loggers.keys()].map((name) => [name, this.#levelOf(name)]));
   }
 
-  /** Sets a logger's level. Null makes the logger inherit it again. */
+  /** Sets a logger's level. With null, the logger inherits its level again. */
   setLevel(name: string, level: LogLevel | null): void {
     if (level === null) this.#levels.delete(name);
     else this.#levels.set(name, level);

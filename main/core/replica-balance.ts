@@ -29,7 +29,10 @@ export function planBalancedReplicas(
   return changed(partitions, placed);
 }
 
-/** Moves one replica from the most to the least loaded broker that allows a move. Returns false if there is none. */
+/**
+ * Moves one replica from a more loaded broker to a less loaded one, trying the least loaded target first. Returns false
+ * if no move would improve the balance.
+ */
 function moveOne(placed: PartitionPlacement[], brokers: readonly BrokerWithRack[], loads: BrokerLoads): boolean {
   const byLoad = brokers.toSorted((a, b) => loads.replicas(a.id) - loads.replicas(b.id) || a.id - b.id);
   for (const to of byLoad) {

@@ -10,7 +10,7 @@ export type PartitionPlacement = {
 };
 export type BrokerWithRack = { readonly id: number; readonly rack: string | null };
 
-/** Counts each broker's replicas and preferred leaderships ("firsts"). */
+/** Counts each broker's replicas, and the partitions for which it is the preferred leader (called `firsts` here). */
 export class BrokerLoads {
   readonly #replicas = new Map<number, number>();
   readonly #firsts = new Map<number, number>();
@@ -29,7 +29,10 @@ export class BrokerLoads {
     return this.#firsts.get(id) ?? 0;
   }
 
-  /** Orders brokers by ascending load. For replica position 0, preferred leaderships are compared first. */
+  /**
+   * Orders brokers by ascending replica count. When a preferred leader is being chosen (`place` is 0), their numbers of
+   * preferred leaderships are compared first.
+   */
   compare(a: number, b: number, place: number): number {
     const firsts = place === 0 ? this.firsts(a) - this.firsts(b) : 0;
     return firsts || this.replicas(a) - this.replicas(b) || a - b;
@@ -56,8 +59,8 @@ export class BrokerLoads {
 }
 
 /**
- * Moves every replica off a broker, each to a broker that does not have the partition yet, preferably in a rack that
- * the partition does not use. `stuck` lists the partitions for which no such broker exists.
+ * Moves every replica off a broker. Each replica goes to a broker that does not host its partition yet, preferably in a
+ * rack that the partition does not use. `stuck` lists the partitions for which no target broker exists.
  */
 export function planBrokerRemoval(
   partitions: readonly PartitionPlacement[],
@@ -88,8 +91,8 @@ export function planBrokerRemoval(
 }
 
 /**
- * If the preferred leader is being replaced (`place` is 0), puts the replica that leads the fewest partitions first.
- * Reordering copies no data.
+ * If the preferred leader is being replaced (`place` is 0), reorders the replicas so that the broker with the fewest
+ * preferred leaderships comes first. Reordering copies no data.
  */
 export function balancePreferredLeader(
   replicas: readonly number[],

@@ -1,5 +1,5 @@
-// Identifies secret settings: those that Kafka marks as sensitive, with or without a listener prefix, and unknown ones
-// with similar names. Their values are never displayed, and are exported only on explicit request.
+// Identifies secret settings: those that Kafka marks as sensitive, with or without a listener prefix, and unknown
+// settings with similar names. Secret values are not displayed, and are exported only on explicit request.
 
 const pattern =
   /(?:password|passphrase|secret|token|credentials?|jaas\.config|\.key|certificate\.chain|truststore\.certificates)$/i;
@@ -22,8 +22,8 @@ export function withoutSecrets(configs: Configs): Record<string, string> {
 }
 
 /**
- * Replaces each `[hidden]` placeholder with the real value from `known`. If `known` lacks it, the `unknown` callback
- * supplies the value.
+ * Replaces each `[hidden]` placeholder with the real value from `known`. For a config that is missing from `known`, the
+ * `unknown` callback supplies the value.
  */
 export function restoreHiddenSecrets(configs: Configs, known: Configs, unknown: (name: string) => string): Configs {
   const isHidden = (name: string, value: string) => value === hiddenSecretPlaceholder && isSecretSetting(name);

@@ -1,5 +1,5 @@
-// Decodes a raw Snappy block. snappyjs is not safe for untrusted input: it checks neither that the output is filled nor
-// that lengths are valid, and a literal length of −2^31 makes it loop for minutes.
+// Decodes a raw Snappy block. This replaces the decoder of snappyjs, which is unsafe for untrusted input: snappyjs
+// validates neither the lengths nor that the output is filled, and loops for minutes on a literal length of −2^31.
 
 /** Returns the uncompressed length that a block declares, and the position after it. */
 export function snappyBlockHeader(block: Uint8Array): { readonly declared: number; readonly start: number } {

@@ -36,8 +36,8 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
       dataDir,
       ephemeral,
       cluster: engine,
-      // A persistent cluster has its options stored in its directory. An ephemeral one was deleted and needs them
-      // again.
+      // A persistent cluster reads its options from its directory when it is reopened. An ephemeral cluster's directory
+      // has been deleted, so pass the original options again.
       reopen: () => Engine.prepare(ephemeral ? first : { ...stays, dataDir, brokerScript }),
     },
     open: ({ path, settings }, secrets) =>

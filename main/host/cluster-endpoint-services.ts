@@ -1,5 +1,5 @@
-// The endpoint handlers behind all screens of a local cluster. Reading messages uses its own connections, because
-// long-polling fetches would block other requests. Everything else shares one client.
+// The endpoint handlers behind the screens of a local cluster. Message reads have their own connections, because
+// long-polling fetches would block other requests. The other handlers share one client.
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { RequestDetails } from '../contract/request-views.ts';
@@ -34,7 +34,7 @@ export type ClusterEndpointServicesOptions = {
   readonly registry: SchemaSource;
   onSample(sample: ClusterSample): void;
   onMeasurement(view: MeasurementView): void;
-  /** Reports the subscribers of the request channels, and pushes to them. */
+  /** `audience` reports which request channels have subscribers, and `push` sends updates to those subscribers. */
   readonly requests: Pick<RequestMonitorOptions, 'audience' | 'push'>;
 };
 

@@ -32,7 +32,7 @@ export class ClusterPublisher {
     return this.#incidentFilter.view(this.#supervisor.view.view());
   }
 
-  /** Returns the view and the number of the last delta, which the next delta follows. */
+  /** Returns the current view and the number of the last delta that it includes. */
   snapshot(): { readonly number: number; readonly view: ClusterView } {
     this.#publishDelta();
     return { number: this.#supervisor.view.number, view: this.view() };
@@ -63,13 +63,14 @@ export class ClusterPublisher {
     return this.#incidentFilter.faults(this.#supervisor.listFaults());
   }
 
-  /** Gives a drill the unfiltered view, and control of the incident filter. */
+  /** Gives a drill the unfiltered cluster view, and control of the filter that hides an incident's faults. */
   forDrill(): Pick<DrillEnvironment, 'view' | 'follow' | 'incidentFilter'> {
     const { view } = this.#supervisor;
     return {
       view: () => view.view(),
       follow: (receive) => {
-        // Flush pending changes first, because the snapshot already includes them.
+        // Publish the pending delta first, so that the drill does not receive changes that its snapshot already
+        // includes.
         this.#publishDelta();
         this.#recorders.add(receive);
         return { snapshot: view.view(), end: () => this.#recorders.delete(receive) };
@@ -86,7 +87,7 @@ export class ClusterPublisher {
     };
   }
 
-  /** Schedules a delta if there are any subscribers or recorders. */
+  /** Schedules a delta if any page is subscribed or a drill is recording. */
   changed(): void {
     const isHeard = this.#recorders.size > 0 || this.#pushes.hasReceivers('cluster.delta');
     if (!isHeard || this.#timer !== null) return;

@@ -49,7 +49,7 @@ export type StartClusterOptions = {
   readonly topics?: readonly (string | FirstTopic)[];
   /** Also creates `__consumer_offsets`, so that the first group consumer does not have to wait for it. */
   readonly offsetsTopic?: boolean;
-  /** Time allowed for the brokers to start. Defaults to 60,000. */
+  /** Time allowed for the brokers to start, in milliseconds. Defaults to 60,000. */
   readonly startTimeoutMs?: number;
 };
 
@@ -88,15 +88,18 @@ export type RunningCluster = {
   /** Injects a fault, such as a network cut, slow link, bad disk or clock skew. It lasts until it is cleared. */
   addFault(fault: Fault): Promise<ActiveFault>;
   clearFault(faultId: string): Promise<void>;
-  /** Drops the held message and breaks its connection. `clearFault` would deliver it instead. */
+  /**
+   * Drops the message that a `hold` fault has caught, and breaks its connection. `clearFault` would deliver the message
+   * instead.
+   */
   dropMessage(faultId: string): Promise<void>;
-  /** Clears all faults, and resolves with their number. */
+  /** Clears all faults, and resolves with the number of faults cleared. */
   clearFaults(): Promise<number>;
   /** Simulates a power loss, which ends the broker and discards its unsynced writes. */
   powerLoss(brokerId: number, how?: PowerLoss): Promise<void>;
   /**
-   * Runs a library drill or a drill file on this cluster, and resolves with its verdict and evidence. Its topics and
-   * groups are prefixed with `drill-`. Throws if the file is invalid or the cluster is too small.
+   * Runs a library drill or a drill file on this cluster, and resolves with the drill's verdict and evidence. The
+   * drill's topics and groups are prefixed with `drill-`. Throws if the file is invalid or the cluster is too small.
    */
   runDrill(nameOrFile: string, options?: RunDrillOptions): Promise<DrillRunRecord>;
   /**
@@ -132,7 +135,7 @@ export type ProbeOptions = {
   readonly command: readonly string[];
   /** The topic that the program reads. */
   readonly in: string;
-  /** The topic that the program writes. Use `check` instead if its effects are elsewhere. */
+  /** The topic that the program writes. Use `check` instead if the program writes its results outside Kafka. */
   readonly out?: string;
   /** The guarantee to verify. Defaults to `at-least-once`. */
   readonly expect?: DeliveryGuarantee;
@@ -140,23 +143,23 @@ export type ProbeOptions = {
   readonly directory?: string;
   /** An expression that extracts the input record's id from a result, such as `value.orderId`. Defaults to the key. */
   readonly match?: string;
-  /** A command that prints the ids of all effects. */
+  /** A command that prints a record id for every result that the program has stored outside Kafka. */
   readonly check?: readonly string[];
   /** A template for the input records' value, with the placeholders `{id}` and `{number}`. */
   readonly record?: string;
-  /** Text in the program's output that signals that it is ready. */
+  /** The program counts as ready once its output contains this text. */
   readonly ready?: string;
   /** Partition count of both topics. Defaults to 2. */
   readonly partitions?: number;
-  /** Time budget, after which no new disturbance is started. Defaults to five minutes. */
+  /** The probe's time limit, after which no new fault is injected. Defaults to five minutes. */
   readonly forMs?: number;
-  /** Runs only the disturbances whose description contains these words. */
+  /** Runs only the trials whose description contains these words. */
   readonly only?: string;
 };
 
 /**
- * Disturbs a program at each of its requests on a temporary cluster, and reports which records it loses or duplicates,
- * and why.
+ * Runs a program on a temporary cluster and injects faults at its Kafka requests. Reports which records the program
+ * loses or duplicates, and why.
  */
 export function probe(options: ProbeOptions): Promise<ProbeReport> {
   return runProbeOnFreshCluster({

@@ -1,5 +1,5 @@
-// Runs everything of a local cluster except its brokers: the supervisor, the demo workload and the endpoints of the
-// page. The CLI, the browser and Electron shells and the embedded API all start it.
+// Runs the parts of a local cluster that live outside the broker processes: the supervisor, the demo workload and the
+// page's endpoints. The CLI, the browser and Electron shells and the embedded API all start this engine.
 
 import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
@@ -193,7 +193,7 @@ export class Engine implements HostedCluster {
   async start(): Promise<{ readyMs: number }> {
     this.#control = await serveControl(this.#runtime, this.#token, this.api());
     const starting = this.supervisor.startAll();
-    // Record the pids of the processes that were just spawned.
+    // Write the pids of the newly spawned broker processes to running.json.
     this.#writeRunning();
     this.#screens.start();
     const [started] = await Promise.all([starting, this.#provideSchemaRegistry(starting)]);
@@ -253,7 +253,10 @@ export class Engine implements HostedCluster {
     return brokers.map(({ port }) => ({ host, port }));
   }
 
-  /** Exposes this cluster to a drill. `prefix` separates the drill's topics and groups from others. */
+  /**
+   * Exposes this cluster to a drill. `prefix` is prepended to the drill's topic and group names, to keep them apart
+   * from the user's.
+   */
   drillWorld(prefix: string): DrillEnvironment {
     const { supervisor } = this;
     return {
@@ -337,7 +340,10 @@ export class Engine implements HostedCluster {
     await this.#restoreLeftoverQuotas();
   }
 
-  /** Reverts cordons and quotas left by interrupted operations. Failures are retried at the next start. */
+  /**
+   * Reverts the cordons and quotas that an interrupted broker removal or drill left behind. If that fails, it is
+   * retried at the next start.
+   */
   async #restoreLeftoverQuotas(): Promise<void> {
     await this.#fleet.liftCordons().catch(() => undefined);
     await this.#drills.restoreLeftoverQuotas().catch(() => undefined);

@@ -47,8 +47,8 @@ export class ExternalCluster implements HostedCluster {
   readonly #readingClient: ClusterClient;
   readonly #pulseClient: ClusterClient;
   /**
-   * A separate client for controller requests. A broker responds in order, so one that waits for a dead controller
-   * would block other requests.
+   * A separate client for requests that brokers forward to the controller. A broker responds in order on each
+   * connection, so a request that waits for a dead controller would block the requests behind it.
    */
   readonly #controllerClient: ClusterClient;
   readonly #watch: ClusterWatch;
@@ -91,7 +91,7 @@ export class ExternalCluster implements HostedCluster {
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
       onPoll: () => this.#publish(),
     });
-    // Read-only connections get no state directory, so that they cannot revert saved throttles or offset changes.
+    // Read-only connections get no state directory, so they cannot revert saved throttles or offset changes.
     const directory = path === null || settings.readOnly ? null : new ClusterDirectory(path, runtime.disk);
     this.#topics = new TopicAdmin({
       client: this.#client,
@@ -174,7 +174,7 @@ export class ExternalCluster implements HostedCluster {
     };
   }
 
-  /** These methods do nothing, because CLI commands do not control an external connection. */
+  /** Does nothing, because CLI commands such as `status` do not attach to an external connection. */
   setUiUrl(): void {}
 
   #ownHandlers(): Partial<EndpointHandlers> {
@@ -246,7 +246,7 @@ async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions)
   return openRegistry({ settings: settings.registry, secrets, clusterTls, clock: runtime.clock });
 }
 
-/** Longer than the default, because external clusters may be far away. */
+/** The connect timeout is longer than the default, because external clusters may be far away. */
 const connectTimeoutMs = 5000;
 /**
  * The time limit for refreshing the view. It allows for large clusters, and for trying unresponsive brokers one after
@@ -269,8 +269,8 @@ function notReached(error: unknown): unknown {
 const inView = /^(topics?|partitions?|groups)\./;
 
 /**
- * Wraps the handlers to reject endpoints that need a local cluster and, on a read-only connection, all changes.
- * `showChange` refreshes the view after a change, because the next poll may be a minute away.
+ * Wraps the handlers to reject endpoints that need a local cluster. On a read-only connection, it also rejects every
+ * change. `showChange` refreshes the view after a change, because the next poll may be a minute away.
  */
 function guarded(
   own: Partial<EndpointHandlers>,

@@ -35,8 +35,8 @@ export async function runProbeOnFreshCluster(options: TemporaryClusterProbeOptio
 }
 
 /**
- * Runs a probe on an existing cluster. Afterwards it clears the probe's faults and restarts the brokers that it
- * stopped, even if the probe was interrupted.
+ * Runs a probe on an existing cluster. Afterwards, the probe's faults are cleared and the brokers that the probe
+ * stopped are restarted, even if the probe was interrupted.
  */
 export async function runProbeOnExistingCluster(
   world: DrillEnvironment,

@@ -49,8 +49,8 @@ export class RegistryError extends Error {
 }
 
 /**
- * Converts a known error to RegistryError, or returns null for an unexpected one. Schema errors are included, because a
- * schema that parses can still be rejected when it is compared or printed.
+ * Converts a known error to RegistryError, or returns null for an unexpected one. Schema errors are converted here too,
+ * because a schema that parses can still fail later, when it is compared or printed.
  */
 export function toRegistryError(error: unknown): RegistryError | null {
   if (error instanceof RegistryError) return error;

@@ -37,8 +37,8 @@ import { pollUntil } from '../client/poll-until.ts';
 
 const any = 1;
 /**
- * In DescribeUserScramCredentials, an empty list selects all users. Null would too, but Kafka then never responds to an
- * unauthorized client.
+ * In DescribeUserScramCredentials, an empty list selects all users. A null list means the same, but if the client is
+ * unauthorized, Kafka never responds to a request with a null list.
  */
 const allUsers: readonly { readonly name: string }[] = [];
 const entityTypes = { user: 'user', clientId: 'client-id', ip: 'ip' } as const;
@@ -144,8 +144,8 @@ export class AccessAdmin {
   }
 
   /**
-   * An existing user keeps its mechanisms and iteration counts, and a new user gets all mechanisms. Kafka requires one
-   * request per mechanism.
+   * Sets a user's SCRAM password. An existing user keeps its mechanisms and iteration counts, and a new user gets all
+   * mechanisms. Kafka requires one request per mechanism.
    */
   async #setPassword(name: string, password: string, isNew: boolean): Promise<null> {
     const before = (await this.#users()).find(({ user }) => user === name)?.credentials ?? [];

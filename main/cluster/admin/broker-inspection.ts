@@ -59,7 +59,7 @@ export class BrokerInspection {
     };
   }
 
-  /** Sends DescribeConfigs to the broker in question, because no other broker knows its static configs. */
+  /** Fetches a broker's configs from that broker itself, because no other broker knows its static configs. */
   async #configs(brokerId: number): Promise<readonly ConfigView[]> {
     await requireKnownBroker(this.#client, brokerId);
     const question = describeAllConfigsRequest(configResourceType.broker, String(brokerId));
@@ -79,7 +79,10 @@ export class BrokerInspection {
     if (!validateOnly) await pollUntil(this.#clock, () => this.#isSeen(brokerId, name, value));
   }
 
-  /** Whether the change is visible on the given broker or, for a cluster-wide change, on every broker that responds. */
+  /**
+   * Whether a config change is visible on the given broker or, for a cluster-wide change, on every broker that
+   * responds.
+   */
   async #isSeen(brokerId: number | null, name: string, value: string | null): Promise<boolean> {
     const source = brokerId === null ? 'cluster' : 'broker';
     const isShownBy = async (id: number): Promise<boolean> => {

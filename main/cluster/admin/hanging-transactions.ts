@@ -1,7 +1,7 @@
 // Finds hanging transactions, which are open in a partition although no coordinator will ever end them. They block the
 // last stable offset permanently.
 //
-// The rule is that of `kafka-transactions find-hanging`, with one addition: if a coordinator could not be queried, its
+// Detection works like `kafka-transactions find-hanging`, with one addition: if a coordinator could not be queried, its
 // transactions may still be running and must not be offered for aborting.
 
 import { isOpenTransactionState, type HangingTransactionSearchResult } from '../../contract/endpoints/transactions.ts';
@@ -48,8 +48,9 @@ export async function findHangingTransactions(
 }
 
 /**
- * The result of checking an open transaction with the coordinators. `goesOn` is true if a coordinator also has it open.
- * `doubt` explains why a coordinator that could not be queried might still own it, or is null if none can.
+ * What the coordinators know about a transaction that is open in a partition. `goesOn` is true if a coordinator also
+ * has the transaction open. `doubt` is a message if a coordinator that could not be queried might own the transaction,
+ * and null otherwise.
  */
 type CoordinatorCheck = { readonly goesOn: boolean; readonly doubt: string | null };
 
@@ -77,15 +78,15 @@ async function askCoordinators(
 }
 
 /**
- * Explains why an unlisted transaction might still have a coordinator. Returns null if every coordinator responded and
- * this user may see all ids.
+ * Explains why a transaction that ListTransactions did not return might still have a coordinator. Returns null if every
+ * coordinator responded and this user may describe all transactional ids.
  */
 async function unqueriedCoordinatorReason(
   client: ClusterClient,
   silentBrokers: readonly number[],
 ): Promise<string | null> {
-  // The leaders of `__transaction_state` are the coordinators. This is null if the user cannot describe that topic, in
-  // which case any broker could be the coordinator.
+  // The transaction coordinators are the leaders of `__transaction_state`. `leaders` is null if the user cannot
+  // describe that topic, in which case any broker could be a coordinator.
   const leaders = client.topic(transactionsTopic)?.partitions.map(({ leader }) => leader) ?? null;
   const silent = silentBrokers.find((id) => leaders === null || leaders.includes(id));
   if (silent !== undefined) return `broker ${silent} does not answer, and may coordinate it`;

@@ -23,7 +23,7 @@ beforeEach(async () => {
   // 3.6.
   cluster = new SimulatedCluster(7, 3, {
     'transaction.partition.verification.enable': 'false',
-    // A single partition means that there is only one coordinator.
+    // With a single `__transaction_state` partition, there is only one transaction coordinator.
     'transaction.state.log.num.partitions': '1',
   });
   await cluster.startAll();
@@ -130,7 +130,7 @@ test('a transaction unknown to its coordinator is found as hanging and can be ab
   expect(await settle(hanging(0))).toEqual(nothing);
 });
 
-/** Intercepts the client's requests. If `answer` returns undefined, the request goes to the cluster. */
+/** Intercepts the client's requests. If the `answer` callback returns undefined, the request is sent to the cluster. */
 function intercept(answer: (nodeId: number, api: unknown) => Promise<unknown> | undefined): void {
   const send = client.send.bind(client) as (...question: unknown[]) => Promise<unknown>;
   client.send = ((nodeId: number, api: unknown, ...rest: unknown[]) =>

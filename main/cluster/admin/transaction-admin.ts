@@ -115,7 +115,7 @@ export class TransactionAdmin {
         transactionTimeoutMs: fencingTimeoutMs,
       });
       if (errorCode === ErrorCode.NONE) return;
-      // The coordinator returns a retriable error until it has written the abort markers.
+      // Retry transient errors: the coordinator rejects InitProducerId until it has written the abort markers.
       if (!isTransient(errorCode) || this.#clock.monotonicMs() > deadlineMs) {
         throw clusterErrorFromCode(errorCode, `the producer of ${transactionalId} could not be fenced`);
       }

@@ -45,7 +45,10 @@ const coordinatorsMax = 1000;
  * When a broker throttles this client, the next request's timeout is extended by the throttle time, up to this limit.
  */
 const throttleWaitMsMax = 15_000;
-/** The client assumes that a throttle lasts at most this long, because the quota may be raised in the meantime. */
+/**
+ * The longest time for which the client regards a broker as throttling it. A longer throttle time is capped, because
+ * the quota may be raised before it elapses.
+ */
 const throttleMsMax = 60_000;
 const refusedLoginMs = 60_000;
 const loginAdvice = 'check user, password and mechanism; it is tried again after a minute';
@@ -56,18 +59,21 @@ export class ClusterClient {
   readonly #nodes = new Map<number, NodeEndpoint>();
   readonly #topics = new Map<string, TopicMetadata>();
   readonly #coordinators = new Map<string, number>();
-  /** Brokers known to be unresponsive. Requests to them fail immediately. See {@link noteSilent}. */
+  /**
+   * Ids of the brokers that are known to be unresponsive. A request to one of them fails immediately. See {@link
+   * noteSilent}.
+   */
   readonly #silent = new Set<number>();
   /** The monotonic time until which each broker has throttled this client's connection. */
   readonly #throttledUntilMs = new Map<number, number>();
   #clusterId: string | null = null;
   /**
-   * Set while a cluster with a different id responds at this address. Only Metadata requests are then allowed, so the
-   * wrong cluster is neither read nor changed.
+   * Set while the bootstrap address leads to a cluster with an unexpected cluster id. While it is set, only Metadata
+   * requests are allowed, so the wrong cluster is neither read nor changed.
    */
   #clusterIdMismatch: ClusterError | null = null;
   #controllerId = -1;
-  /** The node that responded last. It is tried first for the next request. */
+  /** The id of the node that responded last. A request that any broker can serve is sent to this node first. */
   #preferred: number | null = null;
 
   constructor(options: ClusterClientOptions) {
@@ -144,8 +150,8 @@ export class ClusterClient {
   }
 
   /**
-   * Records that a health check found a broker unresponsive, or responsive again. Requests to an unresponsive broker
-   * fail immediately.
+   * Marks a broker as unresponsive, or as responsive again, after a health check. A request to an unresponsive broker
+   * fails immediately.
    */
   noteSilent(nodeId: number, isSilent: boolean): void {
     if (!isSilent) {
@@ -153,8 +159,8 @@ export class ClusterClient {
       return;
     }
     this.#silent.add(nodeId);
-    // Closing the connections fails their pending requests. Bootstrap addresses are included because they may lead to
-    // the same broker.
+    // Close the broker's connection, so that its pending requests fail now. Close the bootstrap connections too,
+    // because they may lead to the same broker.
     for (const id of [nodeId, ...this.#bootstrapIds]) this.#connections.close(id);
     if (this.#preferred === nodeId || (this.#preferred ?? 0) < 0) this.#preferred = null;
   }
@@ -202,8 +208,8 @@ export class ClusterClient {
   }
 
   /**
-   * Tries the brokers in turn until one responds. A non-idempotent request is sent only once, to a broker that just
-   * responded.
+   * Sends a request to one broker after another until one responds. A non-idempotent request is sent only once, to a
+   * broker that has just responded to another request.
    */
   async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs?: number): Promise<P> {
     this.#requireSameClusterFor(api as Api);
@@ -212,8 +218,8 @@ export class ClusterClient {
   }
 
   /**
-   * Sends a request that brokers forward to the controller. If two brokers time out, the controller is unreachable and
-   * the others would time out too. Throws ClusterError.
+   * Sends a request that brokers forward to the controller. After two brokers time out, the controller is considered
+   * unreachable and no further broker is tried. Throws ClusterError.
    */
   async askController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs = anyNodeTimeoutMs): Promise<P> {
     this.#requireSameClusterFor(api as Api);
@@ -252,7 +258,8 @@ export class ClusterClient {
         this.#preferred = nodeId;
         return answer;
       } catch (error) {
-        // The other brokers would reject the same login or version.
+        // Do not try further brokers after a rejected login or an unsupported API version, because they would reject it
+        // too.
         if (error instanceof LoginError) throw new ClusterError('LOGIN_REFUSED', error.message, loginAdvice, error);
         if (error instanceof UnsupportedVersionError) throw tooOld(api.name, error);
         lastError = error;
@@ -264,7 +271,10 @@ export class ClusterClient {
     throw unreachable(lastError);
   }
 
-  /** Sends a topic change. Before KRaft only the controller accepts these, and with KRaft any broker forwards them. */
+  /**
+   * Sends a request that changes topics. In a ZooKeeper cluster only the controller accepts such a request, whereas
+   * with KRaft any broker forwards it.
+   */
   async sendToController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     if (this.#preferred === null) await this.refresh([]);
     if (this.serves(describeQuorumApi as Api)) {
@@ -323,8 +333,8 @@ export class ClusterClient {
   }
 
   /**
-   * Throws ClusterError if the cluster id at this address has changed. Call it before sending a request to the same
-   * address through another client.
+   * Throws ClusterError if the bootstrap address now leads to a cluster with a different id. Call this before another
+   * client sends a request to the same address.
    */
   requireSameCluster(): void {
     if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;

@@ -16,9 +16,9 @@ export type ListedOffset = TopicPartition & {
 };
 
 type OffsetsAt = {
-  /** −1 requests the latest offset, and −2 the earliest. */
+  /** The ListOffsets timestamp: −1 requests the latest offset, and −2 the earliest. */
   readonly timestamp: number;
-  /** 1 is read_committed, for which the latest offset is the last stable offset. */
+  /** Isolation level 1 is read_committed, which makes the latest offset the last stable offset. */
   readonly isolationLevel?: number;
 };
 
@@ -41,7 +41,8 @@ export function partitionsWithLeader(
 }
 
 /**
- * Groups the partitions by leader and calls `ask` once per leader. Throws ClusterError if a partition has no leader.
+ * Groups the partitions by leader and calls the `ask` callback once per leader. Throws ClusterError if a partition has
+ * no leader.
  */
 export async function sendToLeaders<Answer>(
   client: ClusterClient,

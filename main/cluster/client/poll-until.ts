@@ -1,5 +1,5 @@
-// Waits for a change to become visible. Brokers apply a change shortly after the controller accepts it, so a page that
-// reloaded immediately would show the old state. Producers also use this to wait for a new topic.
+// Waits until an admin change is visible on the brokers. Brokers apply a change shortly after the controller accepts
+// it, so a page that reloaded immediately would show the old state. Producers also use this to wait for a new topic.
 
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -7,7 +7,10 @@ import type { Clock } from '../../runtime/runtime.ts';
 const defaultWithinMs = 2000;
 const pollIntervalMs = 20;
 
-/** Polls until the check returns true. It returns normally on timeout, because the change has been made either way. */
+/**
+ * Polls until the callback reports that an admin change is visible. A timeout is not an error, because the cluster has
+ * already accepted the change.
+ */
 export async function pollUntil(
   clock: Clock,
   check: () => Promise<boolean>,

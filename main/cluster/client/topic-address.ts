@@ -8,9 +8,9 @@ import type { ClusterClient } from './cluster-client.ts';
 const byNameVersionMax = 12;
 
 /**
- * Returns the topic id and the send options for a Fetch or Produce request. Brokers with
- * `inter.broker.protocol.version` below 2.8 advertise the versions that need topic ids but assign no ids, so a topic
- * without an id is limited to the versions that use names.
+ * Returns the topic id and the send options for a Fetch or Produce request. If the topic has no id, the options limit
+ * the request to the API versions that use topic names. This is needed because brokers with
+ * `inter.broker.protocol.version` below 2.8 advertise the newer versions but assign no topic ids.
  */
 export function topicAddress(client: ClusterClient, topic: string): { topicId: string; options: SendOptions } {
   const topicId = client.topic(topic)?.topicId ?? zeroUuid;

@@ -2,7 +2,10 @@
 
 type Named = { readonly name: string; readonly topicId: string };
 
-/** Matches by name if the response has names, because clusters without topic ids give every topic the same zero id. */
+/**
+ * Finds a topic in a response. The name is preferred over the topic id, because clusters without topic ids give every
+ * topic the same zero id.
+ */
 export function topicInResponse<Topic extends Named>(
   topics: readonly Topic[],
   wanted: { readonly name: string; readonly topicId: string | undefined },

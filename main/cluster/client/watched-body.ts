@@ -11,7 +11,7 @@ export class SendTrackingBody<Q> {
     this.#body = body;
   }
 
-  /** The connection calls this when it writes the request. */
+  /** Returns the request body and marks the request as sent. The connection calls this when it writes the request. */
   readonly write = (version: number): Writable<Q> => {
     this.isSent = true;
     const body = this.#body;

@@ -83,12 +83,12 @@ async function fixesOf(
   const here = addressText({ host: where.host, port: own === null ? broker.port : where.port });
   const line = `advertised.listeners=${listeners.replace(addressText(broker), here)}`;
   const fixes: ConnectionFix[] = [{ where: `server.properties of broker ${broker.nodeId}`, line }];
-  // The broker may be one of Highwater's own, which advertise loopback by default. For those the fix is the --advertise
+  // If the broker advertises a loopback address, it may belong to a Highwater cluster, so also suggest the --advertise
   // flag.
   if (isLoopback(broker.host) && !isLoopback(address)) {
     fixes.push({ where: 'the start of a cluster that Highwater runs', line: `highwater up --advertise ${where.host}` });
   }
-  // Suggest a hosts-file entry that maps the broker's name to the bootstrap host only if the broker's port is open on
+  // If the broker's port is open on the bootstrap host, also suggest a hosts-file entry that maps the broker's name to
   // that host.
   const isThere = (await reach.tryConnect({ host: where.host, port: broker.port })) === null;
   if (isIP(broker.host) === 0 && broker.host !== 'localhost' && isThere) {
@@ -98,8 +98,8 @@ async function fixesOf(
 }
 
 /**
- * Fetches a broker's `advertised.listeners`. Returns null unless `client` is connected to that very broker and may
- * describe its configs, because only a broker itself knows its static configs.
+ * Fetches a broker's `advertised.listeners`. Only a broker itself knows its static configs, so the result is null if
+ * `client` is connected to a different broker. It is also null if the user may not describe configs.
  */
 async function advertisedListeners(client: RpcClient, brokerId: number): Promise<string | null> {
   try {

@@ -14,11 +14,16 @@ export type BrokerHealthCheckOptions = {
   onChange(brokerId: number): void;
 };
 
-/** Response timeout. Together with the check interval, it bounds how long a frozen broker appears alive. */
+/**
+ * The response timeout of a health check. A frozen broker appears alive for at most this time plus the check interval.
+ */
 const answerMsMax = 3000;
 /** Timeout until a broker's first response, which includes TCP, TLS and SASL setup over a possibly slow link. */
 const firstAnswerMsMax = 10_000;
-/** Delay before retrying a failed check. Connections close for many reasons, so one failure is not conclusive. */
+/**
+ * The delay before a failed health check is retried. One failure does not prove that the broker is down, because
+ * connections close for many reasons.
+ */
 const secondTryMs = 200;
 
 type Beat = {
@@ -44,7 +49,8 @@ export class BrokerHealthCheck {
       const wasSilent = this.isSilent(id);
       beat.timer?.cancel();
       this.#beats.delete(id);
-      // The broker is no longer monitored, so clear its unresponsive status now. No later check would clear it.
+      // Report that this broker no longer counts as unresponsive. It is no longer monitored, so no later health check
+      // would clear that status.
       if (wasSilent) this.#options.onChange(id);
     }
     for (const id of brokerIds) {
@@ -79,8 +85,8 @@ export class BrokerHealthCheck {
     const wasSilent = this.isSilent(id);
     beat.timer = null;
     beat.unansweredSinceMs ??= nowMs;
-    // A retry must succeed by the deadline of the first attempt. Once a broker is marked as unresponsive, each check
-    // gets its own deadline.
+    // The retry of a failed health check shares the deadline of the first attempt. Once a broker is marked as
+    // unresponsive, each health check gets a new deadline.
     const answerMs = beat.lastAnswerWallMs === null && !wasSilent ? firstAnswerMsMax : answerMsMax;
     const deadlineMs = (wasSilent ? nowMs : beat.unansweredSinceMs) + answerMs;
     let isSettled = false;

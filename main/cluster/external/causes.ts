@@ -86,8 +86,8 @@ export function certificateFailure(
 }
 
 /**
- * Explains a failed ApiVersions request. `isTls` is true if the server speaks TLS although the client connected without
- * it.
+ * Explains a failed ApiVersions request. `isTls` is true if the client connected in plaintext but the server expects
+ * TLS.
  */
 export function apiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: boolean): FailureExplanation {
   if (isTls) {

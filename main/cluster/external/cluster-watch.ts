@@ -1,5 +1,5 @@
-// Polls an external cluster and maintains its view. Polling takes at most a tenth of the time, slows down while no page
-// is open, and backs off while no broker responds. Each broker also gets an independent health check.
+// Polls an external cluster and maintains its view. The pause between polls grows with their duration, is longer while
+// no page is open, and backs off while no broker responds. Each broker also gets an independent health check.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { usesTls, type ExternalSettings } from '../../contract/connection-views.ts';
@@ -35,8 +35,8 @@ export type ClusterWatchOptions = {
 const watchedEveryMs = 2000;
 const unwatchedEveryMs = 30_000;
 /**
- * The interval of broker health checks. Together with the response timeout, it ensures that a frozen broker is shown as
- * unreachable within 5 s.
+ * The interval of broker health checks. This interval plus the 3 s response timeout is below 5 s, so a frozen broker is
+ * shown as unreachable within 5 s.
  */
 const healthCheckIntervalMs = 1500;
 /** The pause after a poll is at least this many times the poll's duration. */
@@ -64,8 +64,8 @@ export class ClusterWatch {
   /** The state last published for each broker, as JSON. */
   readonly #published = new Map<number, string>();
   /**
-   * Counts how often a broker has stopped responding. A poll during which this changes waited for a timeout, so its
-   * duration is not used to set the polling interval.
+   * The number of times that any broker has become unresponsive. If the count rises during a poll, that poll waited for
+   * a timeout, so its duration is not used to set the polling interval.
    */
   #silences = 0;
   #failures = 0;
@@ -108,7 +108,10 @@ export class ClusterWatch {
     this.#plan();
   }
 
-  /** Call when a page opens. Switches to the shorter interval, and polls immediately if the view is older than that. */
+  /**
+   * Switches to the shorter polling interval, and polls immediately if the view is older than that interval. Call this
+   * when a page opens.
+   */
   soon(): void {
     if (this.#last !== null && !this.#isPolling) this.#plan();
     this.#pulse.soon();
@@ -217,7 +220,7 @@ export class ClusterWatch {
     for (const each of new Set([client, controllerClient, ...otherClients])) each.noteSilent(id, isSilent);
     if (this.#last !== null) this.#publishBrokers(this.#last);
     this.#publishProblem();
-    // A broker is back, so the cached data may be stale.
+    // When a broker responds again, schedule a full poll, because the cached log start offsets and sizes may be stale.
     if (!isSilent) this.#observer.scheduleFullPoll();
     if (!isSilent && !this.#isPolling) this.#plan(0);
     onPoll();

@@ -90,7 +90,7 @@ const addressesMax = 32;
  */
 export function parseBootstrap(text: string): readonly NodeEndpoint[] {
   const addresses = settingValue(text.replaceAll(/[\u200b-\u200d\u2060\ufeff]/g, ''))
-    // A space separates two addresses only if it follows a port. Elsewhere it is treated as a typo in the host name.
+    // A space separates two addresses only if it follows a port. Any other space is treated as a typo in the host name.
     .split(/[,;|"'`\r\n]|(?<=:\d{1,5}\/?)\s+/)
     .map((each) => each.trim().replace(/^-\s+/, ''))
     // Drop leftover JSON or YAML list syntax and line continuations.

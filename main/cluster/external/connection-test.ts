@@ -83,7 +83,8 @@ export async function testConnection(options: ConnectionTestOptions): Promise<Co
       break;
     } catch (error) {
       if (!(error instanceof StageFailed)) throw error;
-      // The next broker would reject the same login, and some clusters lock a user after a few attempts.
+      // Stop after a rejected login. The next broker would reject it too, and some clusters lock a user out after a few
+      // attempts.
       if (error.stage === 'sasl') break;
     }
   }
@@ -139,7 +140,7 @@ class ConnectionTest {
         tryConnect: (place: NodeEndpoint) => this.#tryConnect(place),
       };
       const tried: AdvertisedAddressResult[] = [];
-      // Limit the work, because the response can list any number of brokers.
+      // Test only the first `brokersTriedMax` brokers, because a Metadata response can list any number of them.
       const named = metadata.brokers.slice(0, brokersTriedMax);
       for (let from = 0; from < named.length; from += triedAtOnce) {
         const some = named.slice(from, from + triedAtOnce);
@@ -221,7 +222,8 @@ class ConnectionTest {
     try {
       const answer = await client.send(metadataApi, { topics: [], allowAutoTopicCreation: false });
       const count = answer.brokers.length;
-      // With KRaft, the controller id in Metadata is an arbitrary broker, so do not show it.
+      // With KRaft, the controller id in a Metadata response names an arbitrary broker, so show that id only for
+      // ZooKeeper clusters.
       const isNamed = !client.serves(describeQuorumApi as Api);
       const named = answer.controllerId < 0 ? ', no controller reported' : `, controller ${answer.controllerId}`;
       const cluster = answer.clusterId ?? 'without an id';

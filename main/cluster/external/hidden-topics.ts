@@ -1,11 +1,14 @@
 // Distinguishes deleted topics from topics that this user may no longer describe. Both disappear from the list of all
-// topics, but requesting the latter by name returns an authorization error.
+// topics, but a Metadata request that names a forbidden topic gets an authorization error.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
-/** The most missing topics that one poll requests by name. Any further ones are assumed to be deleted. */
+/**
+ * The maximum number of disappeared topics that one poll requests by name. Disappeared topics beyond this limit are
+ * assumed to be deleted.
+ */
 const askedMax = 100;
 
 export class HiddenTopics {

@@ -8,9 +8,7 @@ import { KeyStoreError } from '../../wire/net/tls/key-stores/stored.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 export type KeyStorePem = {
-  /**
-   * The trusted certificates as PEM text. This and the following fields are null if the store does not contain them.
-   */
+  /** The trusted certificates as PEM text. Each field of this type is null if the store has no such entry. */
   readonly trusted: string | null;
   readonly chain: string | null;
   readonly privateKey: string | null;

@@ -9,7 +9,10 @@ import type { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
 const setting = 'min.insync.replicas';
-/** Limits the request size when a broker fails in a cluster with thousands of topics. */
+/**
+ * The maximum number of topics whose config is requested at once. One failed broker can leave thousands of topics
+ * under-replicated.
+ */
 const topicsMax = 500;
 
 /** Returns `min.insync.replicas` by topic. Omits topics that are fully replicated or whose config could not be read. */

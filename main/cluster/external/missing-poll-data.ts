@@ -1,4 +1,4 @@
-// Records which data a poll could not fetch, and why.
+// Keeps track of the data that a poll could not fetch, with the reasons.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
@@ -6,12 +6,12 @@ import { ClusterError } from '../cluster-error.ts';
 
 export class MissingPollData extends Map<string, string> {
   /**
-   * True if a request got no response. The poll then waited for a timeout, so its duration is not used to set the
-   * polling interval.
+   * True if a request of this poll got no response. A poll that waited for a timeout is not used to set the polling
+   * interval.
    */
   hasWaited = false;
 
-  /** Records that the request for `what` failed with `error`. */
+  /** Marks the data named `what` as missing, with `error` as the reason. */
   fail(what: string, error: unknown): void {
     this.hasWaited ||= error instanceof NetworkError || (error instanceof ClusterError && silences.has(error.code));
     this.set(what, errorMessage(error));

@@ -70,7 +70,8 @@ function* partitionChanges(topic: string, before: Partition, after: Partition): 
   const { partition, leader, leaderEpoch, inSyncReplicas } = after;
   if (before.leader !== leader) {
     const previousLeader = before.leader;
-    // Polling cannot show whether the new leader was in the ISR when elected, so the election is reported as clean.
+    // Report every election as clean, because polling cannot show whether the new leader was in the ISR when it was
+    // elected.
     const seen = { topic, partition, leader, previousLeader, leaderEpoch, inSyncReplicas, unclean: false };
     yield { kind: 'partition.leaderElected', ...seen };
   }

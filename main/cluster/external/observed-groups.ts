@@ -18,7 +18,7 @@ import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import type { MissingPollData } from './missing-poll-data.ts';
 import type { ClusterObservation } from './observation.ts';
 
-/** Groups beyond this limit are not polled, and the view reports that. */
+/** The maximum number of groups that are polled. If the cluster has more, the view reports that groups are missing. */
 const groupsMax = 1000;
 /** Number of groups per DescribeGroups or OffsetFetch request. */
 const groupsAtOnce = 50;
@@ -50,8 +50,8 @@ export class GroupObserver {
         continue;
       }
       groups.set(groupId, group);
-      // Count polls towards the group's expiry only once its coordinator has left the metadata. Until then the
-      // coordinator is merely unresponsive.
+      // Count this poll towards the group's removal only if its coordinator has left the cluster metadata. A
+      // coordinator that is still listed is merely unresponsive.
       if (!client.nodeIds.includes(group.coordinator)) this.#orphanLooks.set(groupId, looks);
     }
     this.#last = groups;
@@ -154,7 +154,8 @@ async function offsetsOf(
 }
 
 /**
- * Returns null while the coordinator is loading the group, which would otherwise appear to have no members or offsets.
+ * Builds a group's report. Returns null while the coordinator is loading the group, because the group would appear to
+ * have no members or offsets.
  */
 function report(
   { groupId, protocolType, groupState }: Listed,

@@ -1,6 +1,6 @@
 // Tracks the reassignments of an external cluster. Replica lists come from a broker and reassignments from the
 // controller, so a reassignment can start or end between the two responses. A reassignment is therefore attached to a
-// partition only if both responses list the same replicas.
+// partition only if both responses list the same replicas for it.
 
 import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
@@ -66,8 +66,8 @@ export class ReassignmentObserver {
 }
 
 function withMove(partition: Partition, reported: Move | undefined, earlier: Move | undefined): Partition {
-  // The broker's metadata may still show a reassignment that the controller has ended. Treat it as in progress while an
-  // added replica is not in sync.
+  // The broker's metadata may still show a reassignment that the controller has ended. Treat that reassignment as in
+  // progress while one of its added replicas is out of sync.
   const unfinished = earlier?.adding.some((id) => !partition.inSyncReplicas.includes(id)) ? earlier : undefined;
   const move = [reported, unfinished].find((each) => each !== undefined && areSame(each.replicas, partition.replicas));
   return move === undefined ? partition : { ...partition, move: { adding: move.adding, removing: move.removing } };

@@ -8,7 +8,10 @@ import type { ClusterObservation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];
 
-/** Records received by each broker since the first poll, measured as the growth of the partitions that it leads. */
+/**
+ * The number of records that each broker has received since the first poll, measured as the growth of the partitions
+ * that it leads.
+ */
 export type MessagesInByBroker = Map<number, number>;
 
 /** Builds one report per broker, and adds the new records to `messagesIn`. */
@@ -36,7 +39,8 @@ export function buildBrokerReports(
       }
     }
   }
-  // Include brokers that have left, so that the removal of their groups is reported.
+  // Also build a report for each broker that has left the cluster, so that the groups it coordinated are removed from
+  // the view.
   const ids = [...new Set([...after.brokers.keys(), ...(before?.brokers.keys() ?? [])])];
   const registrations = [...after.brokers.values()].map(({ id, fenced }) => ({
     brokerId: id,
@@ -53,7 +57,8 @@ export function buildBrokerReports(
         replicas: replicas.get(id) ?? [],
         removedReplicas: removed.get(id) ?? [],
         quorum: null,
-        // A leader that reported offsets for none of its partitions did not respond, so its message count is unknown.
+        // If a broker leads partitions but reported offsets for none of them, it did not respond. Omit its message
+        // count, which is unknown.
         counters: leading.has(id) && !telling.has(id) ? {} : { messagesIn: messagesIn.get(id) ?? 0 },
         groups: changedGroups(before, after, id),
         removedGroups: [...(before?.groups ?? [])]
@@ -106,7 +111,7 @@ function isSame(
   return then?.end === now?.end && then?.start === now?.start;
 }
 
-/** Followers get null offsets, because Kafka does not report them to clients. */
+/** Builds a replica's report. A follower's offsets are null, because Kafka does not report them to clients. */
 function replicaOf(
   { ends, inSyncMinima, sizes }: ClusterObservation,
   { topic, topicId }: TopicReport,

@@ -81,10 +81,10 @@ export class ClusterObserver {
       fetchMinInSyncReplicas(this.#client, topics, gaps),
       this.#groups.poll(this.#client, gaps),
       quorum,
-      // Reassignments also come from the controller, so skip them if the quorum request already timed out.
+      // Skip listing the reassignments if the quorum request timed out, because both requests need the controller.
       quorum.then((told) => (told.isControllerSilent || !tellsMoves ? null : this.#moves.poll(gaps))),
       this.#hidden.poll(this.#topics),
-      // Fetch log sizes on every poll during a reassignment, because they are the only indication of its progress.
+      // During a reassignment, fetch log sizes on every poll, because they are the only measure of its progress.
       isSlowRound || this.#moves.isAnyUnderWay || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
     ]);
     for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user may not describe it any more');

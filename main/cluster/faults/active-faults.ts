@@ -7,7 +7,7 @@ import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { brokerFaults, affectedBrokers, faultProblem } from './fault-plan.ts';
 
-/** The limit on active faults, which guards against runaway scripts. No drill needs this many. */
+/** The maximum number of active faults, which guards against runaway scripts. */
 const activeFaultsMax = 200;
 
 export class ActiveFaults {
@@ -70,7 +70,7 @@ export class ActiveFaults {
     return this.#faults.find(({ id }) => id === faultId) ?? null;
   }
 
-  /** Records or updates the message that a `hold` fault has caught. */
+  /** Stores or updates the message that a `hold` fault has caught. */
   noteHeld(faultId: string, held: HeldMessage): void {
     this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, held } : each));
   }

@@ -15,8 +15,8 @@ export type FaultControlOptions = {
   readonly clock: Clock;
   readonly brokerIds: () => readonly number[];
   /**
-   * Sends a command to a broker process. Returns false if the process is stopped or frozen, in which case no
-   * confirmation is awaited.
+   * Sends a command to a broker process. Returns false if the process is stopped or frozen, so that the caller does not
+   * wait for its confirmation.
    */
   readonly send: (brokerId: number, command: BrokerCommand) => boolean;
   readonly record: (entry: JournalEntry, cause: EventId | string | null) => EventId;
@@ -26,11 +26,14 @@ export type FaultControlOptions = {
 };
 
 /**
- * How long to wait for a broker to confirm a fault update. A broker that takes longer is busy or exiting, and the
- * update has been sent anyway.
+ * How long to wait for a broker to confirm a fault update. A timeout is not an error: the update has been sent, and the
+ * broker is merely busy or exiting.
  */
 const confirmTimeoutMs = 2000;
-/** A `hold` fault that catches no message ends after this time, because the client that added it may be gone. */
+/**
+ * A `hold` fault that catches no message is cleared after this time, because the page or command that added the fault
+ * may have exited.
+ */
 const waitForMessageMs = 120_000;
 
 type Waiting = { readonly brokerId: number; readonly number: number; readonly done: () => void };
@@ -64,7 +67,10 @@ export class FaultControl {
     return active;
   }
 
-  /** Reapplies all faults after brokers were added or removed, because a fault may target all other brokers. */
+  /**
+   * Sends all faults to the brokers again after a broker was added or removed. A fault whose peer is "all other
+   * brokers" now covers different links.
+   */
   async brokersChanged(): Promise<void> {
     await this.#apply(this.#active.all.map(({ fault }) => fault));
   }
@@ -114,7 +120,8 @@ export class FaultControl {
   held(report: HeldMessageReport): void {
     const { faultId, from, clientId, apiVersion, bytes } = report;
     const fault = this.#active.find(faultId)?.fault;
-    // The fault has already ended. The update that was sent to the broker releases the message.
+    // Ignore the report if the fault has already been cleared. The broker releases the message when it receives that
+    // fault update.
     if (fault?.kind !== 'hold') return;
     const { clock, topicNames } = this.#options;
     const subject = heldMessageSubject(heldMessageTree(fault, report, topicNames()));
@@ -126,7 +133,7 @@ export class FaultControl {
     this.#noteMessage('message.held', faultId, fault, held, faultId);
   }
 
-  /** Records that the peer closed the connection while its message was held. */
+  /** Notes that the sender closed its connection while the message was held. */
   givenUp(faultId: string): void {
     const held = this.#active.find(faultId)?.held;
     if (held === undefined) return;
@@ -147,7 +154,7 @@ export class FaultControl {
     }
   }
 
-  /** Ends all `hold` faults before shutdown, because a held message could block it. */
+  /** Clears all `hold` faults before the cluster shuts down, because a held message could block the shutdown. */
   async releaseMessages(): Promise<void> {
     await this.#apply([...this.#limits.keys()].map((id) => this.#end(id, 'cluster.stop').fault));
   }

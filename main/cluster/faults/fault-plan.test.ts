@@ -23,7 +23,7 @@ test('a one-way network cut is enforced by the brokers at both ends', () => {
   expect(affectedBrokers(cut, brokerIds)).toEqual([1, 2]);
 });
 
-test('a cut from "everyone" isolates the target broker from brokers and clients, and leaves other brokers’ clients connected', () => {
+test('a cut from "everyone" isolates one broker from all brokers and clients without affecting the other brokers', () => {
   const cut: Fault = { kind: 'cut', brokerId: 2, peer: 'everyone', direction: 'in' };
   expect(links(2, cut)).toEqual([
     [1, false, true],
@@ -108,7 +108,7 @@ test.each([
   expect(() => new ActiveFaults(nodeClock(), () => brokerIds).add(fault)).toThrow(message);
 });
 
-test('check rejects a list with any invalid fault and adds nothing', () => {
+test('ActiveFaults.check() rejects a list that contains an invalid fault, and activates none of its faults', () => {
   const faults = new ActiveFaults(nodeClock(), () => brokerIds);
   const good: Fault = { kind: 'flap', brokerId: 1, peer: 2, direction: 'both', everyMs: 500 };
   expect(() => faults.check([good, { ...good, everyMs: 1 }])).toThrow('must be 10 to 600000, not 1');

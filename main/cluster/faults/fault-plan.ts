@@ -63,7 +63,10 @@ type Effect<K extends OwnKind> = (
   active: ActiveFault,
 ) => BrokerFaults;
 
-/** How each kind of fault changes a broker's own faults. Network faults are handled in link-conditions.ts. */
+/**
+ * For each fault kind, the function that merges such a fault into the state sent to its broker. Network faults are
+ * handled in link-conditions.ts instead.
+ */
 const effects: { readonly [K in OwnKind]: Effect<K> } = {
   hold: (faults, { peer, clientId, message, api }, { id }) => {
     const apiKey = findApiByName(api)?.key;

@@ -9,7 +9,10 @@ import { findApiByName } from './fault-plan.ts';
 
 export type HeldMessageReport = Extract<BrokerReport, { type: 'message-held' }>;
 
-/** Decodes a held message. Returns null if its bytes were not captured, because they may contain secrets. */
+/**
+ * Decodes a held message. Returns null if the broker did not capture the bytes, which it omits for messages that may
+ * contain secrets.
+ */
 export function heldMessageTree(
   { api: name, message }: MessageHold,
   { apiVersion, frame }: HeldMessageReport,

@@ -38,8 +38,9 @@ export function offsetFetchRequest(
 export type GroupOffsets = OffsetFetchResponse | OffsetFetchResponse['groups'][number];
 
 /**
- * Extracts the committed offsets, resolving topic ids and omitting partitions without a commit. `errorCode` also
- * reports partition-level errors, so that a pending transactional commit is not mistaken for no commit.
+ * Extracts the committed offsets, resolving topic ids and omitting partitions without a commit. The returned
+ * `errorCode` includes partition-level errors, so that an offset with a pending transactional commit is not mistaken
+ * for a missing offset.
  */
 export function extractCommittedOffsets(
   group: GroupOffsets,

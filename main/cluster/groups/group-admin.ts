@@ -99,8 +99,9 @@ export class GroupAdmin {
   }
 
   /**
-   * Reads the group's offsets so that the change can be undone, or returns no offsets if that fails. Deleting a group
-   * must work even if the user may not read it or a transaction is committing its offsets.
+   * Fetches a group's committed offsets before the group is deleted, so that the deletion can be undone. Returns an
+   * empty map on failure, because the deletion must work even if the user may not read the offsets or a transaction is
+   * committing them.
    */
   async #committedIfTold(groupId: string): Promise<CommittedOffsets> {
     try {

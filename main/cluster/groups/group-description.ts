@@ -61,7 +61,7 @@ function decodeEmbedded<T>(schema: Embedded<T>, bytes: Buffer): T | null {
   try {
     return schema.decode(new WireReader(bytes.subarray(2)), Math.min(bytes.readInt16BE(0), schema.versions.max));
   } catch {
-    // The client uses a custom format, so the member is shown without topics.
+    // The client uses a custom format for its subscription or assignment, so the member is shown without topics.
     return null;
   }
 }

@@ -1,4 +1,5 @@
-// Records offset changes made through Highwater with their previous values, so that they can be undone exactly. Pure.
+// Keeps a history of the offset changes made through Highwater, with the previous offsets, so that a change can be
+// undone exactly. Pure.
 
 import * as v from 'valibot';
 import type { CommittedOffset } from './committed-offsets.ts';
@@ -51,15 +52,15 @@ type UndoPlan = {
   /** The offsets to restore, excluding those that already have their old value. */
   readonly offsets: readonly ChangedOffset[];
   /**
-   * A partition whose committed offset has changed again since, with its current offset. Null if there is no such
-   * partition.
+   * A partition whose committed offset was modified after the change that is being undone, with its current offset.
+   * Null if there is no such partition.
    */
   readonly moved: { readonly offset: ChangedOffset; readonly now: number | null } | null;
 };
 
 /**
- * Determines what an undo must restore. `topicIdOf` returns null for a deleted topic. Such a topic's offsets are
- * skipped, even if a new topic has the same name.
+ * Determines which offsets an undo must restore. `topicIdOf` returns null for a deleted topic. The offsets of a deleted
+ * topic are skipped, even if a new topic has the same name.
  */
 export function planUndo(
   { offsets }: OffsetChange,

@@ -31,7 +31,7 @@ export function planOffsetReset(
 function planRow(offsets: PartitionOffsets, target: OffsetTarget): OffsetResetRow {
   const { topic, partition, committed, logStartOffset, logEndOffset } = offsets;
   const after = Math.min(Math.max(wanted(offsets, target), logStartOffset), logEndOffset);
-  // Records deleted by retention can be neither skipped nor consumed again.
+  // Start counting at the log start offset or later, because deleted records are neither skipped nor consumed again.
   const from = Math.max(committed ?? after, logStartOffset);
   return {
     topic,

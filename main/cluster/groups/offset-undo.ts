@@ -1,5 +1,5 @@
 // Undoes offset resets and deletions made through Highwater. The old offsets are saved before the change, and are
-// restored only if the group's offsets are still as the change left them.
+// restored only if the group's offsets have not been modified since.
 
 import type { OffsetChangeView } from '../../contract/group-views.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -25,7 +25,9 @@ type OffsetUndoOptions = {
   membersOf(groupId: string): Promise<number>;
 };
 
-/** How long a change that cannot be undone is still reported, with the reason. */
+/**
+ * For this long after an offset change that cannot be undone, the change is still reported, together with the reason.
+ */
 const explainedForMs = 3_600_000;
 
 export class OffsetUndo {
@@ -37,8 +39,9 @@ export class OffsetUndo {
   }
 
   /**
-   * Saves an offset change and returns its number. Call this before sending the change, because it may take effect even
-   * if the response is lost. `rows` are the new offsets. Without `rows`, the change deletes all offsets in `committed`.
+   * Saves an offset change and returns its number. Call this before sending the change to the broker, because the
+   * change may take effect even if the response is lost. `rows` are the new offsets. Without `rows`, the change deletes
+   * all offsets in `committed`.
    */
   remember(
     groupId: string,
@@ -57,8 +60,8 @@ export class OffsetUndo {
       return { topic, topicId: client.topic(topic)?.topicId ?? '', partition, before: before ?? null, after };
     });
     const changes = this.#read();
-    // The number is at least the current time, so that the number of an undone change is never reused. A page may still
-    // offer to undo that change.
+    // Use at least the current time as the change's number, so that the number of an undone change is never reused. An
+    // open page may still show an Undo button for the old number.
     const number = Math.max((changes.at(-1)?.number ?? 0) + 1, clock.wallMs());
     const { clusterId } = client;
     if (offsets.length > 0) {
@@ -81,8 +84,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Returns the newest change that can be undone, or else the newest one with the reason why it cannot. Returns null if
-   * there is none.
+   * Returns the group's newest offset change that can be undone. If none can, returns the newest change with the reason
+   * why it cannot be undone. Returns null if there is no change to report.
    */
   async last(groupId: string): Promise<OffsetChangeView | null> {
     if (!this.#read().some((each) => each.groupId === groupId)) return null;
@@ -149,8 +152,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Returns the group's saved changes. It also filters by cluster id, because the connection's address may now lead to
-   * a different cluster.
+   * Returns the saved offset changes of a group. Changes with a different cluster id are left out, because the
+   * connection's address may now lead to another cluster.
    */
   #of(groupId: string): readonly OffsetChange[] {
     const { clusterId } = this.#options.client;
@@ -163,8 +166,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Reads the saved changes. A damaged file must not block offset changes, so it is ignored and the next change
-   * overwrites it.
+   * Reads the saved offset changes. A damaged file is ignored, so that it cannot block an offset reset, and is
+   * overwritten by the next change.
    */
   #stored(): readonly OffsetChange[] {
     try {
@@ -176,8 +179,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Saves the changes. A full disk must not block offset changes, so after a failed write they can be undone only until
-   * the app exits.
+   * Saves the offset changes. If the write fails, for example on a full disk, the changes are kept in memory and can be
+   * undone only until the app exits.
    */
   #write(changes: readonly OffsetChange[]): void {
     this.#changes = changes;
@@ -195,7 +198,10 @@ function deleted(committed: CommittedOffsets): readonly (TopicPartition & { read
   );
 }
 
-/** Throws if any offset was rejected. A member may have joined between the check and the commit. */
+/**
+ * Throws if the coordinator rejected any restored offset. This can happen if a member joined after the group was found
+ * empty.
+ */
 function requirePutBack(groupId: string, errors: readonly number[]): void {
   const refused = errors.filter((errorCode) => errorCode !== ErrorCode.NONE);
   const [first] = refused;

@@ -80,8 +80,8 @@ function readBeginning(
 }
 
 /**
- * Returns a predicate that detects aborted batches. Pass the aborted transactions of all segments, because an abort is
- * indexed in the segment that holds its marker, which may be later than its data.
+ * Returns a predicate that detects aborted batches. Pass the aborted transactions of all segments: an abort is indexed
+ * in the segment that holds its marker, and the transaction's batches may be in earlier segments.
  */
 function abortedBatches(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
   const byProducer = new Map<number, AbortedTransaction[]>();
@@ -125,7 +125,7 @@ function forEachRecord(
   }
 }
 
-/** Determines what compaction does with a record. `latest` is null if its transaction was aborted. */
+/** Determines what compaction does with a record. `latest` is null if the record's transaction was aborted. */
 function fateOf(
   batch: RecordBatch,
   cursor: RecordCursor,

@@ -51,7 +51,10 @@ export function readTimeIndex(
   });
 }
 
-/** Finds the last entry at or before an offset, as a broker does. The index is -1 if there is none. */
+/**
+ * Finds the last index entry at or before an offset, as a broker does. The returned entry number is -1 if there is
+ * none.
+ */
 export function findIndexEntry(
   disk: Disk,
   path: string,

@@ -55,7 +55,7 @@ class TreeReader {
   readonly #gaps: readonly number[];
   readonly #explain: FieldExplainer;
   recordCount = 0;
-  /** Number of uncaptured bytes before the reader's position. */
+  /** The number of frame bytes before the current position that were not captured. */
   #missing = 0;
   #count = 0;
 
@@ -104,7 +104,8 @@ class TreeReader {
 
   #array(into: List, name: string, element: Field['element'], version: number, flexible: boolean): void {
     const from = this.#at;
-    // Do not validate the count against the remaining bytes, because the elements may not have been captured.
+    // Do not validate the array length against the remaining bytes, because the array's elements may not have been
+    // captured.
     const count = flexible ? this.#reader.unsignedVarint() - 1 : this.#reader.int32();
     if (count < 0) return void this.#add(into, name, from, 'null');
     const words = count === 0 ? 'empty' : `${count}`;
@@ -163,7 +164,8 @@ class TreeReader {
   }
 
   /**
-   * Returns the batch at the current position, or null if its header was not captured, or it is legacy or truncated.
+   * Returns the record batch at the current position. Returns null if the batch is truncated, has a legacy format, or
+   * its header was not captured.
    */
   #batchBefore(end: number): RecordBatch | null {
     const isMissing = this.#missingBetween(this.#at, this.#at + 1) > 0;

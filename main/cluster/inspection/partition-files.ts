@@ -19,8 +19,8 @@ export type AbortedTransaction = {
 };
 
 /**
- * Compares directory names exactly. A case-insensitive file system treats `Orders-0` and `orders-0` as the same, and
- * the broker then stores the second as `orders-00`.
+ * Whether a directory name belongs to this partition. The comparison is case-sensitive. On a case-insensitive file
+ * system, `orders-0` would collide with `Orders-0`, so the broker names the second directory `orders-00`.
  */
 function isNameOf(name: string, topic: string, partition: number): boolean {
   const digits = name.slice(topic.length + 1);

@@ -101,8 +101,8 @@ export function nameOfCompression(batch: RecordBatch): string {
 }
 
 /**
- * Reads only the header of the batch at `position`, so the result's records must not be accessed. Returns an error
- * message if there is no batch.
+ * Reads only the header of the batch at `position`, so the caller must not access the returned batch's records. Returns
+ * an error message if there is no batch.
  */
 function headerAt(file: File, position: number, fileBytes: number): RecordBatch | string {
   const remaining = fileBytes - position;

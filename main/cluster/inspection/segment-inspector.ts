@@ -1,5 +1,5 @@
-// Serves the partition pages from the files in the brokers' log directories, and is the entry point of this folder. It
-// never writes and never queries a broker, so it shows exactly what is on disk.
+// Serves the partition pages from the files in the brokers' log directories. This is the entry point of the folder. The
+// inspector neither writes files nor queries brokers, so the pages show what is on disk.
 
 import { errorMessage } from '../../core/error-message.ts';
 import {
@@ -141,7 +141,10 @@ export class SegmentInspector {
     return batch;
   }
 
-  /** Uses the log directory that contains the replica, or the first one if none does. */
+  /**
+   * Returns the replica's files from the broker's log directory that contains the replica, or from the first log
+   * directory if none does.
+   */
   #filesOf(brokerId: number, topic: string, partition: number): PartitionFiles {
     const candidates = this.#logDirsOf(brokerId).map(
       (logDir) => new PartitionFiles(this.#disk, logDir, topic, partition),
@@ -150,7 +153,7 @@ export class SegmentInspector {
   }
 
   #files({ topic, partition, brokerId }: ReplicaLocation): PartitionFiles {
-    // The name becomes part of a path. Kafka's rule for topic names rules out path traversal.
+    // Validate the topic name, because it becomes part of a path. Kafka's rule for topic names excludes path traversal.
     if (!/^[a-zA-Z0-9._-]{1,249}$/.test(topic) || topic === '.' || topic === '..') {
       throw new InspectionError('INVALID_TOPIC_EXCEPTION', `${topic} is not a valid topic name`, null);
     }
@@ -212,7 +215,7 @@ function listRecords(batch: RecordBatch): {
     }
     return { list, bytes, all: true, problem: null };
   } catch (error) {
-    // This page exists to inspect corrupted data, so return the records that could be read.
+    // Return the records that were read before the error, because users open this page to inspect corrupted data.
     return { list, bytes, all: false, problem: errorMessage(error) };
   }
 }

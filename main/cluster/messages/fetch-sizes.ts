@@ -31,7 +31,8 @@ export class FetchSizes {
 
   /**
    * Plans one round of fetches for the number of records `wanted` from each partition. Brokers return whole batches, so
-   * a few records from each of many partitions take more than their own size. `spareBytes` may be spent on that.
+   * fetching a few records from each of many partitions transfers more bytes than those records hold. `spareBytes` is
+   * the allowance for this excess.
    */
   plan(topic: string, wanted: ReadonlyMap<number, number>, spareBytes: number): FetchPlan {
     const { recordBytes, batchBytes } = this.#topics.get(topic) ?? initialSizes;
@@ -46,7 +47,7 @@ export class FetchSizes {
     return { partitionBytes, totalBytes: Math.min(this.#roundBytesMax, Math.max(spareBytes, wantedBytes)) };
   }
 
-  /** Learns the topic's sizes from the batches of one round. */
+  /** Updates the topic's estimated record and batch sizes from the batches of one round of fetches. */
   noteBatches(topic: string, pieces: readonly Buffer[]): void {
     let [bytes, records, batchBytes] = [0, 0, 0];
     for (const piece of pieces) {
@@ -64,7 +65,10 @@ export class FetchSizes {
     });
   }
 
-  /** Adapts the size of a round to the link, so that responses arrive well within the request timeout. */
+  /**
+   * Adjusts the byte limit of a round of fetches to the measured transfer speed, so that responses arrive well within
+   * the request timeout.
+   */
   noteRound(bytes: number, tookMs: number): void {
     if (tookMs > slowRoundMs) this.shrink();
     else if (tookMs < fastRoundMs && bytes * 2 > this.#roundBytesMax) {

@@ -21,7 +21,7 @@ function setUp() {
   return { world, leftovers: new LeftoverBatchCache(world.runtimeFor(1).clock) };
 }
 
-test('batches kept after an abort marker do not make later transactions look aborted', () => {
+test('cached batches that follow an abort marker do not make the producer’s later transactions look aborted', () => {
   const { leftovers } = setUp();
   leftovers.keep('log', 2, twoTransactions(4));
   const kept = leftovers.take('log', 2) ?? expect.unreachable();
@@ -30,13 +30,13 @@ test('batches kept after an abort marker do not make later transactions look abo
   expect(states).toEqual(['committed', 'committed']);
 });
 
-test('unconsumed batches are not kept if they contain an open transaction', () => {
+test('unconsumed batches are not cached if they contain an open transaction', () => {
   const { leftovers } = setUp();
   leftovers.keep('log', 2, twoTransactions(2));
   expect(leftovers.take('log', 2)).toBeNull();
 });
 
-test('kept batches expire, and are returned only to a read that continues at the same offset', async () => {
+test('cached batches expire, and are returned only to a read that continues at the same offset', async () => {
   const { world, leftovers } = setUp();
   leftovers.keep('log', 2, twoTransactions(4));
   expect(leftovers.take('log', 3)).toBeNull();

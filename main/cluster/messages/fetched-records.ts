@@ -13,13 +13,16 @@ export type FetchedRecords = Pick<PartitionResponse, 'abortedTransactions' | 'la
   /** Complete batches only. The first one may begin before the requested offset. */
   readonly records: Buffer;
   /**
-   * The log's start and end offsets. Null for batches kept from an earlier read, because the log may have changed
+   * The log's start and end offsets. Null for batches cached by an earlier read, because the log may have changed
    * since.
    */
   readonly bounds: PartitionBounds | null;
 };
 
-/** Kept batches expire, so that a reader that returns much later sees the effects of retention and compaction. */
+/**
+ * Cached batches expire after this time, so that a read that continues much later sees the effects of retention and
+ * compaction.
+ */
 const leftoverLifetimeMs = 60_000;
 const leftoverBytesMax = 32 * 1_048_576;
 
@@ -42,7 +45,10 @@ export function nextOffsetOf(records: Buffer): number {
   return nextOffset;
 }
 
-/** Returns the batches from `offset` on, or null if there are none or the state of a transaction may still change. */
+/**
+ * Returns the batches from `offset` on, for caching. Returns null if there are none, or if they contain a transaction
+ * that is still open.
+ */
 function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | null {
   const { lastStableOffset } = fetched;
   let aborted = fetched.abortedTransactions ?? [];
@@ -59,7 +65,8 @@ function remainderOf(fetched: FetchedRecords, offset: number): FetchedRecords | 
   }
   const rest = fetched.records.subarray(start);
   if (rest.length === 0) return null;
-  // A subarray keeps the whole fetch response in memory, so copy the remaining batches if they are a small part of it.
+  // A subarray would keep the whole fetch response in memory, so copy the remaining batches if they make up less than a
+  // quarter of the response.
   const records = rest.length * 4 < rest.buffer.byteLength ? Buffer.from(rest) : rest;
   return { ...fetched, records, abortedTransactions: aborted, bounds: null };
 }
@@ -78,7 +85,10 @@ export class LeftoverBatchCache {
     this.#clock = clock;
   }
 
-  /** `log` identifies the partition's log and the isolation level. */
+  /**
+   * Caches unconsumed batches for a read that continues at `offset`. The key `log` identifies the partition's log and
+   * the isolation level.
+   */
   keep(log: string, offset: number, fetched: FetchedRecords): void {
     const remainder = remainderOf(fetched, offset);
     if (remainder === null) return;

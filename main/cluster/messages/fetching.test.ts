@@ -161,7 +161,7 @@ test('a search on a slow link shrinks its fetches until they arrive in time', as
   expect(tookMs.at(-1)).toBeLessThan(2500);
 });
 
-test('a read waits out a quota and reports the throttle', async () => {
+test('a throttled read waits until the throttle ends, and reports the throttle time', async () => {
   const { readMany, limitRate } = await setUp();
   await limitRate(20_000);
   const { messages, responses } = await readMany(Infinity);

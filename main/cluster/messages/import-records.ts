@@ -41,8 +41,8 @@ export function summarizeImport(
 }
 
 /**
- * Returns the error if every record failed with the same one and it is not record-specific. Later chunks would fail
- * too.
+ * Returns the error if all records of a chunk failed with the same error and that error is not specific to a record.
+ * Later chunks would fail with it too.
  */
 function commonError(results: readonly ProducedRecord[]): MessageOutputs['messages.import']['refusal'] {
   const [first] = results;

@@ -34,8 +34,8 @@ export function decodeInternalRecord(topic: string, record: StoredRecord): Reada
 }
 
 /**
- * A JSON.stringify replacer. It reads the property from `this` because `value` has already been through Buffer's
- * toJSON.
+ * A JSON.stringify replacer. It reads the original property from `this`, because JSON.stringify has already converted a
+ * Buffer in `value` with toJSON.
  */
 function plain(this: unknown, name: string, value: unknown): unknown {
   const own = (this as Readonly<Record<string, unknown>>)[name];

@@ -106,7 +106,8 @@ test('an unfinished partition shows no values, and records deleted during the sc
   expect(scan.messages).toEqual([]);
   const topics = [{ name: topic, partitions: [{ partitionIndex: 0, offset: 2 }] }];
   await cluster.ask(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
-  // The reader may still hold the fetched batch. Either way, the old value must be gone.
+  // The message reader may still have the deleted batch in its cache. Whether or not it does, the old value must be
+  // gone.
   const lines = (await finish({}, scan)).messages.map(lineOf);
   expect(lines).toContain('0 b kept');
   expect(lines).not.toContain('0 a old');

@@ -1,9 +1,9 @@
 // One step of a scan for the latest value of each key. The client holds the result and repeats the request until every
-// partition is at its end, so neither side needs memory for all keys of the topic.
+// partition is at its end, so neither the client nor the engine needs memory for all keys of the topic.
 //
-// A step reads a stretch of the log twice. The first pass ignores the filter and finds the last record of each key,
-// which supersedes any value that the client holds. The second pass applies the filter to those records only. A filter
-// therefore never brings back an older value. Both passes use read_committed, because an aborted record is not a value.
+// A step reads a range of offsets twice. The first pass ignores the filter and finds the last record of each key, which
+// supersedes any value that the client holds. The second pass applies the filter to those last records only, so a
+// filter never brings back an older value. Both passes use read_committed, because an aborted record is not a value.
 
 import { createHash } from 'node:crypto';
 import type { InputOf } from '../../contract/contract.ts';
@@ -85,8 +85,9 @@ export async function readLatestValues(
 }
 
 /**
- * Finds the last record of each key, without a fixed end offset. Compaction can remove a record as soon as a newer one
- * exists, so a scan that stopped at an earlier end offset could miss both and keep a stale value.
+ * Finds the last record of each key. The scan follows the current log end instead of a fixed end offset: compaction can
+ * remove a record as soon as a newer one exists, so a scan that stopped earlier could miss both records and keep a
+ * stale value.
  */
 async function findLastRecords({ topic, positions, scanMax }: Input, reader: MessageReader) {
   const lastRecords = new Map<string, LastRecord>();
@@ -114,8 +115,8 @@ function keyIdOf(partition: number, key: Uint8Array): string {
 }
 
 /**
- * Throws if the log was truncated during the scan. A truncation can remove a record that already superseded another,
- * and the scan cannot undo that.
+ * Throws if the log was truncated during the scan. The truncation may have removed a record that superseded an earlier
+ * value, and the scan has already discarded that earlier value.
  */
 function rejectTruncation(topic: string, gaps: readonly ReadGap[]): void {
   const gap = gaps.find(({ cause }) => cause === 'truncated');

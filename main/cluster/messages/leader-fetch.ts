@@ -18,7 +18,7 @@ export type LeaderFetch = {
   readonly leader: number;
   readonly topic: string;
   readonly isolation: Isolation;
-  /** The broker returns a batch that exceeds the limits only for the first partition that has records. */
+  /** Order matters: only the first partition with records may exceed the byte limits. */
   readonly ranges: readonly FetchedRange[];
   readonly maxBytes: number;
   readonly maxWaitMs: number;
@@ -84,7 +84,10 @@ export async function fetchFromLeader(client: ClusterClient, request: LeaderFetc
   }
 }
 
-/** Kafka does not include the log's bounds in an OFFSET_OUT_OF_RANGE response, so they take separate requests. */
+/**
+ * Fetches the log's start and end offsets with separate requests, because Kafka omits them from an OFFSET_OUT_OF_RANGE
+ * response.
+ */
 async function logBounds(
   client: ClusterClient,
   { leader, topic, isolation }: LeaderFetch,
@@ -137,8 +140,8 @@ export async function fetchWithTransactions(
     const second = byPartition.get(outcome.partition);
     if (second?.kind !== 'records' || outcome.kind !== 'records') return second ?? outcome;
     const { abortedTransactions, lastStableOffset } = second.fetched;
-    // The aborted-transaction list covers only the batches of the read_committed response. Drop stable batches beyond
-    // those, which would otherwise look committed even if they were aborted.
+    // Drop batches that lie below the last stable offset but beyond the read_committed response. The list of aborted
+    // transactions does not cover these batches, so aborted ones would look committed.
     const offset = ranges.find(({ partition }) => partition === outcome.partition)?.offset ?? 0;
     const coveredUntil = Math.max(offset, nextOffsetOf(second.fetched.records));
     const records = wholeBatches(outcome.fetched, coveredUntil < lastStableOffset ? coveredUntil : Infinity);

@@ -32,7 +32,10 @@ export async function copyMessages(
     const written = portion.length === 0 ? [] : await producer.many(how, records, partitions);
     for (const [at, result] of written.entries()) results[portion[at]?.index ?? -1] = result;
   };
-  /** Errors of unreadable partitions, cached so that each further record does not wait for the same failure. */
+  /**
+   * The read error of each unreadable partition. It is cached, so that later records of the partition fail without
+   * waiting again.
+   */
   const unread = new Map<number, UnwrittenRecord>();
   const lookup = reader.lookup(input.topic, input.places);
   for (const [index, place] of input.places.entries()) {
@@ -65,7 +68,10 @@ export async function copyMessages(
   return { results };
 }
 
-/** Returns a read failure as a value. Throwing would discard the results of records that were already copied. */
+/**
+ * Reads one record, and returns a read error instead of throwing it. An exception would discard the results of the
+ * records that were already copied.
+ */
 async function readStoredOrError(lookup: RecordLookup, place: Place): Promise<StoredRecord | UnwrittenRecord | null> {
   try {
     const found = await lookup.find(place);

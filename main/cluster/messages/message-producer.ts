@@ -1,8 +1,8 @@
 // Produces typed, imported or copied records byte for byte, in a few batches per partition.
 //
-// If a batch is rejected because of some of its records, it is resent without them, so every record gets its own
-// result. Bulk writes never create duplicates: a batch whose response was lost is retried only with the same producer
-// id and sequence number.
+// If the broker rejects a batch because of individual records, the batch is resent without those records, so every
+// record gets its own result. Bulk writes create no duplicates: a batch whose response was lost is retried only with
+// the same producer id and sequence number.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { encodeHeaderName } from '../../core/header-name.ts';
@@ -28,10 +28,15 @@ const timeoutMs = 10_000;
 const retryMs = 100;
 /** How long to retry a batch whose response was lost. The page waits 30 s, and the last attempt may take 10 s. */
 const repeatMs = 15_000;
-/** Stays below the default max.message.bytes, so that a batch of many small records is not rejected as too large. */
+/**
+ * The maximum batch size. It is below the default max.message.bytes, so that a batch of many small records is not
+ * rejected as too large.
+ */
 const batchBytesMax = 900_000;
 
-/** Errors with which a cluster may reject a codec. Azure Event Hubs uses the first. */
+/**
+ * Error codes with which a cluster may reject a compression codec. Azure Event Hubs uses the first one in this list.
+ */
 const codecErrors: ReadonlySet<number> = new Set([
   ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT,
   ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
@@ -67,7 +72,8 @@ export class MessageProducer {
   readonly #runtime: Runtime;
   readonly #identities: ProducerIdentities;
   /**
-   * The codec for `auto`. It switches to none once the cluster rejects a batch with lz4 and accepts it uncompressed.
+   * The codec that `auto` compression uses. It changes to `none` once the cluster has rejected a batch with lz4 and
+   * accepted the same batch uncompressed.
    */
   #autoCompression: 'lz4' | 'none' = 'lz4';
 
@@ -180,8 +186,8 @@ export class MessageProducer {
       mayBeWritten ||= asked.kind === 'lost' || ambiguousProduceErrors.has(code);
       const isForgotten = identity !== null && sequenceErrors.has(code);
       const isRecordError = perRecordErrorCodes.has(errorName(code));
-      // With a producer id and sequence number the broker deduplicates retries. Without them, retry only if the batch
-      // was definitely not appended.
+      // If the batch may have been written, retry only with a producer id and sequence number, so that the broker
+      // deduplicates it. If it was definitely not appended, retry only after a leader error.
       const mayRepeat = mayBeWritten
         ? identity !== null && !isForgotten && !isRecordError
         : code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
@@ -204,7 +210,8 @@ export class MessageProducer {
         throw new BatchRefused(refused(code, result?.errorMessage ?? null, where), new Map(named));
       }
       await new Promise<void>((resolve) => clock.at(clock.monotonicMs() + retryMs, resolve));
-      // The refresh fails if no broker is reachable. Keep retrying in that case if the batch may have been written.
+      // The metadata refresh fails if no broker is reachable. If the batch may have been written, ignore that failure
+      // and keep retrying.
       await this.#client.refresh([topic]).catch((error: unknown) => {
         if (!mayBeWritten) throw error;
       });
@@ -236,8 +243,8 @@ function numbered(identity: ProducerIdentity | null, log: string): BatchOptions 
 }
 
 /**
- * Builds the error for a batch that may have been written. `code` is from the last attempt and may not apply to
- * earlier ones.
+ * Builds the error for a batch that may have been written. `code` is the error of the last attempt, so an earlier
+ * attempt may still have succeeded.
  */
 function unknownOutcomeError(code: number, topic: string, partition: number): ClusterError {
   const where = `${topic}-${partition}`;

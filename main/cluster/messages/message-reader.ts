@@ -61,7 +61,8 @@ const everyRecord: RecordSelector = {
 /** A read returns after this time with whatever it has found, so that the screen can show progress. */
 const readBudgetMs = 700;
 /**
- * Maximum time a fetch waits in the broker. It is short because later requests on the same connection queue behind it.
+ * The maximum wait time of a Fetch request. It is short because later requests on the same connection queue behind the
+ * fetch.
  */
 const fetchWaitMs = 250;
 /** The pause before fetching again after a round in which no partition returned records. */
@@ -129,8 +130,8 @@ export class MessageReader {
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
       const stalled = await this.#round(reading, asked, Math.ceil(waitMs));
       const elapsedMs = this.#clock.monotonicMs() - startedMs;
-      // Callers treat a response without progress as a failure, so keep waiting through a throttle or a slow read from
-      // remote storage until some position has advanced.
+      // Keep waiting through a throttle or a slow read from remote storage until at least one partition's position has
+      // advanced. Callers treat a response without progress as a failure.
       const hasMoved = input.positions.some(({ partition, offset }) => positions.get(partition) !== offset);
       if (stalled.length > 0 && (hasMoved || reading.problems.size === 0)) {
         const pauseMs = stalled.length < asked.length ? 0 : this.#stallMs(stalled);
@@ -161,8 +162,8 @@ export class MessageReader {
   }
 
   /**
-   * Runs one round of fetches and collects the records. Returns the outcomes of partitions that were throttled, or that
-   * have records but returned none.
+   * Runs one round of fetches and collects the records. Returns the outcomes of the stalled partitions: those that were
+   * throttled, and those that returned nothing although they have records.
    */
   async #round(reading: ReadState, partitions: readonly number[], waitMs: number): Promise<readonly FetchOutcome[]> {
     const { input, run, selector } = reading;
@@ -178,8 +179,8 @@ export class MessageReader {
         reading.throttledMs = Math.max(reading.throttledMs, Math.ceil(this.#client.throttleLeftMs(outcome.leader)));
       }
     }
-    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. Once the byte
-    // budget for further partitions is used up, only the partitions that returned records share the limit.
+    // Split the remaining record limit evenly, so that one busy partition does not crowd out the others. Once
+    // `spareBytes` is used up, split the limit only among the partitions that returned records.
     const sharing = run.spareBytes > 0 ? partitions : answers.filter(({ records }) => records.length > 0);
     const share = Math.max(1, Math.ceil(missing / Math.max(1, sharing.length)));
     // Rotate the partition order each round, because the time budget may run out before the last partition is searched.
@@ -213,7 +214,8 @@ function take(reading: ReadState, answer: FetchedRecords, share: number): void {
   let matched = 0;
   for (const batch of batchesIn(answer.records)) {
     if (batch.lastOffset < position) continue;
-    // Call stateOf for every batch in order, because the markers between them end transactions.
+    // Call `stateOf` for every batch in offset order, including control batches, because their markers end
+    // transactions.
     const state = transactions.stateOf(batch, batch.lastOffset);
     if (input.isolation === 'read_committed' && state === 'aborted' && !batch.isControl) {
       reading.positions.set(partition, batch.nextOffset);

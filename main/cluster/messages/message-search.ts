@@ -1,5 +1,5 @@
-// The one service that reads, decodes and filters records for all clients: the page, exports and MCP. It takes a range,
-// a filter and decoder choices, looks up every schema that the records refer to, and counts what it cannot decode.
+// Reads, decodes and filters records for the page, exports and MCP. Given an offset range, a filter and decoder
+// choices, it looks up the schemas that the records refer to, and counts the records that it cannot decode.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { DecodedView, MessageOutputs, MessageView, RawMessageView } from '../../contract/endpoints/messages.ts';
@@ -46,8 +46,8 @@ export class MessageSearch {
         ? search
         : {
             isFiltering: true,
-            // Records that are not candidates can match too, so the matcher must not stop after the wanted number of
-            // matches.
+            // Examine up to `scanMax` records. Matches that `isCandidate` rejects are discarded later, so stopping at
+            // the wanted number of matches could return too few.
             examine: (pieces) => search.examine(pieces, input.scanMax),
             selects: (partition, offset) => isCandidate(partition, offset) && search.selects(partition, offset),
             collected: (view, record) => search.collected(view, record),
@@ -111,8 +111,8 @@ class Search implements RecordSelector {
       const { verdicts, missing, examined } = await this.#matcher.judge(request);
       this.#verdicts = verdicts;
       if (missing !== null) await this.#cache.resolve(topic, this.#table, missing);
-      // Callers treat a read without progress as stuck, so match again if the schema of the very first record had to be
-      // looked up.
+      // If matching stopped at the first record to look up its schema, match again now. Callers treat a read without
+      // progress as stuck.
       if (missing === null || examined > 0) return;
     }
   }

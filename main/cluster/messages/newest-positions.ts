@@ -44,15 +44,16 @@ export async function newestPositions(
     });
   };
 
-  // In the time index, every record after a future-dated one looks equally recent, whatever its own timestamp. Such a
-  // partition is read back the full `count` offsets and is excluded from the search.
+  // A record with a future timestamp makes all later records of its partition look recent in the time index. For a
+  // partition with such a record, take the last `count` offsets instead of searching by time.
   let late: Moment = { wallMs: nowMs + aheadMsMax, positions: await positionsAt(nowMs + aheadMsMax) };
   for (const [index, { partition, endOffset }] of bounds.entries()) {
     if ((late.positions[index]?.offset ?? endOffset) < endOffset) odd.add(partition);
   }
   if (odd.size === bounds.length) return lowest;
 
-  // Bracket the cutoff and then bisect: there are enough records since `early`, and too few since `late`.
+  // Search for the cutoff time by bisection. Invariant: enough records are newer than `early`, and too few are newer
+  // than `late`.
   let early: Moment = { wallMs: 0, positions: lowest };
   for (let span = 0; span < nowMs; span = Math.max(firstSpanMs, span * spanGrowth)) {
     const wallMs = nowMs - span;

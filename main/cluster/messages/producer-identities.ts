@@ -13,7 +13,8 @@ export class ProducerIdentity {
   readonly producerEpoch: number;
   readonly #next = new Map<string, number>();
   /**
-   * True if the next sequence number is unknown, because a batch's outcome is unknown or a broker has forgotten the id.
+   * True if this producer id must not be used again. Either a batch's outcome is unknown, and with it the next sequence
+   * number, or a broker has forgotten the id.
    */
   isSpent = false;
 
@@ -22,7 +23,7 @@ export class ProducerIdentity {
     this.producerEpoch = producerEpoch;
   }
 
-  /** Returns the sequence number of the next record for the partition key `place`. */
+  /** Returns the next sequence number for the partition that `place` identifies. */
   sequenceIn(place: string): number {
     return this.#next.get(place) ?? 0;
   }

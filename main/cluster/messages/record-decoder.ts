@@ -90,7 +90,8 @@ export class RecordDecoder {
     const internal = this.#internal(part, record);
     if (internal !== null) return internal;
     const isUnframed = this.#decoders[part].id === 'auto' && this.#reference(part, record) === null;
-    // Skip the check for JSON. A text search does not need it, and an expression parses the text anyway.
+    // Do not check whether the text is valid JSON. A text search does not need to know, and a filter expression parses
+    // the text anyway.
     const text = isUnframed ? readableText(bytes) : null;
     return text === null ? this.#decodeBytes(part, record, bytes) : { text, kind: 'text', problem: null };
   }
@@ -104,8 +105,8 @@ export class RecordDecoder {
       this.#view('key', record, previewBytes, withDefaults),
       this.#view('value', record, previewBytes, withDefaults),
     ];
-    // Binary keys, such as hashes, are common and are shown in full as hex. A key therefore counts as undecoded only if
-    // its decoder reported an error.
+    // A key counts as undecoded only if its decoder reported an error. A key that is merely binary, such as a hash, is
+    // common and is shown in full as hex.
     const failure = (value && this.failureOf('value', value)) ?? (key?.problem ? this.failureOf('key', key) : null);
     const hasFailed = (part: RecordPart): boolean => {
       const reference = this.#reference(part, record);
@@ -121,7 +122,7 @@ export class RecordDecoder {
     const internal = this.#internal(part, record);
     const isBare = internal === null && isPlainDecoder(decoder) && this.#reference(part, record) === null;
     const isCut = bytes.length > previewBytes;
-    // Text can be cut before it is decoded. Binary formats need all bytes.
+    // Text can be truncated to the preview size before decoding, whereas a binary format needs all of its bytes.
     const start = isBare && isCut ? decoder.decode(bytes.subarray(0, previewBytes), true) : null;
     const isStartEnough = start !== null && (decoder.id !== 'auto' || start.kind === 'text' || start.kind === 'json');
     const decoded = internal ?? (isStartEnough ? start : this.#decodeBytes(part, record, bytes));
@@ -140,7 +141,10 @@ export class RecordDecoder {
     };
   }
 
-  /** Returns why a key or value counts as not decoded, without details that differ from record to record, or null. */
+  /**
+   * Returns the reason under which an undecoded key or value is counted, or null if it was decoded. The reason omits
+   * record-specific details, so that similar failures are counted together.
+   */
   failureOf(part: RecordPart, { kind, problem }: Pick<DecodedView, 'kind' | 'problem'>): string | null {
     const { id, label } = this.#decoders[part];
     const name = part === 'key' ? 'Key' : 'Value';
@@ -166,8 +170,8 @@ export class RecordDecoder {
   }
 
   /**
-   * Returns the registry schema that a key or value refers to, or null. Only the automatic decoder uses the registry,
-   * and Kafka's internal topics never do: their keys merely resemble Confluent's framing.
+   * Returns the registry schema that a key or value refers to, or null. Only the automatic decoder uses the registry.
+   * Kafka's internal topics are excluded, because their keys merely resemble Confluent's framing.
    */
   #reference(part: RecordPart, record: StoredRecord): SchemaReference | null {
     const bytes = record[part];
@@ -187,8 +191,8 @@ export class RecordDecoder {
 }
 
 /**
- * Whether the decoded text only spells out the bytes. A decoder that interprets them also returns a typed value, a note
- * or a guess.
+ * Whether the decoded text is just the raw bytes as text, hex or Base64. A decoder that interprets the bytes also
+ * returns a typed value, a note or a guess.
  */
 function isVerbatim({ value, note, guess }: Decoded): boolean {
   return value === undefined && (note ?? null) === null && guess === undefined;

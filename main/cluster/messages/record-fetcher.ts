@@ -9,7 +9,7 @@ import { FetchSizes } from './fetch-sizes.ts';
 import { type FetchedRecords, LeftoverBatchCache } from './fetched-records.ts';
 import { type FetchOutcome, fetchWithTransactions, type Isolation, unreachableLeader } from './leader-fetch.ts';
 
-/** The state that the rounds of one read share. */
+/** The state that is shared by all fetch rounds of one read. */
 export type FetchRun = {
   readonly topic: string;
   readonly isolation: Isolation;
@@ -17,13 +17,19 @@ export type FetchRun = {
   /** Exclusive end offsets by partition. A partition that is not listed is read to its end. */
   readonly until: ReadonlyMap<number, number>;
   /**
-   * The remaining byte budget for fetching more than the wanted records need, so that more partitions contribute to the
-   * result.
+   * The number of bytes that may still be fetched in excess of the wanted records. Brokers return whole batches, so
+   * including more partitions costs extra bytes.
    */
   spareBytes: number;
-  /** Partitions that have records at their position but returned none, longest waiting first. */
+  /**
+   * The starved partitions, which returned nothing although they have records at their position. The one that has
+   * waited longest comes first.
+   */
   readonly starved: Set<number>;
-  /** How long a broker may take to read from remote storage. It is zero until a read has come back empty. */
+  /**
+   * How long a fetch waits for the broker to read from remote storage. It is zero until a fetch has returned no records
+   * from a partition that has some.
+   */
   remoteWaitMs: number;
 };
 
@@ -49,8 +55,8 @@ export class RecordFetcher {
   }
 
   /**
-   * Returns batches for about `wantedRecords` records in total. Some partitions are not fetched if batches kept from
-   * earlier fetches already hold enough records. Pass the batches to {@link keep} after advancing the positions.
+   * Returns batches that hold about `wantedRecords` records in total. If cached batches already hold enough records,
+   * some partitions are not fetched. After advancing the positions, pass the batches to {@link keep}.
    */
   async fetch(
     run: FetchRun,
@@ -99,8 +105,8 @@ export class RecordFetcher {
     waitMs: number,
   ): Promise<readonly FetchOutcome[]> {
     const { topic, isolation, positions, until, starved } = run;
-    // Request the starved partitions first. Only the first partition of a request is sure to get an oversized batch or,
-    // before Kafka 4.2, a read from remote storage.
+    // Put the partitions that returned nothing last time first in the request. Only the first partition is sure to get
+    // an oversized batch or, before Kafka 4.2, a read from remote storage.
     const requested = new Set(missing);
     const ordered = new Set([...[...starved].filter((partition) => requested.has(partition)), ...missing]);
     const offsetsLeft = (partition: number): number =>
@@ -118,7 +124,8 @@ export class RecordFetcher {
       [...byLeader].map(async ([leader, ranges]) => {
         if (leader < 0) return ranges.map(({ partition }) => unreachableLeader(partition));
         const maxBytes = Math.ceil((plan.totalBytes * ranges.length) / all.length);
-        // A starved partition has records, so the broker responds as soon as it has read them.
+        // A starved partition is known to have records, so a long wait time is harmless: the broker responds as soon as
+        // it has read them.
         const isStarved = ranges.some(({ partition }) => starved.has(partition));
         const maxWaitMs = isStarved ? Math.max(waitMs, run.remoteWaitMs) : waitMs;
         const wasThrottled = this.#client.throttleLeftMs(leader) > 0;
@@ -130,7 +137,7 @@ export class RecordFetcher {
           maxBytes,
           maxWaitMs,
         });
-        // A smaller response fits into the quota sooner.
+        // When throttling begins, shrink the fetches, because the quota delays a smaller response for less time.
         if (!wasThrottled && own.some(({ kind }) => kind === 'throttled')) this.#sizes.shrink();
         noteStarved(run, own);
         return own;
@@ -147,8 +154,9 @@ export class RecordFetcher {
 }
 
 /**
- * Updates the starved partitions from one leader's response. A response without any records means that a read from
- * remote storage did not finish within the fetch's wait time (KIP-405), so the next fetch waits longer.
+ * Updates the set of starved partitions (those that have records but returned none) from one leader's response. A
+ * response without any records means that a read from remote storage (KIP-405) outlasted the fetch's wait time, so the
+ * next fetch waits longer.
  */
 function noteStarved(run: FetchRun, outcomes: readonly FetchOutcome[]): void {
   let [hasRecords, hasStarved] = [false, false];

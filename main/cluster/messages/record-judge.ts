@@ -13,7 +13,7 @@ import { matchRecords, type MatchResponse, type MatchRequest, type MatchResult }
 const workerBudgetMs = 500;
 /** The time budget on the main thread, where matching blocks the rest of the app. */
 const mainThreadBudgetMs = 50;
-/** The worker is terminated if it overruns its budget by this much on a single record. */
+/** The worker thread is terminated if a single record makes it exceed `workerBudgetMs` by this many milliseconds. */
 const recordTimeoutMs = 5000;
 /** An idle worker is stopped after this time. It uses 15 MB and takes 50 ms to start. */
 const idleMs = 60_000;
@@ -36,7 +36,7 @@ export class RecordMatcher {
   }
 
   /**
-   * Matches records from the start of each piece until the time budget runs out, and always matches at least one
+   * Matches records from the start of each partition's batches until the time limit is reached, but at least one
    * record. Throws ClusterError if a single record takes too long.
    */
   async judge(question: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<MatchResult> {
@@ -73,7 +73,8 @@ export class RecordMatcher {
       else waiting?.resolve(result);
     });
     thread.on('error', (error) => {
-      // If the worker never responded, assume that this installation cannot run it.
+      // If the worker thread has never responded, assume that this installation cannot run it, and match on the main
+      // thread from now on.
       if (!this.#hasAnswered) this.#script = null;
       this.#giveUp(thread, error);
     });

@@ -24,7 +24,7 @@ export type FoundRecord = {
 
 /** A failed fetch is repeated once, because the leader may have changed. */
 const attemptsMax = 2;
-/** Records that are at most this many offsets apart share a fetch. */
+/** Two records are fetched with one request if they are at most this many offsets apart. */
 const neighborOffsetsMax = 8;
 const heldBytesMax = 32 * 1_048_576;
 const retryMs = 50;
@@ -34,12 +34,13 @@ export class RecordLookup {
   readonly #clock: Clock;
   readonly #topic: string;
   /**
-   * A separate fetcher, because the batches that paged reads have cached may hold records that have since been deleted.
+   * Lookups have their own fetcher, because the batch cache of paged reads may still hold records that have been
+   * deleted.
    */
   readonly #fetcher: RecordFetcher;
   /** The offsets that have not been looked up yet, in ascending order, by partition. */
   readonly #offsets = new Map<number, Set<number>>();
-  /** Records that were fetched along with an earlier one. */
+  /** Wanted records that arrived in the fetch for an earlier lookup, kept until they are looked up themselves. */
   readonly #held = new Map<string, FoundRecord>();
   #heldBytes = 0;
 
@@ -78,9 +79,10 @@ export class RecordLookup {
     this.#heldBytes += records.length;
     for (const batch of batchesIn(records)) {
       const transaction = transactions.stateOf(batch, batch.lastOffset);
-      // The first batch may still contain records that were deleted.
+      // Start at the log start offset, because the first batch may still contain deleted records.
       for (const record of recordsOf(batch, { fromOffset: bounds?.logStartOffset ?? 0 })) {
-        // A held record keeps its whole decompressed batch in memory.
+        // Count the record's size if its batch was compressed, because a cached record keeps the decompressed batch in
+        // memory.
         if (batch.isCompressed) this.#heldBytes += record.sizeInBytes;
         if (record.offset !== offset && offsets?.has(record.offset) !== true) continue;
 
@@ -90,8 +92,8 @@ export class RecordLookup {
   }
 
   /**
-   * Fetches the batches at an offset. Returns null only if the offset is outside the log, and never merely because a
-   * response was empty.
+   * Fetches the batches at an offset. Returns null only if the offset is outside the log. An empty response alone does
+   * not count as a missing record.
    */
   async #fetch(partition: number, offset: number): Promise<FetchedRecords | null> {
     const topic = this.#topic;

@@ -30,7 +30,7 @@ function setUp(find: (id: number) => SchemaForReading | null) {
   return { state, cache, resolve };
 }
 
-test('the cache is bounded and separate for each subject, and a read keeps the schemas it needs', async () => {
+test('the schema cache is bounded and kept per subject, and eviction does not affect a read in progress', async () => {
   const { cache, resolve } = setUp(schemaOf);
   expect((await resolve(cachedSchemasMax + 50)).known.size).toBe(cachedSchemasMax + 50);
   expect(cache.tableFor('a').value.known.size).toBe(cachedSchemasMax);

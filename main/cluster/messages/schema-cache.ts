@@ -27,8 +27,8 @@ type Entry = {
 export const cachedSchemasMax = 1000;
 const cachedCharactersMax = 16 * 1024 * 1024;
 /**
- * Found schemas expire too, because an id can be reused when a schema is deleted permanently or the registry's topic is
- * recreated.
+ * How long a found schema is cached. It must expire, because its id can be reused after a permanent deletion or after
+ * the registry's topic is recreated.
  */
 const foundTtlMs = 60_000;
 /**
@@ -59,7 +59,10 @@ export class SchemaCache {
     this.#clock = clock;
   }
 
-  /** Returns the cached results for a topic. A read keeps its table, so eviction does not affect a read in progress. */
+  /**
+   * Returns a table of the cached schema lookups for a topic. A read keeps its own table, so eviction from the cache
+   * does not affect a read in progress.
+   */
   tableFor(topic: string): SchemaTable {
     if (this.#source() === null) return noRegistrySchemaTable();
     const nowMs = this.#clock.monotonicMs();
@@ -73,7 +76,7 @@ export class SchemaCache {
     return { key: schemasOf('key'), value: schemasOf('value') };
   }
 
-  /** Adds a result for every missing schema to the table. A failed lookup is a result too. */
+  /** Looks up every missing schema and stores the result in `table`. A failed lookup is stored too. */
   async resolve(topic: string, table: SchemaTable, missing: MissingSchemas): Promise<void> {
     await Promise.all(
       recordParts.map((part) => this.#resolvePart(`${topic}-${part}`, table[part], [...missing[part]])),
@@ -96,8 +99,8 @@ export class SchemaCache {
         }),
       );
       const unknown = [...schemas.known.values()].filter(({ status }) => status === 'unknown');
-      // If a whole batch of lookups fails, the registry is probably down, and each further batch would wait for the
-      // same timeout.
+      // If all concurrent lookups fail, assume that the registry is down and skip the remaining ones, which would wait
+      // for the same timeout.
       const isDown = results.length === lookupsAtOnce && results.every(({ status }) => status === 'failed');
       if (isDown)
         schemas.others = { status: 'failed', reason: 'its schema was not looked up after other lookups failed' };

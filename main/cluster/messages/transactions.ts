@@ -12,7 +12,10 @@ export type TransactionTracker = {
   stateOf(batch: RecordBatch, offset: number): MessageView['transaction'];
 };
 
-/** Takes a read_committed fetch response. Without one, all transactional data is reported as open. */
+/**
+ * Creates a transaction tracker from a read_committed fetch response. Without a response, all transactional batches are
+ * reported as open.
+ */
 export function trackTransactions(
   answer: Pick<FetchedPartition, 'abortedTransactions' | 'lastStableOffset'> | undefined,
 ): TransactionTracker {

@@ -29,7 +29,10 @@ export type MatchRequest = MatchQuery & {
 type PartitionVerdicts = {
   /** All records before this offset were examined. */
   endOffset: number;
-  /** Omits records that were decoded and did not match, which keeps the response of the worker small. */
+  /**
+   * The outcome of each examined record, by offset. Successfully decoded records that did not match are omitted, which
+   * keeps the worker's response small.
+   */
   readonly outcomes: Map<number, { readonly verdict: Verdict; readonly failure: string | null }>;
 };
 
@@ -39,7 +42,10 @@ export type Verdicts = ReadonlyMap<number, PartitionVerdicts>;
 export type MatchResult = {
   readonly verdicts: Verdicts;
   readonly examined: number;
-  /** Set if matching stopped at a record whose schema is not in the table. Includes the schemas of later records. */
+  /**
+   * The schemas to look up before matching can continue, including those of later records. Null unless matching stopped
+   * at a record whose schema is not in the table.
+   */
   readonly missing: MissingSchemas | null;
 };
 

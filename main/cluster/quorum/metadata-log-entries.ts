@@ -101,7 +101,7 @@ function after(
   };
 }
 
-/** These fields are hidden because they are the user's credentials. */
+/** The fields of a SCRAM credential record that hold secrets. Their values are not shown. */
 const scramKeys = ['salt', 'storedKey', 'serverKey'];
 
 function shownFields(record: MetadataRecord): Record<string, unknown> {

@@ -13,7 +13,10 @@ import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, clusterErrorFromCode } from '../cluster-error.ts';
 
-/** Longer than the leader's own timeout for a voter change (controller.quorum.request.timeout.ms). */
+/**
+ * The timeout for adding or removing a voter. It is longer than the quorum leader's own timeout for the change
+ * (controller.quorum.request.timeout.ms).
+ */
 const changeTimeoutMs = 15_000;
 const upgradeType = 1;
 /** The controller listener name in Highwater's clusters and in most others. */

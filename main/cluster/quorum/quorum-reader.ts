@@ -1,5 +1,5 @@
 // Describes the metadata quorum, and reads the metadata log from the leader's controller listener without being a
-// replica. Entries are cached, so refreshing the screen costs one small fetch.
+// replica. Entries are cached, so refreshing the screen needs only one small fetch.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { MetadataLogEntry, MetadataLogPage, QuorumDescription } from '../../contract/quorum-views.ts';

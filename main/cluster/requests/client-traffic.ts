@@ -26,7 +26,7 @@ type Client = {
   readonly open: Map<string, number>;
 };
 
-/** Bounds memory use when programs connect with a new client id each time. */
+/** The maximum number of tracked clients. It bounds memory use if a program connects with a new client id each time. */
 const clientsKeptMax = 2 * clientsListedMax;
 
 export class ClientTraffic {
@@ -38,8 +38,8 @@ export class ClientTraffic {
     const place = placeOf(brokerId, report.connection);
     const before = this.#connections.get(place);
     const client = this.#clientOf(report);
-    // A connection's client id or software may be reported late. The connection then belongs to a different client
-    // entry.
+    // If the connection's client id or software has become known since its last report, remove the connection from its
+    // previous client entry.
     if (before !== undefined && before.client !== client) before.client.open.delete(place);
     // A broker's counters restart from 0 when monitoring resumes.
     const since = before !== undefined && before.report.requests <= report.requests ? before.report : null;
@@ -61,7 +61,7 @@ export class ClientTraffic {
     return this.#connections.get(placeOf(brokerId, connection))?.client.facts ?? null;
   }
 
-  /** Closes all connections of a broker whose process has exited. */
+  /** Marks all connections of a broker as closed after its process has exited. */
   gone(brokerId: number): void {
     for (const place of [...this.#connections.keys()]) if (place.startsWith(`${brokerId} `)) this.#close(place);
   }

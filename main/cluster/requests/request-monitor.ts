@@ -1,5 +1,5 @@
-// Stores the requests that brokers report, pushes them to subscribers, and decodes one on demand. Brokers report only
-// for a short period at a time, which the monitor keeps renewing while there are subscribers.
+// Stores the requests that brokers report, pushes them to subscribers, and decodes one on demand. A broker reports
+// requests only for a few seconds after being told to, so the monitor repeats that command while there are subscribers.
 
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -88,7 +88,7 @@ export class RequestMonitor {
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
-    // Drop requests in flight, because their completion will no longer be reported.
+    // Discard the requests in flight, because brokers will no longer report their completion.
     for (const stored of this.#inFlight.values()) this.#forget(stored);
     this.#inFlight.clear();
     this.#changed.clear();
@@ -97,7 +97,8 @@ export class RequestMonitor {
 
   report(brokerId: number, { connections, requests }: Extract<BrokerReport, { type: 'requests' }>): void {
     if (this.#timer === null) return;
-    // A connection may already be closed when it is first reported. Treat it as open until its requests are stored.
+    // A connection may already be closed when it is first reported. Register it as open first, so that its requests can
+    // be attributed to a client.
     for (const each of connections) this.#traffic.note(brokerId, { ...each, isOpen: true });
     for (const each of requests) this.#note(brokerId, each);
     for (const each of connections) if (!each.isOpen) this.#traffic.note(brokerId, each);

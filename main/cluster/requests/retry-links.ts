@@ -1,6 +1,6 @@
 // Links a retry to the failed request that it repeats, by matching the client and the request's content. Pure.
 
-/** A request that matches a failed one counts as its retry only within this time. */
+/** A request that matches a failed request counts as a retry only if it arrives within this time. */
 const retryWithinMs = 30_000;
 const failedMax = 2000;
 
@@ -10,7 +10,9 @@ export class RetryLinks {
   /** Failed requests by client and content, oldest first. */
   readonly #failed = new Map<string, Failed>();
 
-  /** Returns the id of the failed request that this one repeats, or null. A matched entry is consumed. */
+  /**
+   * Returns the id of the failed request that a new request repeats, or null. Each failed request is matched only once.
+   */
   retryOf(client: string, asked: readonly string[], atMs: number): number | null {
     for (const each of asked) {
       const key = `${client} ${each}`;

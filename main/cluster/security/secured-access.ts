@@ -1,22 +1,22 @@
-// Configures the secured listener (PLAIN or SCRAM, TLS, or both): its protocol and its broker properties. The app keeps
-// using the plaintext listener, and so do the brokers unless inter-node security is enabled.
+// Configures the secured listener (SASL, TLS or both): its protocol and its broker properties. The app itself uses the
+// plaintext listener. Brokers use the plaintext listener too, unless inter-node security is enabled.
 
 import type { SecuredListenerView } from '../../contract/views.ts';
 
 export type ClientAuth = 'none' | 'requested' | 'required';
 
-/** Stored in `cluster.json`, which only its owner can read. */
+/** The settings of the secured listener. They are stored in `cluster.json`, which only its owner can read. */
 export type SecuredAccess = {
   /** Passwords of the users given on the command line, by user name. If absent, the listener does not use SASL. */
   readonly users?: Readonly<Record<string, string>> | undefined;
   /**
-   * If absent, traffic is not encrypted. If `clientAuth` is omitted, the stored value is kept, which defaults to
-   * `none`.
+   * The TLS settings. If absent, traffic is not encrypted. An omitted `clientAuth` keeps the stored value, or is `none`
+   * for a new cluster.
    */
   readonly tls?: { readonly clientAuth?: ClientAuth | undefined } | undefined;
   /**
-   * If set, brokers and controllers use the same security between themselves. Their `password` is generated when the
-   * cluster is created.
+   * If set, connections between brokers and controllers are secured like client connections. The nodes' shared
+   * `password` is generated when the cluster is created.
    */
   readonly betweenNodes?: { readonly password?: string | undefined } | undefined;
   /** If true, the plaintext port is reserved for Highwater, and other users of this machine cannot reach it. */
@@ -57,8 +57,8 @@ export function mergeSecuredAccess(
 export type TlsFiles = { readonly brokerFile: string; readonly authorityFile: string };
 
 /**
- * Returns the broker properties for the secured listener, which --config can override. `configs` are the user's
- * properties, and `others` names further listeners that use the same protocol.
+ * Returns the default broker properties for the secured listener, which --config can override. `configs` are the user's
+ * properties. `others` names additional listeners that use the same security protocol.
  */
 export function securedListenerDefaults(
   secured: SecuredAccess | undefined,
@@ -100,8 +100,8 @@ function listenerDefaults(
           ...(usesOwn(configs, 'ssl.truststore')
             ? {}
             : { 'ssl.truststore.type': 'PEM', 'ssl.truststore.location': files.authorityFile }),
-          // A SASL_SSL listener honors `ssl.client.auth` only with the listener prefix. Without SASL, brokers are
-          // identified by their certificates.
+          // Use the listener prefix, because a SASL_SSL listener ignores an unprefixed `ssl.client.auth`. With
+          // inter-node security but no SASL, request client certificates, because they are what identifies a broker.
           [`${listener}.ssl.client.auth`]:
             tls.clientAuth ?? (betweenNodes === undefined || users !== undefined ? 'none' : 'requested'),
         }),
@@ -138,7 +138,8 @@ export function usesGeneratedCertificates(
 }
 
 /**
- * Whether the user has set any property of this key store or trust store. The user must then configure the whole store.
+ * Whether the user has set any property of this key store or trust store. If so, Highwater provides no defaults for
+ * that store.
  */
 function usesOwn(configs: Readonly<Record<string, string>>, store: 'ssl.keystore' | 'ssl.truststore'): boolean {
   return Object.keys(configs).some((name) => name.includes(`${store}.`));

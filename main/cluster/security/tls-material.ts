@@ -39,7 +39,7 @@ export class TlsDirectory {
   }
 }
 
-/** The client certificate that is always generated. */
+/** The name of the client for which a certificate is always generated. */
 export const defaultCertificateClient = 'client';
 export const defaultCertificateHosts: readonly string[] = ['localhost', '127.0.0.1', '::1'];
 
@@ -68,12 +68,12 @@ export type CertificateSetupResult = {
 };
 
 /**
- * Creates missing certificates and renews expiring ones. The CA is reused unless it is expiring too, so clients keep
- * trusting it.
+ * Creates missing certificates and renews expiring ones. The CA is replaced only if it is expiring too, so that clients
+ * can keep their trust stores.
  */
 export async function ensureCertificates(options: CertificateSetupOptions): Promise<CertificateSetupResult> {
   const { disk, clock, directory } = options;
-  // Check only for the CA certificate. Users may store its key elsewhere, and it is needed only for signing.
+  // Check only that the CA certificate exists. The CA key is needed only for signing, and users may store it elsewhere.
   if (!disk.exists(directory.authorityFile)) return await createCertificates(options);
   const certificates = await import('./certificates.ts');
   const soonMs = clock.wallMs() + certificateRenewalDays * dayMs;
@@ -165,7 +165,10 @@ async function issueClient(
   write(disk, directory.clientFile(name), client.privateKey + client.certificate + authority.certificate);
 }
 
-/** On a case-insensitive file system, the key of `alice` would overwrite the key of `Alice`. */
+/**
+ * Throws if a client name differs only in case from an existing one. On a case-insensitive file system, the key of
+ * `alice` would overwrite the key of `Alice`.
+ */
 function rejectCaseCollision(disk: Disk, directory: TlsDirectory, name: string): void {
   const file = directory.clientFile(name);
   if (!disk.exists(file)) return;

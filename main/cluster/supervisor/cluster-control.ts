@@ -21,9 +21,12 @@ export type ClusterControl = {
   addFault(fault: Fault): Promise<ActiveFault>;
   /** Clears one fault, and resolves when the affected brokers have applied the change. */
   clearFault(faultId: string): Promise<void>;
-  /** Clears all faults, and resolves with their number. */
+  /** Clears all faults, and resolves with the number of faults cleared. */
   clearFaults(): Promise<number>;
-  /** Drops the held message and breaks its connection. `clearFault` would deliver it instead. */
+  /**
+   * Drops the message that a `hold` fault has caught, and breaks its connection. `clearFault` would deliver the message
+   * instead.
+   */
   dropMessage(faultId: string): Promise<void>;
   /** Returns the active faults, oldest first. */
   listFaults(): readonly ActiveFault[];

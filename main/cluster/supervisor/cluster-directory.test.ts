@@ -53,14 +53,14 @@ test('a newer format, invalid JSON and invalid contents give different errors', 
   expect(() => directoryWith('running.json', '{"supervisorPid":0}').readRunning()).toThrow('is damaged: supervisorPid');
 });
 
-test('a damaged running.json without a live supervisor neither blocks a start nor counts as running', async () => {
+test('a damaged running.json is ignored if no supervisor is alive', async () => {
   const directory = directoryWith('running.json', '');
   const processes = { ...nodeProcesses(), lockHolder: () => null };
   expect(directory.readRunner(processes)).toBeNull();
   await expect(directory.take(processes, nodeRuntime().clock, { ephemeral: false })).resolves.toBeUndefined();
 });
 
-test('a start waits for a killed supervisor’s broker to exit if the platform cannot report process command lines', async () => {
+test('where process command lines are unavailable, a start waits for an orphaned broker to exit', async () => {
   const brokers = [{ id: 1, pid: 308 }];
   const running = { supervisorPid: 300, controlPort: 1, token: 'token', uiUrl: null, brokers };
   const directory = directoryWith('running.json', JSON.stringify(running));
@@ -77,7 +77,7 @@ test('a start waits for a killed supervisor’s broker to exit if the platform c
   expect(signal).not.toHaveBeenCalled();
 });
 
-test('abandon removes a newly created directory but keeps one that holds a cluster', async () => {
+test('abandon() removes a newly created directory but keeps one that holds a cluster', async () => {
   const home = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   try {
     const { disk, clock } = nodeRuntime();

@@ -32,7 +32,7 @@ const runningSchema = v.object({
   controlPort: port,
   token: v.string(),
   uiUrl: v.nullable(v.string()),
-  /** Directory of the local sockets that are used instead of TCP ports to restrict access to this user account. */
+  /** The directory of the local sockets that replace TCP ports when only this user account may connect. */
   socketDirectory: v.optional(v.string()),
   brokers: v.array(v.object({ id, pid })),
 });
@@ -87,14 +87,14 @@ const cordonSchema = v.record(v.string(), v.nullable(v.string()));
 /** The contents of `running.json`: which supervisor runs this directory, and how CLI commands reach it. */
 export type RunningSupervisor = Readonly<v.InferOutput<typeof runningSchema>>;
 
-/** A process exits within this time after SIGKILL, unless its disk hangs. */
+/** How long to wait for a process to exit after SIGKILL. Only a hung disk should make it take longer. */
 const killedWithinMs = 2000;
 
 export class ClusterDirectory {
   readonly path: string;
   readonly #disk: Disk;
   #lock: { release(): void } | null = null;
-  /** The outermost directory that `take` created, which `abandon` removes again. */
+  /** The outermost directory that `take()` had to create, or null. `abandon()` removes it after a failed launch. */
   #made: string | null = null;
 
   constructor(path: string, disk: Disk) {
@@ -141,9 +141,9 @@ export class ClusterDirectory {
   }
 
   /**
-   * Ends the brokers of a killed supervisor. They exit by themselves shortly after their IPC channel closes. A frozen
-   * broker does not notice, so it is killed, but only if its command line proves that the pid still belongs to a
-   * broker.
+   * Waits for the brokers of a killed supervisor to exit, which they do shortly after their IPC channel closes. A
+   * frozen broker cannot notice the closed channel and is killed, provided that its command line shows that the pid
+   * still belongs to a broker.
    */
   async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
     for (const { id, pid } of this.#readAbandonedRunning()?.brokers ?? []) {
@@ -157,8 +157,8 @@ export class ClusterDirectory {
   }
 
   /**
-   * Reads the running.json of a supervisor that is gone. A damaged file must not block a start, and is replaced when
-   * the brokers start.
+   * Reads the running.json that an exited supervisor left behind. A damaged file is ignored, so that it cannot block a
+   * start.
    */
   #readAbandonedRunning(): RunningSupervisor | null {
     try {
@@ -226,8 +226,8 @@ export class ClusterDirectory {
   }
 
   /**
-   * Returns the running supervisor, or null. The lock holder is checked because a killed supervisor leaves its file
-   * behind, and its pid may be reused.
+   * Returns the running supervisor, or null. running.json is trusted only if its supervisor holds the directory's lock,
+   * because a killed supervisor leaves the file behind and its pid may be reused.
    */
   readRunner(processes: Pick<Processes, 'lockHolder'>): RunningSupervisor | null {
     const holder = processes.lockHolder(this.file('lock'));
@@ -303,7 +303,8 @@ export class ClusterDirectory {
 
   /** Permanently deletes the cluster, and the directory too if it contains no other files. */
   remove(): void {
-    // Delete these files first, so that the remains after a crash are not listed as a cluster.
+    // Delete workspace.json and cluster.json first, so that a half-deleted directory is not listed as a cluster after a
+    // crash.
     for (const name of ['workspace.json', 'cluster.json']) this.#disk.remove(this.file(name));
     for (const path of this.#logDirectories()) this.#disk.removeTree(path);
     removeHighwaterFolder(this.#disk, this.path);
@@ -321,7 +322,8 @@ export class ClusterDirectory {
   }
 
   /**
-   * Releases the directory after a failed launch. If it holds no cluster, the directories created for it are removed.
+   * Releases the directory after a failed launch. If no cluster exists there, also removes the directories that the
+   * launch created.
    */
   abandon(): void {
     this.release();

@@ -8,8 +8,8 @@ import { ClusterError, refusalToClusterError } from '../cluster-error.ts';
 import { controlProtocol, readLines, writeLine, type Hello, type HelloReply } from './control-protocol.ts';
 
 /**
- * A connection to the control port. Requests have no deadline, because a replica move may take minutes. They fail when
- * the connection closes.
+ * A connection to the control port. Its requests have no deadline, because a replica move may take minutes, but pending
+ * requests fail when the connection closes.
  */
 export type ControlConnection = Bridge & {
   /** Resolves when the connection has closed, which ends all subscriptions. */

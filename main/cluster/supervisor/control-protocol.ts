@@ -4,7 +4,10 @@
 import type { Refusal } from '../../contract/contract.ts';
 import type { Connection } from '../../runtime/runtime.ts';
 
-/** Version 1 had no handshake and sends no `protocol`. Its clients can still read a failed HelloReply. */
+/**
+ * The version of the control protocol. A version 1 client sends no `protocol` field, but can still read the error in a
+ * HelloReply.
+ */
 export const controlProtocol = 2;
 
 export type Hello = { readonly token: string; readonly protocol: number };

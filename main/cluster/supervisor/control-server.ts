@@ -8,12 +8,12 @@ import type { Connection, Listener, Runtime } from '../../runtime/runtime.ts';
 import { controlProtocol, readLines, writeLine, type Hello } from './control-protocol.ts';
 
 /**
- * Limits for a client that has not presented the token yet. They are needed because any account on this machine can
- * connect.
+ * The size and time limits for a client that has not presented the token yet. Any account on this machine can connect
+ * to the control port.
  */
 const helloBytesMax = 64 * 1024;
 const helloTimeoutMs = 5000;
-/** A subscriber that has stopped reading is disconnected when this much is queued for it. */
+/** A subscriber that has stopped reading is disconnected once this many bytes are queued for it. */
 const unreadBytesMax = clientMessageBytesMax;
 
 export async function serveControl({ network, clock }: Runtime, token: string, api: EngineApi): Promise<Listener> {

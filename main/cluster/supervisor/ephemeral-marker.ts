@@ -1,5 +1,5 @@
-// `DIR/highwater/ephemeral.json` marks a cluster that is deleted when it stops, and lists what was in the directory
-// before. Those files are kept, even if a later run cleans up after a crash.
+// `DIR/highwater/ephemeral.json` marks a cluster that is deleted when it stops. The marker lists the files that were in
+// the directory before the cluster was created. Those files are kept, even if a later run cleans up after a crash.
 
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,8 +21,8 @@ const markerSchema = v.object({
   /** True if the directory was created for this run. It is then deleted afterwards, provided that it is empty. */
   isDirectoryOwn: v.boolean(),
   /**
-   * The entries that already existed in directories that are named like log directories but were not formatted. They
-   * are kept on cleanup.
+   * The pre-existing entries of each directory that is named like a log directory but was not formatted. Cleanup keeps
+   * these entries.
    */
   found: v.record(v.string(), v.array(v.string())),
   /** Highwater files that existed without a cluster, such as pre-generated certificates or a saved connection. */
@@ -53,8 +53,8 @@ export function readMarker(disk: Disk, path: string): EphemeralMarker | null {
 }
 
 /**
- * Records what the directory contains before a run creates anything. Returns null if it already holds a Highwater or
- * Kafka cluster, which must be kept.
+ * Builds an ephemeral marker that lists what the directory contains before the cluster is created. Returns null if the
+ * directory already holds a Highwater or Kafka cluster, which must not be deleted.
  */
 export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
   const marker = readMarker(disk, path);
@@ -72,7 +72,7 @@ export function writeMarker(disk: Disk, path: string, marker: EphemeralMarker): 
   disk.writeFileAtomic(markerPath(path), Buffer.from(`${JSON.stringify(marker, null, 2)}\n`));
 }
 
-/** Makes the cluster persistent. */
+/** Removes the ephemeral marker, so that the cluster is kept when it stops. */
 export function removeMarker(disk: Disk, path: string): void {
   disk.remove(markerPath(path));
 }

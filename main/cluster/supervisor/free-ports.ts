@@ -1,6 +1,6 @@
 // Allocates free ports that stay reserved while the supervisor runs, even if all brokers are down. Ports are allocated
-// in groups. The supervisor listens on the last port of each of its groups, and other supervisors skip a group whose
-// last port is in use.
+// in groups of consecutive numbers. A supervisor reserves a group by listening on its last port, and other supervisors
+// skip a group whose last port is in use.
 
 import { NetworkError, type Listener, type Network, type Runtime } from '../../runtime/runtime.ts';
 
@@ -10,11 +10,14 @@ const [portMin, portMax] = [20_000, 32_000];
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
- * The search for a free port group starts at a position that advances once per this interval and wraps after about
- * twelve minutes. The ports of a stopped cluster are therefore not reused soon, and are still free when it restarts.
+ * The search for a free port group starts at a position derived from the time. The position advances once per `turnMs`
+ * and wraps after about twelve minutes, so a stopped cluster's ports are likely to be still free when it restarts.
  */
 const turnMs = 1000;
-/** Distance to the next group when one is taken. It is coprime with `groupCount`, so no group is tried twice. */
+/**
+ * The number of port groups to skip ahead when a group is taken. It is coprime with `groupCount`, so no group is tried
+ * twice.
+ */
 const stride = 287;
 const attemptsMax = 100;
 

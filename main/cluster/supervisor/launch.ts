@@ -54,8 +54,8 @@ export type LaunchOptions = {
   /** Deletes the cluster when it stops. A persistent cluster that was already in the directory is kept. */
   readonly ephemeral?: boolean;
   /**
-   * Directory of the local sockets that are used instead of TCP ports to restrict access to this user account. It is
-   * created only if needed.
+   * The directory of the local sockets that replace TCP ports when only this user account may connect. It is created
+   * only if needed.
    */
   readonly socketDirectory: string;
   readonly brokerScript: string;
@@ -154,8 +154,8 @@ async function decideTopology(
 }
 
 /**
- * Assigns the schema registry's ports. Like a broker, the registry gets a secured port, except with user-supplied TLS
- * certificates, which it cannot serve.
+ * Assigns the schema registry's ports. If the cluster has a secured listener, the registry gets a secured port too. The
+ * exception is a cluster with user-supplied TLS certificates, which the registry cannot serve.
  */
 async function decideRegistry(
   surroundings: PortSources,
@@ -187,7 +187,7 @@ function decideAccess(
 ): SecuredAccess | undefined {
   const secured = mergeSecuredAccess(stored?.secured, asked);
   if (secured?.isOnlyWay === true) requireAuthenticatedListener(secured);
-  // No secured listener is needed if the only setting given is that the plaintext port stays open.
+  // If `isOnlyWay: false` is the only security setting, the cluster needs no secured listener.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
   if (secured?.betweenNodes === undefined) return secured;
   if (secured.users === undefined && secured.tls === undefined) {
@@ -202,8 +202,8 @@ function decideAccess(
 }
 
 /**
- * Throws unless the secured listener requires SASL or client certificates. With TLS alone, clients would be as
- * anonymous as on the closed plaintext port.
+ * Throws unless the secured listener requires SASL or client certificates. Closing the plaintext port would otherwise
+ * gain nothing, because TLS alone still admits anonymous clients.
  */
 function requireAuthenticatedListener({ users, tls }: SecuredAccess): void {
   if (users !== undefined || tls?.clientAuth === 'required') return;
@@ -214,7 +214,10 @@ function requireAuthenticatedListener({ users, tls }: SecuredAccess): void {
   );
 }
 
-/** Log directories can be added to a cluster but not removed, because they hold replicas. */
+/**
+ * Returns the number of log directories per broker. The number can grow but not shrink, because existing directories
+ * hold replicas.
+ */
 function decideLogDirs(wanted: number | undefined, stored: Topology | null): number {
   const held = stored?.logDirs ?? 1;
   const count = wanted ?? held;

@@ -16,7 +16,7 @@ export async function removeAbandonedClusters({ disk, clock }: Runtime, processe
   for (const name of readdirSync(tmpdir()).filter((each) => temporaryName.test(each))) {
     const path = join(tmpdir(), name);
     try {
-      // A directory without a lock file was just created and is about to be used.
+      // Skip a directory without a lock file, because another process has just created it and is about to use it.
       if (!disk.exists(`${path}/highwater/lock`) || readMarker(disk, path)?.isDirectoryOwn !== true) continue;
       const directory = new ClusterDirectory(path, disk);
       await directory.take(processes, clock, { ephemeral: true });

@@ -1,5 +1,5 @@
-// Broker settings that Highwater derives from the options of a cluster. They are rejected in --config, because they
-// would be overwritten silently.
+// Broker settings that Highwater derives from the options of a cluster. Passing one with --config is an error, because
+// the derived value would silently replace the user's.
 
 import { ClusterError } from '../cluster-error.ts';
 

@@ -51,7 +51,10 @@ export function highwaterFiles(disk: Disk, path: string): string[] {
   return ownNames.flatMap((each) => ownFiles(disk, path, each)).map((file) => file.slice(path.length + 1));
 }
 
-/** Deletes Highwater's files except `kept`, whose paths are relative as in `highwaterFiles`. */
+/**
+ * Deletes Highwater's files except those in `kept`, whose paths are relative to `path`, as `highwaterFiles` returns
+ * them.
+ */
 export function removeHighwaterFolder(disk: Disk, path: string, kept: readonly string[] = []): void {
   for (const file of highwaterFiles(disk, path)) if (!kept.includes(file)) disk.remove(`${path}/${file}`);
   for (const { folder } of ownNames) removeIfEmpty(disk, `${path}/${folder}`);

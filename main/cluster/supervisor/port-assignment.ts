@@ -51,8 +51,8 @@ export async function assignBrokerPorts(
 }
 
 /**
- * Assigns an id and ports to an added, non-voting broker. It gets the next consecutive ports if they are free,
- * otherwise any free ones.
+ * Assigns an id and ports to a broker that is added as a non-voter. The broker gets the ports that follow those of the
+ * existing brokers if they are free, and otherwise any free ports.
  */
 export async function assignAddedBrokerPorts(
   { network, free }: PortSources,
@@ -127,8 +127,8 @@ export async function assignSecuredPorts(
 }
 
 /**
- * Returns a port for the schema registry. `known` is the port that it used before. To assign the secured port, pass the
- * registry's plaintext port as `plain`.
+ * Returns a port for the schema registry. `known` is the port from the previous run, if any. To get the registry's
+ * secured port instead, pass its plaintext port as `plain`.
  */
 export async function assignRegistryPort(
   { network, free }: PortSources,

@@ -10,7 +10,9 @@ import type { Topology } from './topology.ts';
 const probeTimeoutMs = 1000;
 const pollMs = 10;
 
-/** Resolves when every broker lists all brokers. Throws ClusterError if one does not by the deadline. */
+/**
+ * Resolves when every broker's Metadata response lists all brokers. Throws ClusterError if the deadline passes first.
+ */
 export async function waitUntilBrokersListEachOther(
   { clock, network }: Pick<Runtime, 'clock' | 'network'>,
   { host, brokers }: Pick<Topology, 'host' | 'brokers'>,

@@ -13,8 +13,8 @@ import type { Topology } from './topology.ts';
 const requestTimeoutMs = 10_000;
 
 /**
- * Creates the credentials of users that have none, and replaces those of the users in `renewed`, whose password may
- * have changed.
+ * Creates SCRAM credentials for users that have none. Also replaces the credentials of the users in `renewed`, whose
+ * passwords may have changed.
  */
 export async function ensureScramUsers(
   { network, clock, random }: Runtime,

@@ -74,7 +74,7 @@ function start(): Child {
 
 const running: BrokerReport = { type: 'phase', phase: 'running', brokerEpoch: 7 };
 
-test('serving resolves once the process reports the running phase', async () => {
+test('serving() resolves once the process reports the running phase', async () => {
   const child = start();
   let isServing = false;
   const serving = broker.serving(60_000).then(() => (isServing = true));
@@ -86,7 +86,7 @@ test('serving resolves once the process reports the running phase', async () => 
   expect(broker.status).toMatchObject({ process: 'running', pid: child.pid, problem: null });
 });
 
-test('serving rejects with the failure that the process reported before exiting', async () => {
+test('serving() rejects with the failure that the process reported before exiting', async () => {
   const child = start();
   const serving = broker.serving(60_000);
   child.say({ type: 'failed', message: 'port 9092 is taken', advice: 'choose another' });
@@ -140,7 +140,7 @@ test('cluster-level reports are forwarded to the supervisor', () => {
   expect(forwarded).toEqual(['faultsApplied']);
 });
 
-test('powerLoss is rejected for a paused broker, and stop is rejected for a broker that has exited', async () => {
+test('powerLoss() is rejected for a paused broker, and stop() for a broker that has exited', async () => {
   const child = start();
   child.say(running);
   broker.pause();

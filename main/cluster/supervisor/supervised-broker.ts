@@ -16,7 +16,7 @@ export type ForwardedReport = Exclude<BrokerReport, { type: AboutItself }>;
 export type BrokerFailure = { readonly message: string; readonly advice: string };
 
 export type SupervisorCallbacks = {
-  /** Records a journal event. The broker's status may have changed too. */
+  /** Adds an event to the journal. The broker's status may have changed too. */
   note(entry: JournalEntry, cause: string | null): void;
   /** Called when the broker's status has changed. */
   changed(): void;
@@ -196,7 +196,8 @@ export class SupervisedBroker {
     this.#powerLost = { torn, lostFiles: null, lostBytes: null };
     process.losePower(torn);
     this.#options.supervisor.changed();
-    // A broker stuck in a slow disk call is killed after the timeout. Its unsynced writes then survive.
+    // If the broker is stuck in a slow disk call, it is killed after the timeout, and its unsynced writes are not
+    // discarded.
     await this.#ended(process, powerLossTimeoutMs);
   }
 

@@ -41,13 +41,16 @@ export type SupervisorOptions = {
   /** Expiry of the generated certificates. Null without TLS or with user-supplied certificates. */
   readonly certificateEndsMs: number | null;
   readonly ephemeral: boolean;
-  /** Directory of the local sockets that are used instead of TCP ports to restrict access to this user account. */
+  /** The directory of the local sockets that replace TCP ports when only this user account may connect. */
   readonly socketDirectory: string;
   /** Path of the bundled broker process. */
   readonly brokerScript: string;
   /** Time allowed for brokers to start serving. Defaults to 60 s. */
   readonly startTimeoutMs?: number;
-  /** Called after every change to the view. Coalesce the calls before sending anything. */
+  /**
+   * Called after every change to the cluster view. Calls are frequent, so the receiver should batch them before
+   * publishing.
+   */
   readonly onChange?: () => void;
   /** Called when a broker exits unexpectedly. */
   readonly onBrokerEnd?: (end: UnexpectedBrokerExit) => void;
@@ -349,7 +352,8 @@ export class Supervisor implements ClusterControl {
           this.requestListener?.brokerGone(brokerId);
         },
         failed: (failure) => {
-          // Notify the caller only after startup. An earlier failure rejects the cluster's start instead.
+          // Call `onBrokerEnd` only after the cluster has started. A broker failure during startup rejects the start
+          // instead.
           if (this.#wasReady) onBrokerEnd?.({ brokerId, ...failure });
         },
         isStopping: () => this.#stopping,
@@ -403,8 +407,8 @@ export class Supervisor implements ClusterControl {
   }
 
   /**
-   * Throws during shutdown, because a broker started then would never be stopped and would keep using the released
-   * directory.
+   * Throws during shutdown. A broker started at that point would never be stopped, and would keep using the directory
+   * after its lock is released.
    */
   #requireNotStopping(): void {
     if (this.#stopping) throw new ClusterError('CLUSTER_STOPPED', 'the cluster was stopped', 'start it first');

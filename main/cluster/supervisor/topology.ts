@@ -14,7 +14,7 @@ export type TopologyBroker = {
   readonly id: number;
   readonly port: number;
   readonly controllerPort: number;
-  /** Port of the `/metrics` endpoint. Absent in files of earlier versions. */
+  /** Port of the `/metrics` endpoint. Absent in cluster.json files written by earlier Highwater versions. */
   readonly metricsPort?: number | undefined;
   /** Port of the secured listener. */
   readonly securedPort?: number | undefined;
@@ -51,8 +51,8 @@ export const controllerPortOffset = 100;
 /** Distance between a broker's client port and its secured port. */
 export const securedPortOffset = 50;
 /**
- * Distance between a broker's client port and its `/metrics` port. It must stay below twice `controllerPortOffset`,
- * where the next cluster's ports begin.
+ * Distance between a broker's client port and its `/metrics` port. It must be less than twice `controllerPortOffset`,
+ * because the next cluster's port range begins at that distance.
  */
 export const metricsPortOffset = 150;
 /** Distance between the first broker's client port and the schema registry's. */
@@ -72,7 +72,8 @@ export function brokerProperties(
 ): Record<string, string> {
   const founders = initialVoters(topology);
   const count = founders.length;
-  // Clamp the replication defaults for clusters with fewer than three brokers. `status` and the UI report this.
+  // With fewer than three brokers, lower the default replication factor to the broker count. `status` and the UI report
+  // the lowered value.
   const replicationFactor = String(Math.min(3, count));
   const minInSync = String(Math.min(2, count));
   const voters = founders.map((each) => `${each.id}@${topology.host}:${each.controllerPort}`).join(',');
@@ -124,7 +125,8 @@ export function otherBrokerPorts({ brokers }: Topology, brokerId: number): PeerB
 }
 
 /**
- * Returns the plaintext bootstrap servers. The app always uses them, and other clients can unless the port is closed.
+ * Returns the plaintext bootstrap servers. The app always connects to them. Other clients can too, unless the plaintext
+ * port is closed to clients.
  */
 export function plaintextBootstrapServers(topology: Topology): string {
   return topology.brokers.map((broker) => `${topology.host}:${broker.port}`).join(',');
@@ -176,7 +178,7 @@ function externalListener(
     name,
     listener: `,${name}://${hostText(externalBindAddress(advertise))}:${externalPort}`,
     advertised: `,${name}://${hostText(advertise)}:${externalPort}`,
-    // If the cluster has authentication or TLS, the listener exposed to the network must use it too.
+    // If the cluster has a secured listener, the listener for remote clients uses the same security protocol.
     protocol: `,${name}:${secured === undefined ? 'PLAINTEXT' : securedProtocol(secured)}`,
   };
 }

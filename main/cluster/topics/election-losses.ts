@@ -39,7 +39,8 @@ export async function estimateUncleanElectionLosses(
       if (brokerId === null) return;
       const partitions = some.map(({ partition }) => ({ partitionIndex: partition, timestamp: latest }));
       const question = { replicaId: debuggingReplicaId, topics: [{ name: topic, partitions }] };
-      // Some clusters do not support this request. The loss is then reported as unknown.
+      // Some clusters reject ListOffsets with the debugging replica id. In that case the data loss is reported as
+      // unknown.
       const answer = await client.send(brokerId, listOffsetsApi, question, { timeoutMs }).catch(() => null);
       for (const { partitionIndex, errorCode, offset } of answer?.topics[0]?.partitions ?? []) {
         if (errorCode === ErrorCode.NONE) ends.set(partitionIndex, offset);

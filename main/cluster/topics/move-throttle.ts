@@ -1,8 +1,8 @@
 // Sets and removes reassignment throttles (KIP-73) like kafka-reassign-partitions: the throttled replicas are a topic
 // config, and the rate is a broker config.
 //
-// Other tools use the same configs for their own reassignments. An existing rate is therefore kept, and only values
-// that Highwater set and that are still unchanged are removed afterwards.
+// Other tools use the same configs for their own reassignments. Highwater therefore keeps an existing rate, and
+// afterwards removes only the values that it set itself and that are still unchanged.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
@@ -81,7 +81,7 @@ export class ReassignmentThrottle {
       const now = await this.#values(topicOf(topic), replicasOfTopic);
       before[topic] = replicasOfTopic.map((name) => now[name] ?? null);
     }
-    // Persist the record before changing anything, so that a partly applied throttle is still removed.
+    // Save the previous config values before changing any, so that a partly applied throttle can still be removed.
     this.#remember({ topics: before, rates });
     for (const id of limited) await this.#alter(brokerOf(id), all(ratesOfBroker, rate)).catch(unlessGone);
     // Configure the topics last, so that no replica is throttled before its rate is set.
@@ -106,8 +106,8 @@ export class ReassignmentThrottle {
   }
 
   async #releaseRates(moving: ReadonlySet<string>): Promise<void> {
-    // Keep the broker rates if any topic with a reassignment is still throttled. Another tool may rely on them, and
-    // removes them itself.
+    // Keep the brokers' throttle rates while any topic with a reassignment has throttled replicas. Another tool may
+    // have started that reassignment and rely on the rates.
     for (const topic of moving) {
       const now = await this.#values(topicOf(topic), replicasOfTopic);
       if (replicasOfTopic.some((name) => (now[name] ?? '') !== '')) return;
@@ -128,7 +128,7 @@ export class ReassignmentThrottle {
     this.#memory.write(record);
   }
 
-  /** Returns the values set on the resource itself. They are all null for a deleted topic. */
+  /** Returns the config values that are set directly on a topic or broker. For a deleted topic, all values are null. */
   async #values({ type, name }: Resource, names: readonly string[]): Promise<Values> {
     const resources = [{ resourceType: type, resourceName: name, configurationKeys: [...names] }];
     const body = { resources, includeSynonyms: false };
@@ -143,7 +143,10 @@ export class ReassignmentThrottle {
     return { ...nothing, ...Object.fromEntries(own.map((config) => [config.name, config.value])) };
   }
 
-  /** Per-broker configs must be sent to that broker. A null value removes the override. */
+  /**
+   * Changes configs of a topic or broker. A broker's configs are sent to that broker. A null value removes the
+   * override.
+   */
   async #alter({ type, name }: Resource, values: Values): Promise<void> {
     const configs = Object.entries(values).map(([config, value]) => ({
       name: config,

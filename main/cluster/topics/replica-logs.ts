@@ -48,7 +48,7 @@ export class ReplicaLogHandlers {
         producersProblem: null,
       };
     } catch (error) {
-      // The files can be shown even if the leader is unavailable.
+      // Report the error alongside the files, which can be shown even if the leader is unavailable.
       const producersProblem = errorMessage(error);
       return { replicas, producers: [], producersProblem };
     }

@@ -59,7 +59,7 @@ it('a throttle from an earlier run is released once the cluster responds', async
   expect(state.released).toEqual(['orders beside 0']);
 });
 
-it('a throttle that is set while the previous one is being released is later released too', async () => {
+it('a throttle that is set during the release of an earlier one is still released afterwards', async () => {
   const { world, state, release } = start();
   const move = (): void => {
     release.throttled('orders');
@@ -74,7 +74,7 @@ it('a throttle that is set while the previous one is being released is later rel
   expect(state.released).toEqual(['orders beside 0', 'orders beside 0']);
 });
 
-it('nothing is released after close', async () => {
+it('no throttle is released after close()', async () => {
   const { world, state, release } = start(['orders']);
   release.close();
   await world.runFor(5000);

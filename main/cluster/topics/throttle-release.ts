@@ -14,7 +14,7 @@ export type ThrottleRemoverOptions = {
 };
 
 const pollIntervalMs = 1000;
-/** A throttle is released after this time if its reassignment was never requested successfully. */
+/** If a throttle's reassignment is never requested successfully, the throttle is removed after this time. */
 const moveWithinMs = 30_000;
 
 type Throttle = { sinceMs: number; isAsked: boolean };
@@ -32,7 +32,7 @@ export class ThrottleRemover {
   }
 
   /**
-   * Records that a topic is being throttled. Call it before setting the throttle, so that a partly applied one is also
+   * Registers a topic as throttled. Call this before setting the throttle, so that a partly applied throttle is also
    * removed.
    */
   throttled(topic: string): void {
@@ -41,8 +41,8 @@ export class ThrottleRemover {
   }
 
   /**
-   * Records that the reassignment was requested. The throttle is now released as soon as the topic has none in
-   * progress.
+   * Notes that the topic's reassignment was requested. From now on, the throttle is removed as soon as the topic has no
+   * reassignment in progress.
    */
   moved(topic: string): void {
     const throttle = this.#throttles.get(topic);
@@ -71,11 +71,11 @@ export class ThrottleRemover {
       if (waiting.length === 0) return;
       const moving = await this.#options.underWay();
       for (const [topic, throttle] of waiting) {
-        // Skip a topic that was throttled again during the request, because that throttle belongs to a newer
-        // reassignment.
+        // Skip a topic that was throttled again while the reassignments were being listed, because the new throttle
+        // belongs to a newer reassignment.
         if (moving.has(topic) || this.#throttles.get(topic) !== throttle) continue;
         await this.#options.release(topic, moving);
-        // Keep a throttle that was set during the release.
+        // If the topic was throttled again while the old throttle was being removed, keep tracking the new one.
         if (this.#throttles.get(topic) === throttle) this.#throttles.delete(topic);
       }
     } catch {

@@ -10,7 +10,7 @@ test('a key that is removed and added again counts as changed, not removed', () 
   expect([[...keys.changed], [...keys.gone]]).toEqual([['orders'], []]);
 });
 
-test('touching a removed key does not restore it', () => {
+test('touch() does not undo the removal of a key', () => {
   const keys = new ChangedKeys<number>();
   keys.remove(4);
   keys.touch(4);

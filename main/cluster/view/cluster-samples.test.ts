@@ -28,7 +28,7 @@ const add = (samples: ClusterSamples, second: number, view: GroupView) =>
 it('time to drain is lag divided by the net consumption rate, and null if the group falls behind', () => {
   const catching = new ClusterSamples();
   add(catching, 0, group(0, 5000));
-  // One commit is not enough for a rate, because its interval is unknown.
+  // One commit is not enough for a rate, because the time between commits is still unknown.
   expect(add(catching, 1, group(300, 5100))).toMatchObject({ consumedPerSecond: null, timeToDrainMs: null });
   expect(add(catching, 2, group(600, 5200))).toMatchObject({
     lag: 4600,

@@ -8,8 +8,8 @@ import { StepwiseCounterRate } from './step-rate.ts';
 const groupsMax = 500;
 const partitionsMax = 500;
 /**
- * An empty group must commit this many times before its commits count as consumption. An offset reset commits once,
- * whereas a consumer that assigns its own partitions keeps committing.
+ * A group without members must commit this many times before its commits count as consumption. An offset reset commits
+ * once, whereas a consumer that assigns its own partitions keeps committing.
  */
 const commitsWithoutMembers = 3;
 
@@ -86,8 +86,8 @@ class GroupPace {
   readonly #committed = new StepwiseCounterRate();
   readonly #ends = new StepwiseCounterRate();
   /**
-   * A key for the partition count and membership over which the offsets were summed. Sums with different keys are not
-   * comparable.
+   * Identifies the partition count and membership state for which the committed offsets were summed. Offset sums are
+   * comparable only while this key stays the same.
    */
   #over = '';
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
@@ -101,8 +101,9 @@ class GroupPace {
       committed += each.committedOffset;
       ends += each.logEndOffset;
     }
-    // Restart the rate calculation in two cases. A partition's first commit is not consumption. And when the group
-    // becomes empty or non-empty, its offsets may have been reset in between.
+    // Restart the rate calculation when the partition count changes, because a partition's first commit is not
+    // consumption. Also restart it when the group loses its last member or gains its first, because offsets can be
+    // reset while a group is empty.
     const hasMembers = members.length > 0;
     const over = `${counted} ${hasMembers}`;
     if (over !== this.#over) {
@@ -128,7 +129,7 @@ class GroupPace {
     if (lag === 0) return 0;
     if (consumed === null || produced === null) return null;
     // The group counts as caught up if its lag is at most one second of consumption plus one second of production. The
-    // latter allows for records that arrived between the commit and the sample.
+    // production term allows for records that arrived between the commit and the sample.
     const left = Math.min(lag, this.#lagAtCommit ?? lag);
     if (consumed > 0 && left <= consumed + produced) return 0;
     const gainPerSecond = consumed - produced;

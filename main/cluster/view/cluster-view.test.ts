@@ -115,7 +115,7 @@ test('a partition shows its leader’s offsets, and each replica shows the offse
   ]);
 });
 
-test('userFigures excludes internal topics', () => {
+test('userFigures() excludes internal topics from the topic count and message rate', () => {
   const offsets = { ...topic, topic: '__consumer_offsets', topicId: 'offsets'.padEnd(22, 'A'), internal: true };
   const at = (logEndOffset: number, monotonicMs: number) => {
     const own = replica('leader', logEndOffset, logEndOffset);
@@ -141,7 +141,7 @@ test('the rates of an unreachable broker are unknown', () => {
   expect(partitions[0]?.messagesInPerSecond).toBeNull();
   expect(state.userFigures()).toEqual({ topicCount: 1, messagesInPerSecond: 0, isRatePartial: true });
   setProcess(1, 'running');
-  // Growth while the broker was unreachable has no measured interval, so it does not count.
+  // Records written while the broker was unreachable do not count towards the rate, because the time span is unknown.
   const at = (monotonicMs: number, logEndOffset: number | null) =>
     state.applyTelemetry(
       1,
@@ -301,7 +301,7 @@ test('deleting a topic removes its partitions', () => {
   expect(state.view().partitions).toEqual([]);
 });
 
-test('inSyncMin comes from the leader’s report and is included in the next delta', () => {
+test('a partition’s min.insync.replicas comes from the leader’s report and is included in the next delta', () => {
   expect(state.view().partitions[0]?.inSyncMin).toBeUndefined();
   state.takeDelta();
   state.applyTelemetry(1, telemetry({ replicas: [{ ...replica('leader', 12, 10), inSyncMin: 2 }] }), 2);

@@ -34,14 +34,14 @@ type ClusterFacts = Omit<
   'brokers' | 'topics' | 'partitions' | 'groups' | 'events' | 'quorum' | 'monotonicMs' | 'wallMs'
 >;
 /**
- * `partitions` lists the `topic-partition` keys that the group has committed, to find the groups whose lag changes when
- * a log grows.
+ * `partitions` lists the `topic-partition` keys for which the group has committed offsets. It is used to find the
+ * groups whose lag changes when a log grows.
  */
 type KnownGroup = { report: ObservedGroup; coordinator: number; partitions: ReadonlySet<string> };
 
 /**
- * The most partition metric updates that are sent per second. With 10,000 active partitions, an update is sent every
- * two seconds.
+ * The maximum number of partition metric updates sent per second. With 10,000 active partitions, each partition is
+ * therefore updated every two seconds.
  */
 const figuresPerSecondMax = 5000;
 
@@ -72,7 +72,10 @@ export class ClusterViewState {
   #describedQuorum: QuorumView | null = null;
   /** Cached counts. Null after leaders or assignments have changed. */
   #replicaCounts: ReadonlyMap<number, ReplicaCounts> | null = null;
-  /** Partitions whose rate is above zero. Their rate must decay when reports stop mentioning them. */
+  /**
+   * The partitions whose message rate is above zero. Their rates must decay to zero when broker reports stop mentioning
+   * them.
+   */
   readonly #flowing = new Set<string>();
   #monotonicMs = 0;
   #wallMs = 0;
@@ -159,7 +162,9 @@ export class ClusterViewState {
     this.#touchReplicasOf(id);
   }
 
-  /** Marks a broker's partitions as changed, because a replica's state depends on its broker's. */
+  /**
+   * Marks a broker's partitions as changed, because the state shown for a replica depends on the state of its broker.
+   */
   #touchReplicasOf(brokerId: number): void {
     for (const [key, { report }] of this.#partitions) {
       if (report.replicas.includes(brokerId)) this.#changes.partitions.touch(key);
@@ -212,7 +217,8 @@ export class ClusterViewState {
       this.#changes.groups.put(group.groupId);
     }
     for (const groupId of report.removedGroups) {
-      // Only the current coordinator can remove a group, because another broker may already have taken it over.
+      // Accept the removal of a group only from its current coordinator. A former coordinator also reports a group as
+      // removed when the group has moved.
       if (this.#groups.get(groupId)?.coordinator !== brokerId) continue;
       this.#groups.delete(groupId);
       this.#changes.groups.remove(groupId);
@@ -261,7 +267,7 @@ export class ClusterViewState {
   #applyTopic(topic: TopicReport): void {
     this.#replicaCounts = null;
     const before = this.#topics.get(topic.topic);
-    // The topic was recreated between two reports, so remove the partitions that the new one lacks.
+    // The topic was recreated between two reports, so remove the old partitions that the new topic does not have.
     if (before !== undefined && before.topicId !== topic.topicId) {
       const kept = new Set(topic.partitions.map(({ partition }) => partition));
       for (const { partition } of before.partitions)
@@ -407,7 +413,8 @@ export class ClusterViewState {
     return groupView(report, coordinator, (key) => {
       const partition = this.#partitions.get(key);
       if (partition === undefined) return null;
-      // A leaderless partition receives no writes, so its last known end still gives the right lag.
+      // Without a leader, use the last known high watermark. The lag is still right, because a leaderless partition
+      // receives no writes.
       return leaderHighWatermark(partition, this.#brokers) ?? lastKnownHighWatermark(partition, this.#brokers);
     });
   }

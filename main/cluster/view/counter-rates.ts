@@ -11,7 +11,7 @@ export class CounterRates {
 
   add(atMs: number, counters: Counters): void {
     this.#samples.push({ atMs, counters });
-    // Keep one sample older than the window as its starting point.
+    // Keep one sample that is older than the window, so that the rate covers the whole window.
     while (
       this.#samples.length > 2 &&
       (this.#samples.length > samplesMax || atMs - (this.#samples[1]?.atMs ?? atMs) >= windowMs)
@@ -21,21 +21,21 @@ export class CounterRates {
   }
 
   /**
-   * Discards all but the last two samples. Call it when the counters have stopped growing and sampling is about to
+   * Discards all but the last two samples. Call this when the counters have stopped growing and sampling is about to
    * pause.
    */
   rest(): void {
     this.#samples.splice(0, this.#samples.length - 2);
   }
 
-  /** Whether the samples span any time. Until they do, a rate of 0 means unknown. */
+  /** Whether the samples cover a time span above zero. While this is false, a rate of 0 means "unknown". */
   get isKnown(): boolean {
     return (this.#samples.at(-1)?.atMs ?? 0) > (this.#samples[0]?.atMs ?? 0);
   }
 
   /**
-   * Returns a counter's growth per second over the window, or 0 before the first sample. Returns null if the counter is
-   * unreported or only one sample has it.
+   * Returns a counter's growth per second over the window, or 0 before the first sample. Returns null if the latest
+   * sample lacks the counter, or is the only sample that has it.
    */
   perSecond(name: string): number | null {
     // Start at the first sample that has the counter, instead of treating missing values as 0.

@@ -13,7 +13,7 @@ export class EventBuffer {
   readonly #rare: Record<RareEventCategory, JournalEvent[]> = { quorum: [], group: [] };
   #pending: JournalEvent[] = [];
 
-  /** The most recent events. Like all lists here, they are sorted oldest first. */
+  /** The most recent events, oldest first. */
   get newest(): readonly JournalEvent[] {
     return this.#newest;
   }

@@ -33,7 +33,8 @@ export function groupView(
   });
   partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
   const lags = partitions.map((each) => each.lag).filter((lag) => lag !== null);
-  // The total lag is unknown if any end offset is unknown. Leaving those partitions out would understate it.
+  // The total lag is unknown if any committed partition's end offset is unknown. Skipping such partitions would
+  // understate the lag.
   const isEndMissing = partitions.some((each) => each.committedOffset !== null && each.lag === null);
   return {
     groupId: report.groupId,
@@ -52,7 +53,9 @@ export function groupView(
   };
 }
 
-/** Some clients commit -1 or -2 for "latest" or "earliest". Kafka's tools treat that as no commit. */
+/**
+ * Returns null for a negative offset, as Kafka's tools do. Some clients commit -1 or -2 to mean "latest" or "earliest".
+ */
 function committedOf(offset: number | undefined): number | null {
   return offset === undefined || offset < 0 ? null : offset;
 }

@@ -46,7 +46,7 @@ export class KnownBroker {
     return ['starting', 'running', 'paused', 'stopping'].includes(this.#status.process);
   }
 
-  /** Whether the broker is alive and not paused. Otherwise its last reported rates no longer apply. */
+  /** Whether the broker is alive and not paused. While this is false, the broker's last reported rates do not apply. */
   get isWorking(): boolean {
     return this.isAlive && this.#status.process !== 'paused';
   }
@@ -62,8 +62,8 @@ export class KnownBroker {
   }
 
   /**
-   * Returns the replica's last report if its topic id matches. A stale report may belong to a deleted topic with the
-   * same name.
+   * Returns the replica's last report, unless that report has a different topic id and therefore belongs to a deleted
+   * topic of the same name.
    */
   replica(partition: string, topicId: string): ObservedReplica | undefined {
     const replica = this.replicas.get(partition);

@@ -63,7 +63,10 @@ export function leaderHighWatermark({ key, topic, report }: KnownPartition, brok
   return brokers.get(report.leader)?.replica(key, topic.topicId)?.highWatermark ?? null;
 }
 
-/** Returns the highest high watermark reported for the partition, even by a broker that is now down, or null. */
+/**
+ * Returns the highest high watermark that any broker has reported for the partition, including brokers that are now
+ * down. Returns null if none has.
+ */
 export function lastKnownHighWatermark(
   { key, topic, report, lastEnd }: KnownPartition,
   brokers: Brokers,

@@ -1,11 +1,11 @@
-// Computes the rate of a value that grows in steps: offsets are committed every 5 s by default, and external clusters
-// are polled every few seconds. Measuring from step to step gives a steady rate, whereas a fixed window would jump with
-// every step. Pure.
+// Computes the rate of a value that grows in steps, such as offsets that are committed every 5 s or polled every few
+// seconds. Measuring from one increase to another gives a steady rate, whereas a fixed window would make the rate jump
+// at every increase. Pure.
 
-/** The rate uses the steps within this window, and always at least the last three. */
+/** The rate is computed from the increases within this time window, but from at least the last three increases. */
 const windowMs = 5000;
 const stepsKept = 3;
-/** The rate falls to zero when the value has not grown for this many times its usual interval. */
+/** The rate falls to zero when the value has not grown for this many times the usual interval between increases. */
 const silentIntervals = 3;
 const silentMsMin = 3000;
 /**
@@ -44,8 +44,8 @@ export class StepwiseCounterRate {
   }
 
   /**
-   * Returns the growth per second, or null if there is too little data. Fewer than `stepsMin` increases count as no
-   * growth.
+   * Returns the growth per second, or null if there is too little data. Returns 0 if the value has increased fewer than
+   * `stepsMin` times.
    */
   perSecond(nowMs: number, stepsMin = 0): number | null {
     const [first] = this.#steps;

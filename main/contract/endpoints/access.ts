@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 
-/** In these four arrays, a name's index is its code in the Kafka protocol. */
+/** In each of the four ACL arrays below, a name's index is its code in the Kafka protocol. */
 export const aclResourceTypes = [
   '',
   '',
@@ -61,7 +61,7 @@ const acl = v.object({
 });
 /**
  * The entity that a quota applies to. A null name selects the default entity, which covers every user, client id or IP
- * without its own quota. An omitted field matches anything.
+ * without its own quota. An omitted field is not part of the entity.
  */
 const quotaEntity = v.object({
   user: v.optional(v.nullable(nonEmptyString)),

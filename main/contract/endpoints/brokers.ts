@@ -54,7 +54,9 @@ export type LogTail = {
   /** Byte range of `text` in the file. */
   readonly from: number;
   readonly to: number;
-  /** True if the file is shorter than the requested position, which means that a new file was started. */
+  /**
+   * True if the log file is shorter than the requested position, which means that the file was replaced by a new one.
+   */
   readonly restarted: boolean;
 };
 

@@ -55,7 +55,7 @@ export const clusterInputs = {
     messagesPerSecond: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
   }),
   'workload.stop': nothing,
-  /** Adds the call of an MCP tool to the journal. */
+  /** Adds an event to the journal when an assistant calls an MCP tool. */
   'assistant.record': v.object({ tool: v.string(), subject: v.pipe(v.string(), v.maxLength(65_536)) }),
 } as const;
 

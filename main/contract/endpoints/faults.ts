@@ -16,7 +16,8 @@ const place = {
 };
 
 /**
- * Validates the shape of a fault from the page or the command line. Whether it applies to the cluster is checked later.
+ * Validates the shape of a fault from the page or the command line. The supervisor checks later whether the fault is
+ * valid for the cluster.
  */
 export const faultSchema = v.variant(
   'kind',

@@ -36,7 +36,7 @@ export const groupInputs = {
   'groups.deleteOffsets': v.object({ groupId, topic: v.string() }),
   /** Returns the last offset reset or deletion made through Highwater, even if the group no longer exists. */
   'groups.lastOffsetChange': v.object({ groupId }),
-  /** Restores the exact offsets from before that change. */
+  /** Undoes the offset change with this `number`, restoring the exact offsets from before it. */
   'groups.undoOffsetChange': v.object({ groupId, number: position }),
 } as const;
 

@@ -1,4 +1,4 @@
-// Endpoints of the Labs screen: the key-skew lab's run and the retention lab's check.
+// Endpoints of the Labs screen: running the key-skew lab, and triggering a retention check for the retention lab.
 
 import * as v from 'valibot';
 import type { KeyLabRunView, KeyLabSetup, KeyLabLayout } from '../lab-views.ts';

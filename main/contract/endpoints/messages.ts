@@ -14,7 +14,7 @@ const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const partition = v.pipe(v.number(), v.integer(), v.minValue(0));
 const offset = v.pipe(v.number(), v.integer());
 const positions = v.array(v.object({ partition, offset }));
-/** See main/core/timestamp.ts. */
+/** A record timestamp: a number, or a decimal string for values beyond 2^53. See main/core/timestamp.ts. */
 const timestamp = v.union([
   v.pipe(v.number(), v.integer()),
   v.pipe(
@@ -89,9 +89,12 @@ export const messagesLimitMax = 1000;
 const latestKeysMax = 10_000;
 export const produceRecordsMax = 1000;
 export const copiedRecordsMax = 1000;
-/** Pass this as `previewBytes` to get untruncated records. Kafka accepts nothing larger. */
+/** Pass this as `previewBytes` to get untruncated records. No Kafka record can be larger. */
 export const wholeRecordBytes = 0x7fff_ffff;
-/** A read response ends with the record that reaches this size. */
+/**
+ * A read stops collecting records once its response has reached this size. The record that crosses the limit is
+ * included.
+ */
 export const readResponseBytesMax = 8 * 1024 * 1024;
 
 export const messageInputs = {
@@ -104,8 +107,8 @@ export const messageInputs = {
       v.object({ kind: v.literal('oldest') }),
       v.object({ kind: v.literal('newest') }),
       /**
-       * The newest `count` offsets across all partitions, plus up to as many older ones. A compacted topic may yield
-       * fewer records.
+       * Starts at the newest `count` offsets across all partitions. The range may include up to `count` older offsets
+       * as well. A compacted topic may yield fewer records.
        */
       v.object({ kind: v.literal('last'), count: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
       v.object({ kind: v.literal('offset'), offset }),
@@ -127,13 +130,16 @@ export const messageInputs = {
     text: v.string(),
     /** See docs/REFERENCE.md, "Filter expressions". */
     expression: v.string(),
-    /** The zone of dates in the expression that name none. Defaults to the zone of the engine's machine. */
+    /**
+     * The time zone for dates in the filter expression that do not specify one. Defaults to the zone of the engine's
+     * machine.
+     */
     timeZone: v.optional(timeZone),
-    /** Both default to `auto`. */
+    /** The key and value decoders. Both default to `auto`. */
     decoders: v.optional(decoderChoices),
     /**
-     * Omits the decoded key or value if it only spells out the bytes. This more than halves the size of an export's
-     * responses.
+     * Omits a decoded key or value that is just its raw bytes as text, hex or Base64. This more than halves the size of
+     * an export's responses.
      */
     omitVerbatim: v.optional(v.boolean()),
     control: v.boolean(),
@@ -144,13 +150,13 @@ export const messageInputs = {
     topic,
     positions,
     /**
-     * The ids of the keys whose values the client holds from earlier steps. `keysMax` is the number of keys that it can
-     * hold.
+     * The ids of the keys whose values the client holds from earlier steps of the scan. `keysMax` is the maximum number
+     * of keys that the client can hold.
      */
     heldKeyIds: v.pipe(v.array(v.pipe(v.string(), v.maxLength(64))), v.maxLength(latestKeysMax)),
     keysMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(latestKeysMax)),
     scanMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
-    /** The filters are those of `messages.read`. They apply to the latest value only. */
+    /** The same filters as in `messages.read`. They are applied only to each key's latest value. */
     text: v.string(),
     expression: v.string(),
     timeZone: v.optional(timeZone),
@@ -194,7 +200,7 @@ export const messageInputs = {
       v.maxLength(produceRecordsMax),
     ),
   }),
-  /** Produces thousands of records at once. The size of the response is bounded. */
+  /** Produces thousands of records at once. The response has totals and only a limited number of individual results. */
   'messages.import': v.object({
     topic,
     /** Base64 of the format in main/serde/records/packed-records.ts. */
@@ -208,7 +214,9 @@ export const messageInputs = {
     plan: messagePlan,
     from: v.pipe(v.number(), v.integer(), v.minValue(0)),
     count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(batchSizeMax)),
-    /** Minimum duration of the request, which lets a caller that loops hold a steady rate. */
+    /**
+     * The minimum duration of the request. A caller that repeats the request can use it to produce at a steady rate.
+     */
     atLeastMs: v.pipe(v.number(), v.minValue(0), v.maxValue(2000)),
   }),
   /** Copies records to another topic or the same one, without sending their bytes to the client. */
@@ -259,7 +267,7 @@ export type DecodedView = {
   readonly kind: string;
   /** The format of the bytes, such as `Avro` or `CBOR`. It equals `kind` unless they were converted to JSON. */
   readonly format: string;
-  /** True if `text` only spells out the bytes, as text, hex or Base64. */
+  /** True if `text` is just the raw bytes as text, hex or Base64, without any interpretation. */
   readonly isVerbatim: boolean;
   /** Why decoding failed. */
   readonly problem: string | null;
@@ -279,7 +287,9 @@ export type MessageView = RawMessageView & {
     readonly value: DecodedView | null;
     /** The reason under which the record is counted in `undecoded`, or null if it is not. */
     readonly failure: string | null;
-    /** True if a schema lookup failed, so that the registry may still have the schema. A later read may succeed. */
+    /**
+     * True if the schema lookup failed, as opposed to finding no schema. A later read may be able to decode the record.
+     */
     readonly hasFailedLookup: boolean;
   };
 };
@@ -360,8 +370,8 @@ export type MessageOutputs = {
     /** The error of the first such record. */
     readonly failedReason?: string | undefined;
     /**
-     * Counts, by reason, the scanned records whose key or value was needed but could not be decoded. The filter sees
-     * such a key or value as hex.
+     * The number of scanned records whose key or value was needed but could not be decoded, by reason. The filter sees
+     * an undecoded key or value as hex.
      */
     readonly undecoded: readonly UndecodedCount[];
     /** True if every partition was read to its end. */

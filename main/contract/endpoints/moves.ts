@@ -5,7 +5,10 @@ import * as v from 'valibot';
 
 const brokerId = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** Maximum number of moves per request. Kafka's controller accepts this many records in one batch. */
+/**
+ * The maximum number of partition reassignments per request. Kafka's controller accepts at most this many metadata
+ * records in one batch.
+ */
 export const reassignmentsPerRequestMax = 10_000;
 
 export const moveInputs = {
@@ -36,7 +39,10 @@ export type MoveOutputs = {
       readonly code: string;
       readonly message: string | null;
     }[];
-    /** Brokers that already had a throttle set outside Highwater. That throttle is kept and applies to this move. */
+    /**
+     * The brokers that already had a throttle rate set outside Highwater. The existing rate is kept and also applies to
+     * these reassignments.
+     */
     readonly limitedBefore: readonly { readonly brokerId: number; readonly bytesPerSecond: number }[];
   };
 };

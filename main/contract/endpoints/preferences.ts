@@ -3,7 +3,10 @@
 
 import * as v from 'valibot';
 
-/** Limits of one scope. The size allows for schemas that the user pasted. */
+/**
+ * The limits on the preferences of the app or of one cluster. The size limit allows for schemas that the user has
+ * pasted.
+ */
 export const preferenceLimits = { entriesMax: 2_000, bytesMax: 8 * 1024 * 1024, nameLengthMax: 512 } as const;
 
 /** The whole app, or one cluster. A null `workspace` is the one that the app was started with. */
@@ -12,7 +15,10 @@ export type PreferenceScope = v.InferOutput<typeof scope>;
 
 export const preferenceInputs = {
   'preferences.read': v.object({ scope }),
-  /** Changes one entry and leaves the others alone, so that two open pages do not overwrite each other. */
+  /**
+   * Changes one preference and leaves the others unchanged, so that two open pages do not overwrite each other's
+   * changes.
+   */
   'preferences.write': v.object({
     scope,
     name: v.pipe(v.string(), v.minLength(1), v.maxLength(preferenceLimits.nameLengthMax)),

@@ -26,7 +26,7 @@ export const probeInputs = {
     ready: v.optional(words),
     promise: v.picklist(deliveryGuarantees),
     partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(12)),
-    /** The probe's time budget. No new disturbance is started once it has elapsed. */
+    /** The probe's time limit. No new fault is injected after it has elapsed. */
     forMs: v.pipe(v.number(), v.minValue(1000), v.maxValue(3_600_000)),
   }),
   /** Stops the probe and keeps the results found so far. */
@@ -34,8 +34,8 @@ export const probeInputs = {
   'probe.list': nothing,
   'probe.get': v.object({ probeId }),
   /**
-   * Exports a probe's report. The `drill` form is a drill file that repeats the trial at `index`, or by default the
-   * trial that best shows the first finding.
+   * Exports a probe's report. The `drill` format is a drill file that repeats the trial at `index`. Without `index`, it
+   * repeats the clearest example of the first finding.
    */
   'probe.report': v.object({
     probeId,

@@ -29,8 +29,8 @@ const sentSchema = v.object({
 export const schemaInputs = {
   'schemas.list': v.object({}),
   /**
-   * Fetches the details that `schemas.list` omits, for the visible rows only. Some registries need one request per
-   * subject.
+   * Fetches the subject details that `schemas.list` omits. The page requests them only for visible rows, because some
+   * registries need one request per subject.
    */
   'schemas.rows': v.object({ subjects: v.pipe(v.array(subject), v.maxLength(200)) }),
   'schemas.subject': v.object({ subject }),
@@ -38,8 +38,8 @@ export const schemaInputs = {
   'schemas.check': sentSchema,
   'schemas.register': sentSchema,
   /**
-   * Sets a compatibility level. A null `subject` sets the global one. A null `level` reverts the subject to the global
-   * one.
+   * Sets a compatibility level. A null `subject` sets the global level. A null `level` makes the subject use the global
+   * level again.
    */
   'schemas.setLevel': v.object({ subject: v.nullable(subject), level: v.nullable(v.picklist(compatibilityLevels)) }),
   /** Soft-deletes a subject. Its schema ids still resolve, so existing messages remain readable. */
@@ -50,7 +50,7 @@ export const schemaInputs = {
   'schemas.byGuids': v.object({ guids: v.pipe(v.array(v.pipe(v.string(), v.uuid())), v.maxLength(200)) }),
   /**
    * Looks up the schema of one message by id or GUID. `subject` is the message's default subject, such as
-   * `orders-value`. It selects the registry context, because an id is unique only within a context.
+   * `orders-value`. The subject selects the registry context, because an id is unique only within a context.
    */
   'schemas.resolve': v.object({ subject, reference: v.union([v.number(), v.pipe(v.string(), v.uuid())]) }),
   /** Returns the latest version of a subject, for encoding messages. */
@@ -69,8 +69,8 @@ export type SubjectView = {
    */
   readonly level?: string | null;
   /**
-   * The effective compatibility level of a subject that has other settings but no level of its own. Registries then
-   * apply their built-in default instead of the global level. If absent, the global level applies.
+   * The registry's built-in default compatibility level. Set only for a subject that has other settings but no level of
+   * its own, because registries apply the built-in default to such a subject instead of the global level.
    */
   readonly builtInLevel?: string;
 };
@@ -133,14 +133,14 @@ export type SchemaForWriting = SchemaForReading & {
 };
 
 export type SchemaOutputs = {
-  /**
-   * `level` is the global compatibility level. Here and in `schemas.subject`, it is null if the registry does not
-   * report it.
-   */
+  /** `level` is the global compatibility level, or null if the registry does not report it. */
   'schemas.list': { readonly level: string | null; readonly subjects: readonly SubjectView[] };
   /** Subjects that no longer exist are omitted. */
   'schemas.rows': readonly SubjectView[];
-  /** Versions are sorted newest first. `level` is the effective compatibility level. */
+  /**
+   * Versions are sorted newest first. `level` is the effective compatibility level, or null if the registry does not
+   * report it.
+   */
   'schemas.subject': { readonly level: string | null; readonly versions: readonly SchemaVersionView[] };
   'schemas.check': SchemaCheck;
   'schemas.register': { readonly id: number; readonly version: number };
@@ -149,7 +149,7 @@ export type SchemaOutputs = {
   /** Unknown ids are omitted. */
   'schemas.byIds': readonly SchemaForReading[];
   'schemas.byGuids': readonly SchemaForReading[];
-  /** Null if the registry has no such schema. Fails if it has one that cannot be used. */
+  /** Null if the registry has no such schema. The request fails if the schema exists but cannot be used. */
   'schemas.resolve': SchemaForReading | null;
   'schemas.forWriting': SchemaForWriting;
 };

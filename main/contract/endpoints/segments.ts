@@ -91,7 +91,7 @@ export type BatchView = {
   readonly baseSequence: number;
   readonly isTransactional: boolean;
   readonly isControl: boolean;
-  /** Whether the CRC is valid. Null if it was not checked because the page of batches was too large. */
+  /** Whether the CRC is valid. Null if the CRC was not checked because the listed batches were too large in total. */
   readonly crcHolds: boolean | null;
 };
 
@@ -129,7 +129,7 @@ export type CompactionRecord = {
   readonly valueBytes: number | null;
   readonly deleteHorizonMs: number | null;
   readonly fate: 'stays' | 'superseded' | 'tombstone' | 'no key' | 'aborted';
-  /** Offset of the newer record with the same key. */
+  /** The offset of the newer record with the same key that supersedes this one. */
   readonly by: number | null;
 };
 
@@ -158,7 +158,8 @@ export type SegmentOutputs = {
     /** Number of retained records that are tombstones. They are removed after `delete.retention.ms`. */
     readonly tombstones: number;
     /**
-     * Number of records without a key. They were written before compaction was enabled, and the cleaner removes them.
+     * The number of records without a key. The cleaner removes such records, which can only have been written before
+     * compaction was enabled.
      */
     readonly withoutKey: number;
     /** Number of records in aborted transactions. The cleaner removes them, and they do not supersede older records. */

@@ -74,8 +74,8 @@ export type HangingTransaction = {
   readonly firstOffset: number;
   readonly lastWallMs: number;
   /**
-   * Why a coordinator might still complete this transaction. It may be aborted only if this is null, meaning that no
-   * coordinator knows it.
+   * Why a coordinator might still complete this transaction. Null if no coordinator knows the transaction, and only
+   * then may it be aborted.
    */
   readonly doubt: string | null;
 };

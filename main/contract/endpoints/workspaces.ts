@@ -1,4 +1,4 @@
-// Endpoints of the Workspaces screen. Unlike all other endpoints, they address the app instead of one cluster.
+// Endpoints of the Workspaces screen. They address the app instead of one cluster.
 
 import * as v from 'valibot';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
@@ -83,7 +83,7 @@ const externalSchema = v.object({
 export const settingsSchema = v.variant('kind', [localSchema, externalSchema]);
 
 export const secretsSchema = v.object({
-  // The limit allows for a token with many claims.
+  // The length limit is large enough for an OAuth token with many claims.
   password: v.nullable(v.pipe(v.string(), v.maxLength(64 * 1024))),
   privateKey: v.nullable(pem),
   sessionToken: v.optional(v.nullable(v.pipe(v.string(), v.maxLength(64 * 1024)))),
@@ -107,8 +107,8 @@ export const workspaceInputs = {
   'workspaces.reset': v.object({ id }),
   'workspaces.delete': v.object({ id }),
   /**
-   * Exports a workspace file. Secrets are included only with `withSecrets`, because anyone who has the file could then
-   * log in.
+   * Exports a workspace file. Secrets are included only if `withSecrets` is set, because they let anyone who has the
+   * file log in.
    */
   'workspaces.export': v.object({ id, withSecrets: v.optional(v.boolean()) }),
   'workspaces.import': v.object({ text: v.pipe(v.string(), v.maxLength(256 * 1024)), name: v.nullable(name) }),
@@ -151,9 +151,7 @@ export type WorkspaceOutputs = {
   'workspaces.dataSize': { readonly bytes: number };
   'workspaces.testConnection': { readonly testId: string };
   'workspaces.openKeyStore': {
-    /**
-     * The trusted certificates as PEM text. This and the following fields are null if the file does not contain them.
-     */
+    /** The trusted certificates as PEM text. Each field of this response is null if the file has no such entry. */
     readonly trusted: string | null;
     readonly chain: string | null;
     readonly privateKey: string | null;

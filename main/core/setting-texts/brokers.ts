@@ -242,8 +242,8 @@ export const brokerSettingDescriptions: Readonly<Record<string, string>> = {
 };
 
 /**
- * Matches settings that Highwater accepts and describes but ignores, such as thread counts, plug-in classes and JVM
- * options.
+ * Matches the broker settings that Highwater accepts for compatibility but ignores, such as thread counts, plug-in
+ * classes and JVM options.
  */
 export const ignoredSettingsPattern: RegExp =
   /threads|^num\.replica\.fetchers|^remote\.|purgatory|\.policy\.class|^sasl\.(kerberos|login|client)|^sasl\.oauthbearer\.(assertion|client|jwt|scope|token)|^ssl\.(provider|engine|keymanager|trustmanager|secure)|^(security|config)\.providers|^principal\.builder|^client\.quota\.callback|reporters$|^metrics\.|^kafka\.metrics|^socket\.(connection|listen|receive|send)|^replica\.socket\.receive|^controlled\.shutdown\.enable|^early\.start|^queued\.max\.requests$|^local\.retention|^log\.local\.retention|append\.linger|cached\.buffer|^follower\.fetch\.last\.tiered|two\.phase|^log\.cleaner\.(io\.buffer|dedupe)|rebalance\.protocols$/;

@@ -1,5 +1,5 @@
-// Stores a connection's secrets in `DIR/highwater/secrets.json`, which only its owner can read. They are sent only to
-// authenticate, and exported only on request.
+// Stores a connection's secrets in `DIR/highwater/secrets.json`, which only its owner can read. Secrets are sent only
+// for authentication, and are exported only on request.
 
 import * as v from 'valibot';
 import {
@@ -25,7 +25,7 @@ export function readSecrets(disk: Disk, directory: ClusterDirectory): Connection
   try {
     return v.parse(secretsSchema, JSON.parse(Buffer.from(disk.readFile(path)).toString('utf8')));
   } catch (error) {
-    // Omit the cause, because its message would quote the secrets.
+    // Do not include the parser's error message, because it could quote the secrets.
     if (error instanceof SyntaxError || error instanceof v.ValiError) {
       throw new ClusterError('WORKSPACE_DAMAGED', `${path} can't be read`, 'give the password and the key again');
     }
@@ -48,9 +48,9 @@ export type SavedConnection = { readonly settings: ExternalSettings; readonly se
 export type SavedRegistry = { readonly settings: RegistrySettings; readonly secrets: ConnectionSecrets };
 
 /**
- * Returns the secrets that a changed connection may use: those just entered, plus saved ones if the addresses are the
- * same. Throws ClusterError if a secret must be entered again, or if TLS would be turned off without the user's
- * consent.
+ * Returns the secrets that an edited connection may use: the newly entered ones, plus the saved ones if the
+ * connection's addresses are unchanged. Throws ClusterError if a secret must be entered again, or if TLS would be
+ * turned off without the user's consent.
  */
 export function resolveConnectionSecrets(
   now: ExternalSettings,
@@ -73,7 +73,10 @@ export function resolveConnectionSecrets(
   return { ...none, ...defined(given), ...ofRegistry };
 }
 
-/** Registry secrets are bound to the registry's URL, independently of the cluster's address. */
+/**
+ * Returns the registry secrets that an edited connection may use. Saved ones are bound to the registry's URL,
+ * regardless of the cluster's address.
+ */
 function registrySecrets(
   { registry }: ExternalSettings,
   given: Changed<ConnectionSecrets>,

@@ -73,7 +73,7 @@ export class HostedWorkspace {
     if (this.#isClosed || this.#opening !== opening) return cluster.stop();
     this.#opening = null;
     this.attach(cluster, 'starting');
-    // A start may outlast the request, so later failures are shown in the workspace list instead.
+    // Do not wait for the start, which may outlast this request. A later failure is shown in the workspace list.
     this.run(cluster).catch(() => undefined);
   }
 
@@ -111,7 +111,7 @@ export class HostedWorkspace {
 
   async stop(): Promise<void> {
     if (this.#cluster === null || this.#state === 'stopping') {
-      // A cluster that is still being opened is stopped as soon as it has opened.
+      // Clearing `#opening` makes a cluster that is still being opened stop as soon as it has opened.
       this.#opening = null;
       if (this.#state === 'failed' || this.#state === 'starting') this.#become('stopped');
       return;

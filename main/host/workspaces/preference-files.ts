@@ -1,5 +1,6 @@
-// Stores the page's preferences: those of the app in the workspace root, and those of a cluster in its directory, so
-// that they are deleted with it. A file is read again before each change, because several apps can share one root.
+// Stores the page's preferences. App-wide preferences are in the workspace root. A cluster's preferences are in its own
+// directory, so they are deleted with the cluster. A file is read again before each change, because several apps can
+// share one root.
 
 import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -54,7 +55,10 @@ export class PreferenceFiles {
     this.#inMemory.delete(directory);
   }
 
-  /** A damaged file is reported and never overwritten, because it may hold schemas that exist nowhere else. */
+  /**
+   * Reads the stored preferences. A damaged file is reported instead of overwritten, because it may hold pasted schemas
+   * that exist nowhere else.
+   */
   #entries({ directory, isEphemeral }: PreferenceLocation): Entries {
     if (isEphemeral) return new Map(this.#inMemory.get(directory));
     const path = `${directory}/${preferencesFileName}`;

@@ -18,8 +18,9 @@ export class SharedRegistries {
   }
 
   /**
-   * Returns the saved registry of the connection, or that of the other connections whose shared registry it is joining.
-   * `id` is null for a new connection. Throws ClusterError if the name belongs to a different registry.
+   * Returns the saved registry settings and secrets that apply to a connection. They are its own, or those of another
+   * connection if it is joining that connection's shared registry. `id` is null for a new connection. Throws
+   * ClusterError if the registry name is already used with different settings.
    */
   keptFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
     const own = id === null ? null : this.#keptBy(id);
@@ -35,8 +36,8 @@ export class SharedRegistries {
   }
 
   /**
-   * Copies a connection's registry settings and secrets to the connections that share it. Open connections use them
-   * after reconnecting.
+   * Copies a connection's registry settings and secrets to the other connections that share the registry. An open
+   * connection uses the new settings after it reconnects.
    */
   async follow(id: string): Promise<void> {
     const { settings } = this.#store.get(id);
@@ -50,8 +51,9 @@ export class SharedRegistries {
   }
 
   /**
-   * An imported connection joins a shared registry only if its settings and secrets are identical. Otherwise its
-   * registry name is removed, so that an import can neither change nor obtain other connections' secrets.
+   * An imported connection joins a shared registry only if its registry settings and secrets are identical to the
+   * shared ones. Otherwise its registry name is removed, so that an import can neither change nor obtain the secrets of
+   * other connections.
    */
   imported(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
     const { registry } = file.settings;

@@ -11,7 +11,8 @@ import {
 
 /**
  * Builds the broker list. `known` is the existing topology, or null for a new cluster. Existing brokers keep their ids
- * and quorum roles, because their data depends on them. They also keep their ports unless the first port has changed.
+ * and quorum roles, which their stored data depends on. Their ports are kept too, unless the cluster's first port has
+ * changed.
  */
 export function buildTopologyBrokers(
   first: number,

@@ -37,7 +37,7 @@ test('created workspaces are read back with their own saved port ranges', async 
   ]);
 });
 
-test('the startup workspace is listed as homeName until the user renames it', async () => {
+test('the startup workspace is listed under the homeName option until the user renames it', async () => {
   const { runtime, processes } = open();
   runtime.disk.makeDirectory('/tmp/highwater-EtcXmz/highwater');
   const home = '/tmp/highwater-EtcXmz';
@@ -76,7 +76,7 @@ test('concurrently created workspaces get distinct names and ports', async () =>
   expect(store.list().workspaces).toMatchObject([{ settings: { port: 19092 } }, { settings: { port: 19292 } }]);
 });
 
-test('a duplicated workspace gets its own ports, and a reset deletes its data but keeps its settings', async () => {
+test('a duplicated workspace gets its own ports, and resetting it deletes its data but keeps its settings', async () => {
   const { store, runtime, write } = open();
   const id = await store.create({ name: 'one', settings: local() });
   runtime.disk.makeDirectory(`${root}/${id}/node-1/orders-0`);

@@ -58,8 +58,8 @@ export class WorkspaceStore {
   #lastChange: Promise<unknown> = Promise.resolve();
 
   /**
-   * The display name of the startup workspace until the user names it. Its generated directory name would be
-   * meaningless.
+   * The name shown for the startup workspace until the user names it. The name of its generated directory would mean
+   * nothing to the user.
    */
   readonly #unnamedHome: { readonly path: string; readonly name: string } | null;
 
@@ -214,8 +214,8 @@ export class WorkspaceStore {
         this.#rewriteClusterId(`${this.pathOf(copy)}/${node}/meta.properties`, clusterId);
       }
     } catch (error) {
-      // A partial copy would start as a damaged cluster. Delete its log directories explicitly, because `remove` does
-      // not recognize incomplete ones.
+      // Delete the partial copy, which would otherwise start as a damaged cluster. Its log directories are deleted
+      // explicitly, because `remove` does not recognize incomplete ones.
       for (const node of nodes) disk.removeTree(`${this.pathOf(copy)}/${node}`);
       this.#directory(copy).remove();
       throw error;
@@ -229,8 +229,8 @@ export class WorkspaceStore {
   }
 
   /**
-   * Moves a cluster that has never run to a free port range, because another app may have taken its ports since it was
-   * created. Returns false if the user chose the ports or clients may already know them.
+   * Moves a cluster that has never run to a free port range, because another program may have taken its ports in the
+   * meantime. Does nothing and returns false if the user chose the ports or clients may already know them.
    */
   moveUnused(id: string): Promise<boolean> {
     return this.#inTurn(() => this.#moveUnused(id));
@@ -250,7 +250,10 @@ export class WorkspaceStore {
     return true;
   }
 
-  /** Serializes changes, because names and ports are chosen based on the existing workspaces. */
+  /**
+   * Runs changes one at a time, because each change picks names and ports that must differ from those of the existing
+   * workspaces.
+   */
   #inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
     const changed = this.#lastChange.then(change);
     this.#lastChange = changed.catch(() => undefined);
@@ -269,7 +272,8 @@ export class WorkspaceStore {
   reset(id: string): number {
     const freed = this.dataBytes(id);
     const directory = this.#directory(id);
-    // Change the cluster id first. After a partial reset, brokers then reject the old data instead of serving it.
+    // Change the cluster id before deleting data. If the reset is interrupted, brokers reject the remaining old data
+    // instead of serving it.
     const topology = directory.readTopology();
     if (topology !== null) directory.writeTopology({ ...topology, clusterId: randomUuid(this.#runtime.random) });
     for (const each of directory.dataPaths()) this.#runtime.disk.removeTree(each);
@@ -400,8 +404,8 @@ export class WorkspaceStore {
 }
 
 /**
- * Gives a copy the original's security settings. A copy with data also keeps the broker ids, which are stored in that
- * data.
+ * Gives a duplicated workspace the original's security settings. If the data is copied too, the duplicate also keeps
+ * the broker ids, which are stored in that data.
  */
 function likeOrigin(copy: Topology, { logDirs, secured, brokers }: Topology, withData: boolean): Topology {
   const places = copy.brokers.map((place, index) => {

@@ -215,7 +215,7 @@ test('an imported cluster gets new ports if its own overlap with another workspa
   expect(store.get(id).settings).toMatchObject({ port: 19_092 });
 });
 
-test('a cluster that never ran moves to free ports if its own are taken, unless the user chose them', async () => {
+test('a cluster that never ran moves to free ports if its automatically chosen ports are taken', async () => {
   const taken = new ClusterError('PORT_TAKEN', 'port 19092 is taken');
   const answers = [taken, null, taken];
   const { handlers, store, runtime } = open(() => {
@@ -232,7 +232,7 @@ test('a cluster that never ran moves to free ports if its own are taken, unless 
   expect(store.get(named.id).settings).toMatchObject({ port: 20_000 });
 });
 
-test('a workspace cannot start during a copy, and closing the app deletes the partial copy', async () => {
+test('a workspace cannot start while it is being copied, and closing the app deletes the partial copy', async () => {
   const { app, handlers, store, world, runtime } = open();
   const { id } = await handlers['workspaces.create']({ name: 'one', settings: { ...local, configs: {} } });
   const node = `${store.pathOf(id)}/node-1`;
@@ -273,7 +273,7 @@ test('an ephemeral run keeps preferences only in memory', async () => {
   expect(runtime.disk.exists('/highwater')).toBe(false);
 });
 
-test('a write beyond the size limit or into a damaged preferences file is refused and changes nothing', async () => {
+test('writing a preference fails without changes if it exceeds the size limit or the file is damaged', async () => {
   const { handlers, runtime } = open();
   const write = (name: string, value: string) => handlers['preferences.write']({ scope: 'app', name, value });
   await write('a', '1');

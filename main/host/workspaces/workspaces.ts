@@ -48,7 +48,7 @@ export type WorkspacesOptions = {
 type ConfigProblem = { readonly name: string; readonly message: string; readonly severity: 'error' | 'warning' };
 
 const figuresIntervalMs = 1000;
-/** Changes within this time are published together. */
+/** Changes to the workspace list that occur within this time are published together. */
 const coalesceMs = 50;
 /** The status of a workspace that has not been started since the app opened. */
 const notHosted = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
@@ -218,7 +218,10 @@ export class Workspaces implements AppApi {
     };
   }
 
-  /** Throws ClusterError for an unknown workspace, so that an id from the page never becomes a path unchecked. */
+  /**
+   * Returns where a scope's preferences are stored. Throws ClusterError for an unknown workspace, so that an unchecked
+   * id from the page is never used in a path.
+   */
   #preferenceLocation(scope: PreferenceScope): PreferenceLocation {
     const { root, isRootEphemeral, home } = this.#options;
     if (scope === 'app') return { directory: root, isEphemeral: isRootEphemeral };
@@ -239,7 +242,7 @@ export class Workspaces implements AppApi {
     const { settings } = file;
     return this.#store.create({ name: wanted, settings }).catch((error: unknown) => {
       if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
-      // The exporting machine's ports may be in use here, so pick free ones.
+      // Pick free ports for an imported cluster, because the ports in the file may be in use on this machine.
       return this.#store.create({ name: wanted, settings: { ...settings, port: null } });
     });
   }
@@ -316,7 +319,7 @@ export class Workspaces implements AppApi {
     this.#requireWhole(this.#store.get(id));
   }
 
-  /** Rejects changes during a copy, which would make the copy inconsistent. */
+  /** Throws if the workspace's data is being copied, because a change would make the copy inconsistent. */
   #requireWhole({ id, name }: StoredWorkspace): void {
     if (!this.#store.isBeingCopied(id)) return;
     throw new ClusterError('WORKSPACE_BUSY', `${name} is being copied`, 'wait until the copy is complete');
@@ -363,7 +366,8 @@ export class Workspaces implements AppApi {
 }
 
 /**
- * Replaces placeholders with the saved values. The page never sees secret configs, so it sends the placeholders back.
+ * Replaces `[hidden]` placeholders in the configs with the saved values. The page never receives secret values, so it
+ * sends the placeholders back.
  */
 function withValues(settings: WorkspaceSettings, before: WorkspaceSettings | null): WorkspaceSettings {
   if (settings.kind === 'external') return settings;

@@ -1,4 +1,4 @@
-// Connecting to a registry with several addresses, authentication and TLS, and how the connection test reports
+// Tests connecting to a registry with several addresses, authentication and TLS, and how the connection test reports
 // failures.
 
 import { createServer } from 'node:http';

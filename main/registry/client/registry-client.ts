@@ -25,12 +25,16 @@ export class RemoteRegistryError extends ClusterError {
 const mediaType = 'application/vnd.schemaregistry.v1+json';
 const timeoutMs = 10_000;
 /**
- * The timeout for writes. It is longer than for reads, because a registry blocks writes while its topic has no leader.
+ * The timeout for write requests. It is longer than the read timeout, because a registry blocks writes while its
+ * `_schemas` topic has no leader.
  */
 const changeTimeoutMs = 20_000;
 /** The response size limit. A page of a thousand schemas can be several megabytes. */
 const answerBytesMax = 64 * 1024 * 1024;
-/** Statuses that a proxy returns while its registry is down or starting. Another address may work. */
+/**
+ * HTTP statuses that a proxy returns while its registry is down or starting. The client tries the next address after
+ * one of these.
+ */
 const notServed = [502, 503, 504];
 
 export class RegistryClient {
@@ -116,7 +120,7 @@ function valueOf({ status, body }: HttpResponse, url: URL): Json {
   }
   if (status >= 200 && status < 300) return value;
   const said = isObject(value) ? value : {};
-  // Trust the error code only if it matches the status. Apicurio sends code 0 for unknown paths.
+  // Use the body's `error_code` only if it is consistent with the HTTP status. Apicurio sends code 0 for unknown paths.
   const given = typeof said['error_code'] === 'number' ? said['error_code'] : status;
   const code = String(given).startsWith(String(status)) ? given : status;
   const own = typeof said['message'] === 'string' ? said['message'] : `${url.host} answers ${status}`;

@@ -28,7 +28,10 @@ const pagesMax = 100;
 /** Only this many of a subject's newest versions are loaded. */
 const versionsMax = 100;
 const requestsAtOnce = 8;
-/** The cache size. Entries never go stale, because the schema for an id or version is immutable. */
+/**
+ * The maximum number of cached schemas. Entries do not expire, because the schema for an id or version is treated as
+ * immutable.
+ */
 const keptMax = 5000;
 
 export class RemoteRegistry {
@@ -77,7 +80,8 @@ export class RemoteRegistry {
       },
       'schemas.resolve': async ({ subject, reference }) => {
         if (typeof reference === 'string') return this.#byGuid(reference);
-        // Some registries reject an id that is not registered under the subject, as in a dead-letter topic.
+        // If the id is not found under the subject, look it up without one. Some registries reject an id that belongs
+        // to another subject, which is common in a dead-letter topic.
         return (await this.#forReading(reference, subject)) ?? this.#forReading(reference, '');
       },
       'schemas.forWriting': ({ subject }) => this.#forWriting(subject),
@@ -85,8 +89,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * Removes a subject's compatibility level. DELETE would remove all of its settings, so if it has others, only the
-   * level is cleared.
+   * Removes a subject's compatibility level. A DELETE request would remove all of the subject's settings, so if the
+   * subject has other settings, only its level is cleared.
    */
   async #deleteLevel(path: string): Promise<void> {
     const config = await this.#client.request('GET', path).catch(unlessGone);
@@ -118,14 +122,15 @@ export class RemoteRegistry {
     } catch (error) {
       if (!(error instanceof RemoteRegistryError) || ![404, 405, 501].includes(error.errorCode)) throw error;
     }
-    // Fall back to names only. Details cost a request per subject, so the page loads them for visible rows.
+    // Without `/schemas`, list only the subject names. Details cost one request per subject, so the page loads them
+    // only for visible rows.
     const names = arrayOrEmpty(await this.#client.request('GET', '/subjects'));
     return names.flatMap((subject) => (typeof subject === 'string' ? [{ subject, latest: null }] : []));
   }
 
   /**
-   * Whether the registry supports contexts. The `:*:` subject prefix may be used only then, because other registries
-   * would match it literally.
+   * Whether the registry supports contexts. A registry without them would match the `:*:` subject prefix literally, so
+   * the prefix must not be sent to it.
    */
   async #hasContexts(): Promise<boolean> {
     try {
@@ -196,8 +201,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * Returns the conflict that the remote registry reports. If the local compatibility check also finds reasons, their
-   * wording is shown instead.
+   * Returns the compatibility conflict that the remote registry reports. If Highwater's own compatibility check also
+   * finds problems, its reasons replace those of the registry.
    */
   async #conflict(sent: SubmittedSchema, parsed: ParsedSchema): Promise<SchemaOutputs['schemas.check']['conflict']> {
     const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
@@ -235,8 +240,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * Returns the subject's own compatibility level, and omits `level` if it is unknown. Credentials that can read
-   * schemas may not be allowed to read settings.
+   * Returns the subject's own compatibility level. `level` is omitted if it is unknown, for example because the
+   * credentials may read schemas but not settings.
    */
   async #ownLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;
@@ -246,8 +251,8 @@ export class RemoteRegistry {
       // Apicurio also reports NONE for subjects that inherit the default, so NONE is ambiguous there.
       if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
       if (!hasOthersThanLevel(config)) return { level };
-      // For a subject that has other settings but no compatibility level, Confluent's registry reports the global level
-      // but enforces its built-in default.
+      // Fetch the effective level too. For a subject that has other settings but no compatibility level, Confluent's
+      // registry reports the global level but enforces its built-in default.
       const inForce = levelOf(await this.#client.request('GET', `${path}?defaultToGlobal=true`));
       return inForce === null || inForce === level ? { level } : { level: null, builtInLevel: inForce };
     } catch (error) {
@@ -326,8 +331,8 @@ export class RemoteRegistry {
   }
 
   /**
-   * `subject` selects the context, and is empty for the default one. Returns null if the id is unknown. Throws
-   * ClusterError if the schema's references cannot be resolved.
+   * Fetches a schema by id for decoding. `subject` selects the registry context, and is empty for the default context.
+   * Returns null if the id is unknown. Throws ClusterError if the schema's references cannot be resolved.
    */
   async #forReading(id: number, subject: string): Promise<SchemaForReading | null> {
     const query = subject === '' ? '' : `?subject=${encodeURIComponent(subject)}`;
@@ -343,7 +348,8 @@ export class RemoteRegistry {
       (parsed) => parsed.standalone(),
       (error: unknown) => {
         if (!(error instanceof InvalidSchema) && !isGone(error)) throw error;
-        // Decoders are more lenient than the registry's parser, so fall back to the raw text if it has no references.
+        // If a schema without references fails to parse, return its raw text, because the message decoders are more
+        // lenient than this parser.
         if (schema.references.length === 0) return schema.text;
         throw new ClusterError('INVALID_SCHEMA', `it can’t be used: ${errorMessage(error)}`, null, error);
       },
@@ -378,7 +384,10 @@ export class RemoteRegistry {
 
 const pathOf = (subject: string): string => `/subjects/${encodeURIComponent(subject)}`;
 
-/** Python's serializer registers compiled descriptors in Base64, and Apicurio returns them unchanged. */
+/**
+ * Returns a schema's text for display. Python's serializer registers Protobuf schemas as Base64 descriptors, which
+ * Apicurio returns unchanged, so these are converted to .proto text.
+ */
 function readable({ kind, text }: RemoteSchema, parsed: ParsedSchema | null): string {
   return kind === 'PROTOBUF' && !text.includes('{') ? (parsed?.canonical ?? text) : text;
 }
@@ -407,8 +416,8 @@ function unlessGone(error: unknown): null {
 }
 
 /**
- * These errors mean that the subject already has no compatibility level. Others, such as an unsupported DELETE, are
- * real failures.
+ * When a compatibility level is deleted, these error codes mean that the subject had none. Any other error, such as an
+ * unsupported DELETE, is a real failure.
  */
 const withoutLevel: readonly number[] = [errorCodes.subjectNotFound, errorCodes.configNotFound];
 

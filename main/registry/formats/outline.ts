@@ -16,8 +16,9 @@ const depthMax = 50;
 const expansionsMax = 2000;
 
 /**
- * Decides which types an outline expands. A type appears at every path that leads to it, and the number of paths can
- * grow exponentially. So after `expansionsMax` expansions, each remaining type is expanded only once.
+ * Decides which types are expanded into fields when a schema is flattened. A type appears once per path that leads to
+ * it, and the number of paths can grow exponentially. After `expansionsMax` expansions, each remaining type is
+ * therefore expanded only once.
  */
 export class OutlineExpansionLimiter<Type> {
   readonly #enclosing = new Set<Type>();
@@ -35,7 +36,10 @@ export class OutlineExpansionLimiter<Type> {
   }
 }
 
-/** Merges outline entries with the same key. They arise where several alternatives have a field of the same name. */
+/**
+ * Merges outline entries that have the same key. Duplicate keys occur when several alternatives have a field of the
+ * same name.
+ */
 export function mergeOutlineEntries(parts: readonly OutlineEntry[]): readonly OutlineEntry[] {
   const byKey = new Map<string, { readonly first: OutlineEntry; readonly texts: Set<string> }>();
   for (const part of parts) {

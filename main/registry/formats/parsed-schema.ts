@@ -24,7 +24,10 @@ export type Incompatibility = {
 
 export type ParseOptions = {
   readonly references: readonly ResolvedReference[];
-  /** Whether to enforce all rules. Stored schemas may have been registered under looser ones. */
+  /**
+   * True for a schema that is being registered, which must pass all validation rules. Stored schemas may have been
+   * registered under looser rules.
+   */
   readonly isNew: boolean;
 };
 
@@ -37,8 +40,8 @@ export type ParsedSchema = {
   /** Returns the text for a request's `format` parameter, or the canonical text if the format is unknown. */
   formatted(format: string): string;
   /**
-   * Returns a key that is equal for schemas that Confluent's registry treats as the same, even if their canonical texts
-   * differ.
+   * Returns a comparison key. Two schemas have the same key if Confluent's registry treats them as the same, even if
+   * their canonical texts differ.
    */
   meaning(): string;
   /** Returns a text that includes all references, for decoding and encoding messages. */

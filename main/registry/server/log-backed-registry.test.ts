@@ -67,7 +67,7 @@ test.each([1, 2, 3])('seed %i: keeps every acknowledged schema while brokers are
   for (const [number, id] of acknowledged) {
     expect(anew.registry.withId(id, '')[0]?.schema, `id ${id}`).toBe(schemaOf(number).schema);
   }
-  // The writer and a registry that replayed the log must have the same state.
+  // The registry that made the writes must have the same state as a new registry that replayed the log.
   const all = (each: LogBackedRegistry) =>
     each.registry.state.subjects('all').map((name) => each.registry.state.versions(name, 'all'));
   expect(all(anew)).toEqual(all(logged));
@@ -100,6 +100,7 @@ test('without a quorum majority, writes time out and queued writes are dropped, 
   expect(logged.registry.versionOf('a', 1, false).id).toBe(1);
   await cluster.start(2, 3);
   await world.settle(register(logged, 'd', 4), 30_000);
-  // The write of b was in flight and completes. The write of c had not started.
+  // The write of subject b was in flight during the outage and completes. The write of subject c had not started and is
+  // dropped.
   expect(logged.registry.state.subjects('all')).toEqual(['a', 'b', 'd']);
 });

@@ -1,5 +1,5 @@
-// Connects the registry to its log. Writes are serialized: each is validated against the state that the previous one
-// produced, and gets its response only after its records are written.
+// Connects the registry to the `_schemas` topic. Writes run one at a time: each is validated against the state left by
+// the previous write, and is acknowledged only after its records are in the topic.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -10,7 +10,7 @@ import type { WriteDecision } from './operations/settings.ts';
 import { readRecord, writeRecord } from './state/records.ts';
 import { RegistryState } from './state/registry-state.ts';
 
-/** A write gets a response within this time. After a timeout, it may still be applied. */
+/** The time limit for responding to a write request. A write that has timed out may still be applied later. */
 const answerWithinMs = 15_000;
 
 export class LogBackedRegistry {
@@ -38,7 +38,7 @@ export class LogBackedRegistry {
   write<Answer>(decide: () => WriteDecision<Answer>): Promise<Answer> {
     let isLate = false;
     const written = this.#last.then(async () => {
-      // The caller has already received a timeout, so do not start the write this late.
+      // Skip a queued write whose caller has already received a timeout.
       if (isLate) return null;
       const { records, answer } = decide();
       if (records.length > 0) await this.#log.append(records.map(writeRecord));

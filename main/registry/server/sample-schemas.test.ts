@@ -98,7 +98,7 @@ test('lists the fields of a union of records once', async () => {
   expect(latest('events').fields().slice(1)).toEqual([{ name: 'id', text: 'string; or long' }]);
 });
 
-test('like Confluent’s registry, rejects Protobuf editions as text but keeps the features of a compiled descriptor', async () => {
+test('like Confluent’s registry, accepts Protobuf editions in a compiled descriptor but not in .proto text', async () => {
   expect(await register('edition', 'PROTOBUF', readSchemaFixture('edition.proto'))).toEqual({
     status: 422,
     body: expect.stringMatching(/42201.*editions/),
@@ -136,10 +136,13 @@ test('refuses an Avro default that contains itself', async () => {
   expect(await register('endless', 'AVRO', schema)).toEqual({ status: 422, body: expect.stringContaining('endless') });
 });
 
-test.each(['AVRO', 'JSON'] as const)('lists the fields of %s types that are reached on 2^40 paths', async (kind) => {
-  await register(`paths-${kind}`, kind, buildChainedTypesSchema(kind, 40, 2));
-  expect(latest(`paths-${kind}`).fields().length).toBeLessThan(5000);
-});
+test.each(['AVRO', 'JSON'] as const)(
+  'lists the fields of %s types that are reachable through 2^40 different paths',
+  async (kind) => {
+    await register(`paths-${kind}`, kind, buildChainedTypesSchema(kind, 40, 2));
+    expect(latest(`paths-${kind}`).fields().length).toBeLessThan(5000);
+  },
+);
 
 test('checks the compatibility of a oneOf with 1,000 alternatives', async () => {
   const oneOf = Array.from({ length: 1000 }, (_, kind) => ({ type: 'object', properties: { kind: { const: kind } } }));

@@ -30,7 +30,10 @@ type Login = { readonly user: string; readonly password: string };
 export function resolveSaslCredentials(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
-  /** The first bootstrap host, and the connection's CA certificates in addition to the platform's. */
+  /**
+   * `host` is the first bootstrap host. `trusted` holds the connection's CA certificates, which supplement the
+   * platform's trust store.
+   */
   { host, trusted }: { readonly host: string; readonly trusted: string | null },
   places: CredentialSources,
 ): SaslCredentials | null {
@@ -84,7 +87,8 @@ function awsLogin(
   if (region === null) {
     throw new ClusterError('NO_LOGIN', `${host} does not say in which region it is`, 'fill in the region');
   }
-  // Read the credentials for every login, because temporary ones are renewed at their source.
+  // Read the AWS credentials again for every login, because temporary credentials may have been renewed in the
+  // meantime.
   const now = (): AwsCredentials => awsCredentials(settings, secrets, places);
   const value = (): string => mskToken(region, now(), places.clock.wallMs());
   return {

@@ -50,7 +50,8 @@ async function startBroker(judge: (token: string) => string): Promise<string> {
     },
     onProblem: () => undefined,
     routes: [
-      // The authenticator handles these two APIs. They are routed here only so that ApiVersions lists them.
+      // The authenticator handles SaslHandshake and SaslAuthenticate. They have routes here only so that ApiVersions
+      // lists them.
       route(saslHandshakeApi, {}, () => ({})),
       route(saslAuthenticateApi, {}, () => ({})),
       route(

@@ -23,7 +23,8 @@ const usedShare = 0.8;
 const usualSeconds = 300;
 
 /**
- * Returns a function that yields a cached token and renews it when it is due. That function rejects with LoginError.
+ * Returns a function that resolves with a cached OAuth token, and fetches a new token when renewal is due. If no token
+ * can be obtained, the function rejects with LoginError.
  */
 export function tokenSource(endpoint: TokenEndpoint): () => Promise<string> {
   const { clock, trusted } = endpoint;

@@ -47,7 +47,7 @@ export class BrokerFleet {
   readonly #cordon: LeavingBrokerCordon;
   readonly #handover: ReplicaHandover;
   #move: Move | null = null;
-  /** Resolves when the latest move has finished, successfully or not. */
+  /** Resolves when the latest broker addition or removal has finished, successfully or not. */
   #settled: Promise<void> = Promise.resolve();
   #isJoining = false;
 
@@ -65,7 +65,10 @@ export class BrokerFleet {
     this.#handover = new ReplicaHandover(this.#client, runtime.clock);
   }
 
-  /** Cancels the current move and waits for its cleanup, so that a remaining broker is not left cordoned. */
+  /**
+   * Cancels the broker addition or removal in progress and waits for its cleanup, so that a broker that stays is not
+   * left cordoned.
+   */
   async close(): Promise<void> {
     this.cancel();
     await this.#settled;
@@ -74,8 +77,8 @@ export class BrokerFleet {
 
   handlers(): Pick<EndpointHandlers, FleetEndpoint> {
     return {
-      // Replicas may take minutes to move, so by default the response is sent before they have. Progress and errors
-      // appear in the cluster view.
+      // By default, respond before the replicas have moved, because moving may take minutes. Progress and errors appear
+      // in the cluster view.
       'broker.add': async ({ rack = null, takesShare = true, waitsForMoves = false }) => {
         const brokerId = await this.#join(rack);
         if (takesShare && waitsForMoves) await this.#takeShare(brokerId);
@@ -135,8 +138,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Moves all replicas off a broker, and then deletes it with its files. Throws ClusterError if the broker cannot be
-   * emptied, in which case it stays.
+   * Moves all replicas off a broker, and then deletes the broker with its files. If the broker cannot be emptied,
+   * throws ClusterError and leaves the broker in the cluster.
    */
   async #remove(brokerId: number): Promise<void> {
     this.#requireRemovable(brokerId);
@@ -155,8 +158,8 @@ export class BrokerFleet {
       await this.#supervisor.dropBroker(brokerId);
       this.#options.onProcess();
       this.#cordon.forget(brokerId);
-      // Empty the broker once more: a new topic may have been explicitly assigned to it after it stopped. Such replicas
-      // hold no records.
+      // Move replicas off the broker once more, because a new topic may have been explicitly assigned to the broker
+      // after it stopped. Such replicas hold no records.
       await this.#answersWithout(brokerId, { includeFencedBrokers: true });
       await this.#empty(brokerId, move);
     });
@@ -171,11 +174,11 @@ export class BrokerFleet {
   }
 
   /**
-   * Stops and unregisters the broker. It stays cordoned while it is down, because only its own heartbeats can lift a
-   * cordon.
+   * Stops and unregisters the broker. The broker stays cordoned while it is down, because only its own heartbeats can
+   * lift a cordon.
    *
-   * Returns false if the broker still has a replica, which was assigned explicitly or before the cordon took effect.
-   * The broker is then restarted, since that replica may hold records.
+   * Returns false and restarts the broker if it still has a replica, because that replica may hold records. A replica
+   * can remain if it was assigned explicitly or before the cordon took effect.
    */
   async #retire(brokerId: number): Promise<boolean> {
     const wasAlive = this.#supervisor.isAlive(brokerId);
@@ -208,8 +211,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Waits until DescribeCluster no longer lists the broker, because it is fenced or unregistered. By then the
-   * responding broker also knows every replica that was assigned to it.
+   * Waits until DescribeCluster no longer lists the given broker, which means that it is fenced or unregistered. At
+   * that point, the responding broker's metadata includes every replica that was assigned to the given broker.
    */
   #answersWithout(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {
@@ -225,8 +228,8 @@ export class BrokerFleet {
   }
 
   /**
-   * Throws if the broker is a quorum voter, which an added broker can become (KIP-853). Removing it would leave a
-   * permanently dead voter in the quorum.
+   * Throws if the broker is a quorum voter, because removing the broker would leave a permanently dead voter in the
+   * quorum. An added broker can have been promoted to a voter (KIP-853).
    */
   async #requireNoVote(brokerId: number): Promise<void> {
     const { replicas } = await describeQuorum(this.#client);
@@ -238,7 +241,7 @@ export class BrokerFleet {
     );
   }
 
-  /** Cancels the current move. Replicas that have already moved are not moved back. */
+  /** Cancels the broker addition or removal in progress. Replicas that have already moved are not moved back. */
   cancel(): void {
     if (this.#move !== null) this.#move.isCancelled = true;
   }

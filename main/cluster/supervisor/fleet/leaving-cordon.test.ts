@@ -56,7 +56,7 @@ test('lifting a cordon restores the user’s setting, even after an app crash', 
   expect(await given()).toBe('');
 });
 
-test('lifting a cordon keeps a setting that was changed in the meantime, and clearInherited removes it', async () => {
+test('a cordoned.log.dirs value changed during a removal survives lift(), and clearInherited() deletes it', async () => {
   const { begin, settle, give, given } = await started();
   const cordon = begin();
   await settle(cordon.set(id));

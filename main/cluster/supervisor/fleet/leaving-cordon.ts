@@ -1,5 +1,6 @@
-// Cordons all log directories of a leaving broker (KIP-1066), so that it receives no new replicas. If the broker stays
-// after all, the user's original setting is restored. That setting is saved on disk to survive a crash.
+// Cordons all log directories of a leaving broker (KIP-1066), so that the broker receives no new replicas. If the
+// removal does not complete, the user's original `cordoned.log.dirs` value is restored. The original value is saved on
+// disk to survive a crash.
 
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
@@ -49,7 +50,10 @@ export class LeavingBrokerCordon {
     await pollUntil(this.#clock, async () => (await this.#ownSettings(brokerId)).get(setting) === all);
   }
 
-  /** Restores the original setting, unless it was changed in the meantime. Throws ClusterError. */
+  /**
+   * Restores the broker's original `cordoned.log.dirs`, unless the user has changed that config since the cordon was
+   * set. Throws ClusterError.
+   */
   async lift(brokerId: number): Promise<void> {
     const before = this.#memory.read()[brokerId];
     if (before === undefined) return;

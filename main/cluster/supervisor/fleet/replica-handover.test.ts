@@ -65,7 +65,7 @@ test('a user’s reassignment off the leaving broker is awaited and keeps its ta
   expect(await replicas()).toEqual([[1, 5]]);
 });
 
-test('cancelling reverts the removal’s reassignments but not the user’s', async () => {
+test('cancelling a broker removal reverts its own reassignments but not those started by the user', async () => {
   const { handover, watch, user, settle, move, replicas } = await started([1, 4], [1, 4]);
   await move([1, 5]);
   const emptied = handover.empty(4, brokers(1, 5), watch);
@@ -81,7 +81,7 @@ test('cancelling reverts the removal’s reassignments but not the user’s', as
   ]);
 });
 
-test('waits for a broker whose metadata still shows a finished reassignment', async () => {
+test('the handover waits while a broker’s metadata still shows a finished reassignment', async () => {
   const { cluster, client, handover, watch, settle, replicas } = await started([1, 4]);
   const emptied = handover.empty(4, brokers(1, 5), watch);
   await cluster.world.runFor(1000);

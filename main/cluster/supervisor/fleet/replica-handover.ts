@@ -19,10 +19,11 @@ import { alterReassignments, listReassignments, type ReassignmentTarget } from '
 
 const timeoutMs = 10_000;
 const pollIntervalMs = 200;
-/** Limit on concurrent reassignments. More would only compete for bandwidth. */
+/** The maximum number of concurrent reassignments. Additional ones would only compete for bandwidth. */
 const movesAtOnceMax = 200;
 /**
- * The most attempts to empty a broker. One may not be enough, because new topics can be placed on the broker meanwhile.
+ * The maximum number of attempts to move all replicas off a broker. One attempt may not be enough, because new topics
+ * can be placed on the broker meanwhile.
  */
 export const handoverRoundsMax = 10;
 
@@ -66,8 +67,8 @@ export class ReplicaHandover {
   }
 
   /**
-   * Moves every replica off a broker. Existing reassignments off it are awaited, and those to it are redirected. Throws
-   * ClusterError.
+   * Moves every replica off a broker. It waits for existing reassignments that remove a replica from the broker, and
+   * redirects those that add one. Throws ClusterError.
    */
   async empty(brokerId: number, others: readonly BrokerWithRack[], watch: HandoverCallbacks): Promise<void> {
     for (let round = 0; round < handoverRoundsMax; round++) {
@@ -112,16 +113,16 @@ export class ReplicaHandover {
   }
 
   /**
-   * Redirects reassignments whose target includes the leaving broker. They are cancelled first, because the controller
-   * would otherwise keep waiting for the replica on that broker. A change of the replication factor is allowed here,
-   * because the user's reassignment may have included one.
+   * Gives new targets to reassignments whose target includes the leaving broker. Each one is cancelled first, because
+   * the controller would otherwise keep waiting for the replica on that broker. The replication factor may change here,
+   * because the user's reassignment may have been changing it.
    */
   async #redirect(moves: readonly PartitionPlacement[]): Promise<readonly PartitionPlacement[]> {
     await this.#reassign(moves.map(cancelling));
     return this.#reassign(moves, { allowReplicationFactorChange: true });
   }
 
-  /** Returns the requests that the controller accepted. */
+  /** Submits reassignments and returns those that the controller accepted. */
   async #reassign<Wanted extends ReassignmentTarget>(
     wanted: readonly Wanted[],
     terms = { allowReplicationFactorChange: false },
@@ -149,7 +150,7 @@ export class ReplicaHandover {
       if (done === moves.length) break;
       await pause(this.#clock, pollIntervalMs);
     }
-    // Brokers learn that a reassignment has completed later than the controller does. Until then their metadata lists
+    // Brokers learn later than the controller that a reassignment has completed. Until they do, their metadata lists
     // both the old and the new replicas.
     const wanted = new Map(moves.map((each) => [nameOf(each), each.replicas.join()]));
     const isAsWanted = (each: PartitionPlacement): boolean =>

@@ -31,8 +31,8 @@ export function avroIncompatibilities(reader: AvroType, writer: AvroType): reado
 
 class Comparison {
   /**
-   * Results by reader and writer type. A pair in progress counts as compatible, which ends the recursion for recursive
-   * records.
+   * The results so far, by reader and writer type. A pair that is still being compared counts as compatible, which ends
+   * the recursion for recursive records.
    */
   readonly #seen = new Map<Type, Map<Type, readonly Incompatibility[]>>();
 
@@ -96,7 +96,10 @@ class Comparison {
   }
 }
 
-/** Finds the writer fields that match by name or alias. The Java library treats several matches as ambiguous. */
+/**
+ * Finds the writer fields that match a reader field by name or alias. The Java library treats several matches as
+ * ambiguous.
+ */
 function writtenFields(writer: RecordType, field: AvroField): readonly AvroField[] {
   return [field.name, ...field.aliases].flatMap((name) => writer.fields.find((each) => each.name === name) ?? []);
 }
@@ -106,7 +109,10 @@ function severalFields({ name, aliases }: AvroField, path: Path): Incompatibilit
   return { type: 'NAME_MISMATCH', path: pathText(path), message };
 }
 
-/** Names are compared without their namespaces. */
+/**
+ * Reports a name mismatch between two named types. Their names are compared without namespaces. The reader's aliases
+ * also match, but are compared with their namespaces.
+ */
 function differentName(reader: NamedAvroType, writer: NamedAvroType, path: Path): readonly Incompatibility[] {
   if (reader.name.name === writer.name.name) return [];
   if (reader.aliases.some((alias) => fullName(alias) === fullName(writer.name))) return [];

@@ -1,6 +1,6 @@
 // Checks that a reader's JSON Schema accepts every value that a writer's schema allows, keyword by keyword, as
-// Confluent's registry does. Note the content model: adding a property to an object that allowed additional properties
-// is incompatible, because old data may already have that property with any value. Pure.
+// Confluent's registry does. Adding a property to an object that allowed additional properties is incompatible, because
+// old data may already have that property with any value. Pure.
 
 import {
   changedPattern,
@@ -30,7 +30,8 @@ export function jsonIncompatibilities(reader: Subschema, writer: Subschema, isLe
 }
 
 /**
- * The incompatibilities that the LENIENT policy ignores. It assumes that objects have only their declared properties.
+ * The incompatibility types that the LENIENT policy ignores. That policy assumes that objects have only their declared
+ * properties.
  */
 const lenient: ReadonlySet<string> = new Set([
   'ADDITIONAL_PROPERTIES_NARROWED',
@@ -46,8 +47,8 @@ type Pairs = Map<SchemaNode, Set<SchemaNode>>;
 
 /**
  * Memoizes which pairs of subschemas are compatible. Schemas can reference each other in cycles, so this is a
- * fixed-point computation: each pair is assumed compatible until shown otherwise, and the remaining pairs are then
- * checked again.
+ * fixed-point computation. Each pair is assumed compatible at first. Whenever a pair proves incompatible, the pairs
+ * that are still assumed compatible are checked again.
  */
 class Verdicts {
   readonly #refused: Pairs = new Map();
@@ -61,7 +62,10 @@ class Verdicts {
     return this.#refused.get(old)?.has(next) !== true;
   }
 
-  /** Checks all queried pairs until the results are stable. Returns false if nothing changed. */
+  /**
+   * Rechecks the pairs that are assumed compatible until the results are stable. Returns false if the first check
+   * changed nothing.
+   */
   settle(): boolean {
     let hasChanged = false;
     for (let wasRefused = true; wasRefused; hasChanged ||= wasRefused) {
@@ -91,8 +95,8 @@ class Comparison {
   readonly #compared: Pairs = new Map();
   readonly #verdicts: Verdicts;
   /**
-   * In 'reports' mode, the comparison visits the whole schema once and collects errors. In 'judges' mode, it checks one
-   * pair and uses the memoized results for its subschemas.
+   * In 'reports' mode, the comparison visits the whole schema once and collects the incompatibilities. In 'judges'
+   * mode, it only decides whether one pair of schemas is compatible, using the memoized results for their subschemas.
    */
   readonly #task: 'reports' | 'judges';
 
@@ -151,7 +155,10 @@ class Comparison {
     return isChoice && next.parts.some((part) => this.#fits(wrapped(old), part));
   }
 
-  /** An `allOf` that became a single schema is compatible if one of its parts is. */
+  /**
+   * An `allOf` that became a single schema is compatible if the new schema is compatible with at least one part of the
+   * `allOf`.
+   */
   #wasCombined(old: CombinedNode, next: SchemaNode): boolean {
     const wasSum = old.criterion === 'allOf' || old.parts.length === 1;
     return wasSum && old.parts.some((part) => this.#fits(part, wrapped(next)));
@@ -200,7 +207,10 @@ class Comparison {
     return is === undefined ? [] : this.#added(name, old, is, next.required.has(name), path);
   }
 
-  /** Checks a removed property. Its values in old data are now validated as an additional property. */
+  /**
+   * Checks a property that the new schema removed. In old data, that property is now validated as an additional
+   * property.
+   */
   #removed(name: string, was: Subschema, next: ObjectNode, path: SchemaPath): Incompatibilities {
     const others = othersOf(next, name);
     if (others === 'anything') return [];
@@ -218,7 +228,9 @@ class Comparison {
     ];
   }
 
-  /** Checks an added property. Old data may already contain it as an additional property. */
+  /**
+   * Checks a property that the new schema added. Old data may already contain that property as an additional property.
+   */
   #added(name: string, old: ObjectNode, is: Subschema, isRequired: boolean, path: SchemaPath): Incompatibilities {
     const others = othersOf(old, name);
     const missing = isRequired && !is.hasDefault;
@@ -345,7 +357,7 @@ class Comparison {
 function othersOf({ patterns, rest }: ObjectNode, name: string): AdditionalConstraint {
   const matching = patterns.find(([pattern]) => matches(pattern, name));
   if (matching !== undefined) return matching[1];
-  // An object with `patternProperties` does not count as open, so a name that matches no pattern is allowed only by an
+  // If an object has `patternProperties`, a property that matches no pattern is allowed only by an explicit
   // `additionalProperties` schema.
   return rest === 'anything' && patterns.length > 0 ? 'nothing' : rest;
 }

@@ -102,8 +102,9 @@ export function validateKeywords(json: JsonObject, draft: Draft): readonly Json[
 }
 
 /**
- * Java supports patterns that JavaScript does not, so reject only unterminated groups and classes. Even those can be
- * valid in Java with \Q quoting or the x flag.
+ * Whether a regular expression has an unterminated group or character class. Nothing else is checked, because Java
+ * supports patterns that JavaScript does not. In Java, \Q quoting or the x flag can make even an unterminated-looking
+ * pattern valid.
  */
 function isUnterminated(expression: string): boolean {
   try {

@@ -1,9 +1,9 @@
 // Pairs the alternatives of two schemas. Pure.
 
 /**
- * Returns the size of a maximum bipartite matching. Most alternatives do not change between versions, so each is first
- * paired with the one that has the same text, or else the same position. Only the unpaired alternatives are compared
- * with all others.
+ * Returns the size of a maximum bipartite matching between the alternatives of two schemas. Most alternatives do not
+ * change between versions, so each is first paired with the alternative that has the same text, or else the same
+ * position. Only unpaired alternatives are compared with all others.
  */
 export function maximumMatchingSize<Item extends { readonly text: string }>(
   was: readonly Item[],
@@ -24,8 +24,8 @@ export function maximumMatchingSize<Item extends { readonly text: string }>(
 }
 
 /**
- * A step of an augmenting path. `one` needs a new match, because the item of the previous step (`from`) can take over
- * its `current` match.
+ * A step of an augmenting path. The item `one` needs a new partner, because the item of the previous step (`from`)
+ * wants to take over its `current` partner.
  */
 type Step<Item> = { readonly one: Item; readonly current: Item | null; readonly from: Step<Item> | null };
 
@@ -39,8 +39,8 @@ function augment<Item>(
   const steps: Step<Item>[] = [{ one: start, current: null, from: null }];
   const reached = new Set<Item>();
   for (const step of steps) {
-    // Test all candidates instead of stopping at the first fit. `fits` assumes that an unseen pair is compatible, so
-    // stopping early would rule out only one pair per fixed-point round.
+    // Test all candidates instead of stopping at the first compatible one. `fits` assumes that an unseen pair is
+    // compatible, so stopping early would rule out only one pair per round of the fixed-point computation.
     const partners = is.filter((other) => !reached.has(other) && fits(step.one, other));
     for (const other of partners) {
       const holder = holders.get(other);

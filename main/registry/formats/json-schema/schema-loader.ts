@@ -41,8 +41,8 @@ const formerKeywords: ReadonlySet<string> = new Set(['dependencies', 'additional
 const criteria: readonly Combinator[] = ['allOf', 'anyOf', 'oneOf'];
 
 /**
- * These nodes are singletons, because a comparison terminates only when it meets pairs of nodes that it has already
- * seen.
+ * These nodes are shared constants. Comparing recursive schemas terminates only when a pair of nodes repeats, so the
+ * nodes must keep their identity.
  */
 const anything: SchemaNode = { kind: 'any' };
 const nothing: SchemaNode = { kind: 'never' };
@@ -101,7 +101,8 @@ export class SchemaLoader {
   #node(place: JsonLocation): SchemaNode {
     const known = this.#nodes.get(place.json);
     if (known !== undefined) return known;
-    // Subschemas are built lazily, so only a cycle of `$ref`s can reenter here.
+    // Reaching a node that is still being built means that `$ref`s form a cycle, because all other subschemas are built
+    // lazily.
     if (this.#making.has(place.json)) throw new InvalidSchema('a "$ref" leads back to itself');
     if (typeof place.json === 'object') this.#making.add(place.json);
     const node = this.#made(place);
@@ -311,7 +312,10 @@ function textsOf(value: Json, keyword: string): readonly string[] {
   throw new InvalidSchema(`"${keyword}" must be a list of names`);
 }
 
-/** Ignores draft 3's boolean `required`, which does not refer to the object's properties. */
+/**
+ * Returns the names in `required`. Draft 3's boolean `required` is ignored, because it describes the object itself
+ * instead of its properties.
+ */
 function requiredOf(json: JsonObject): readonly string[] {
   const required = json.get('required') ?? false;
   return typeof required === 'boolean' ? [] : textsOf(required, 'required');

@@ -43,7 +43,10 @@ export type ObjectNode = {
   readonly patterns: readonly (readonly [pattern: string, schema: Subschema])[];
   readonly required: ReadonlySet<string>;
   readonly rest: AdditionalConstraint;
-  /** For each property, the other properties that it requires, or a schema that the whole object must then match. */
+  /**
+   * The `dependencies` keyword. For each property, it gives what must hold if the property is present: either further
+   * required properties, or a schema that the whole object must match.
+   */
   readonly dependencies: ReadonlyMap<string, readonly string[] | Subschema>;
   readonly limits: KeywordLimits;
 };

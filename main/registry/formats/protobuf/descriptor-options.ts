@@ -5,7 +5,7 @@ import { standardOptionFields, type WritableDescriptor, type OptionsMessageName 
 import { featureOf } from '../../../serde/schemas/protobuf/proto-features.ts';
 import { optionText, type OptionValue, type ProtoOption } from '../../../serde/schemas/protobuf/proto-file.ts';
 
-/** These options do not affect consumers, and Confluent's registry drops them too. */
+/** Options that are dropped, as in Confluent's registry, because they do not affect consumers. */
 const passedOver: readonly string[] = ['message_set_wire_format', 'lazy', 'unverified_lazy', 'weak'];
 
 /** The values of enum-typed options. */

@@ -83,7 +83,7 @@ class Comparison {
     if (was.field.label === 'required') {
       return [problem('REQUIRED_FIELD_REMOVED', at(was), `the required field "${was.field.name}" was removed`)];
     }
-    // Removing a whole oneof is compatible. Removing only some of its fields is not.
+    // Removing a whole oneof is compatible, but removing only some of its fields is incompatible.
     const isPartOf = [...writer.values()].some((each) => each.oneof === was.oneof && reader.has(each.field.number));
     const remains = was.oneof !== null && (isPartOf || [...reader.values()].some(({ oneof }) => oneof === was.oneof));
     if (!remains) return [];
@@ -127,7 +127,10 @@ class Comparison {
     return inside.length === 0 ? [] : [...inside, changed];
   }
 
-  /** Compares imported messages. Messages of this file are compared at their definition. */
+  /**
+   * Compares two imported message types. Message types defined in the file itself are skipped here, because they are
+   * compared where they are defined.
+   */
   #referred(reader: NamedType, writer: NamedType): readonly Incompatibility[] {
     const pair = `${reader.fullName} ${writer.fullName}`;
     if (!(reader.isForeign || writer.isForeign) || this.#seen.has(pair)) return [];
@@ -149,7 +152,10 @@ function fieldsByNumber({ fields, oneofs }: MessageDeclaration): FieldsByNumber 
   return new Map(placed.map((each) => [each.field.number, each]));
 }
 
-/** Finds fields that could be set together but are now in the same oneof. */
+/**
+ * Finds fields that the writer's schema allowed to be set together, but that the reader's schema puts in the same
+ * oneof.
+ */
 function newlyExclusive(
   reader: MessageDeclaration,
   writer: FieldsByNumber,

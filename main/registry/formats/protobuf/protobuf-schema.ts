@@ -38,7 +38,7 @@ class ProtobufSchema implements ParsedSchema {
 
   /** Concatenates the file and its references. The main file comes first, because message indexes refer to it. */
   standalone(): string {
-    // The syntax line marks the start of a file. Without it, a reference would become part of the previous file.
+    // Give every referenced file a `syntax` line, which marks where a file starts in the concatenated text.
     const references = this.#references.map((file) => ({ ...file, syntax: file.syntax ?? 'proto2' }));
     return [this.#file, ...references].map(protoText).join('\n');
   }

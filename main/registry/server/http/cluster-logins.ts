@@ -1,5 +1,5 @@
-// Authenticates registry clients by logging in to a broker with their credentials. Asking a broker means that new users
-// and changed passwords are picked up.
+// Authenticates registry clients by logging in to a broker with their credentials. Because a broker checks the
+// credentials, new users and changed passwords work without restarting the registry.
 
 import { createHash } from 'node:crypto';
 import { NetworkError, type Runtime } from '../../../runtime/runtime.ts';
@@ -25,8 +25,8 @@ const rememberedMax = 1000;
 const connectTimeoutMs = 2000;
 const requestTimeoutMs = 5000;
 /**
- * The SASL mechanisms to try, in order. PLAIN comes last, because it covers only the users from the command line, who
- * can also use SCRAM.
+ * The SASL mechanisms to try, in order. PLAIN comes last, because only users from the command line have PLAIN
+ * credentials, and they have SCRAM credentials too.
  */
 const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
 

@@ -28,9 +28,15 @@ const served = [
   'application/json',
 ] as const;
 const taken: readonly string[] = [...served, 'application/octet-stream'];
-/** The request body limit. It is larger than Kafka's default maximum message size, which already limits a schema. */
+/**
+ * The maximum size of a request body. It exceeds Kafka's default maximum message size, which is the effective limit on
+ * a schema.
+ */
 const bodyBytesMax = 4 * 1024 * 1024;
-/** Host names that cannot be public domains. A remote page cannot use them for DNS rebinding, so they are accepted. */
+/**
+ * Host names that are accepted in the Host header. They cannot be public domains, so a remote web page cannot use them
+ * for DNS rebinding.
+ */
 const localNames = /^(?:[^.]+|.+\.(?:internal|local|localhost|test))$/;
 
 export async function serveHttp(
@@ -105,8 +111,8 @@ function acceptedType(accept = '*/*'): string {
 }
 
 /**
- * Stops web pages from changing schemas without the user's knowledge. Their requests either carry an Origin header or,
- * with DNS rebinding, a foreign Host.
+ * Rejects requests from web pages, which could otherwise change schemas without the user's knowledge. Such a request
+ * has an Origin header or, with DNS rebinding, a non-local Host header.
  */
 function requireLocal({ headers }: IncomingMessage): void {
   const host = (headers.host ?? 'localhost').replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');

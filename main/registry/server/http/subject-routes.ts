@@ -27,7 +27,8 @@ export function subjectRoutes(registry: Registry, write: RegistryWriter): readon
       path: '/subjects/{subject}/versions',
       answer: (call) => {
         const subject = subjectOf(call);
-        // Throws if the subject does not exist. An existing subject may still have no versions that match the filter.
+        // This call only checks that the subject exists, and throws if it does not. An existing subject may still have
+        // no versions that match the filter.
         registry.versionsOf(subject, call.filter === 'live' ? 'live' : 'all');
         const isNegative = call.isSet('deletedAsNegative');
         const versions = state.versions(subject, isNegative ? 'all' : call.filter);

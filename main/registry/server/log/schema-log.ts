@@ -1,9 +1,9 @@
 // Reads and writes the `_schemas` topic over the Kafka protocol, as its only writer.
 //
 // A batch whose outcome is unknown is retried with the same producer id and sequence until the outcome is known. A
-// broker that already has the batch does not append it twice, and no later batch can overtake it. Every decision is
-// therefore based on what the log really contains. Otherwise, a delayed write could give one id or version to two
-// schemas.
+// broker that already has the batch does not append it twice, and no later batch can overtake it. Each new schema id
+// and version is therefore chosen from what the log really contains. Without this, a delayed write could give one id or
+// version to two schemas.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../../cluster/cluster-error.ts';
@@ -38,7 +38,10 @@ const requestTimeoutMs = 5000;
 const retryMs = 50;
 const fetchBytesMax = 4 * 1024 * 1024;
 
-/** Errors that mean the broker has lost the producer's state or its records. The batch was not appended. */
+/**
+ * Errors that mean that the broker has lost this producer's state or its earlier records. After one of them, the batch
+ * has not been appended.
+ */
 const producerLost: readonly number[] = [
   ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
   ErrorCode.UNKNOWN_PRODUCER_ID,
@@ -79,8 +82,8 @@ export class SchemaLog {
   }
 
   /**
-   * Appends the records atomically. Resolves once all in-sync replicas have them and they are applied. Calls must not
-   * overlap. Throws RegistryError on a non-retriable error or when the log is closed.
+   * Appends the records atomically. Resolves once all in-sync replicas have the records and they are applied to the
+   * registry's state. Calls must not overlap. Throws RegistryError on a non-retriable error or when the log is closed.
    */
   async append(texts: readonly RecordText[]): Promise<void> {
     const timestamp = Math.floor(this.#clock.wallMs());
@@ -149,7 +152,10 @@ export class SchemaLog {
     return { producerId, producerEpoch, sequence: 0 };
   }
 
-  /** Reads the whole log and then replaces the state in one step, so that readers never see a partial state. */
+  /**
+   * Reads the whole log and then replaces the registry's state in one step, so that concurrent requests never see a
+   * partial state.
+   */
   async #reload(): Promise<void> {
     const records: LoggedRecord[] = [];
     let offset = 0;
@@ -187,8 +193,8 @@ export class SchemaLog {
     const bytes = Array.isArray(found.records)
       ? Buffer.concat(found.records as Buffer[])
       : (found.records as Buffer | null);
-    // Load a compression codec only if a batch needs it. Loading takes longer than the rest of startup, and registries
-    // normally do not compress.
+    // Load a compression codec only if a batch needs one. Loading a codec takes longer than the rest of the registry's
+    // startup, and registries normally do not compress.
     const codec = bytes === null ? null : requiredCodec(bytes);
     if (codec !== null) await prepareCompression(codec);
     const records: LoggedRecord[] = [];

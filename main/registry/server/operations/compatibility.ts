@@ -39,7 +39,10 @@ export function findCompatibilityConflict(
   return null;
 }
 
-/** Formats a conflict for a response. Tools parse `errorType`, and the rest is for people. */
+/**
+ * Formats a compatibility conflict for an HTTP response. Tools parse the `errorType` field, whereas the rest of the
+ * text is for people.
+ */
 export function conflictMessages({ with: old, level, reasons }: CompatibilityConflict): readonly string[] {
   const texts = reasons.map(({ type, path, message }) => {
     const where = path === null ? '' : ` at path '${path}'`;

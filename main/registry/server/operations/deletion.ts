@@ -88,8 +88,8 @@ function withoutSettings(state: RegistryState, subject: string): readonly Regist
 }
 
 /**
- * Throws if another schema references this one. References from the subject `except` are ignored, since it is being
- * deleted as a whole.
+ * Throws if another schema references this version. References from the subject named in `except` are ignored, because
+ * that whole subject is being deleted.
  */
 function requireUnreferenced(
   state: RegistryState,

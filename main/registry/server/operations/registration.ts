@@ -37,7 +37,10 @@ type Prepared = {
   readonly stored: Pick<StoredSchema, 'schemaType' | 'references' | 'metadata' | 'schema'>;
 };
 
-/** The metadata property that records a schema's version, once a client has specified a version explicitly. */
+/**
+ * The name of the metadata property that holds a schema's version. It is used once a client has specified a version
+ * explicitly.
+ */
 const versionProperty = 'confluent:version';
 
 export class SchemaRegistrationService {
@@ -63,7 +66,8 @@ export class SchemaRegistrationService {
       options.deleted,
     );
     if (found !== null) return found;
-    // Retry with the latest version's metadata, because versions inherit metadata from their predecessor.
+    // Search again with the latest version's metadata, because a schema that is registered without metadata inherits
+    // that of its predecessor.
     const latest = this.#state.latest(subject);
     if (sent.metadata !== null || latest === null || latest.metadata === null) return null;
     const withMetadata = { ...sent, metadata: mergedMetadata(config, latest.metadata) };
@@ -193,7 +197,10 @@ export class SchemaRegistrationService {
     return { records, answer: { ...value, guid } };
   }
 
-  /** Removes soft-deleted versions that have the same id, unless another schema still references them. */
+  /**
+   * Returns tombstones for the subject's older, soft-deleted versions that have the same id as a new version. Versions
+   * that another schema references are kept.
+   */
   #replaced({ subject, version, id }: StoredSchema): readonly RegistryRecord[] {
     return this.#state
       .versions(subject, 'deleted')
@@ -203,7 +210,10 @@ export class SchemaRegistrationService {
   }
 }
 
-/** Fills in what the client omitted from the latest version and the config. */
+/**
+ * Completes a submitted schema. Fields that the client omitted are taken from the subject's latest version and its
+ * config.
+ */
 function completed(
   sent: SubmittedSchema,
   latest: SchemaVersion | null,

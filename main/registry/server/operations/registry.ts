@@ -1,5 +1,5 @@
-// The registry's logic without its log or HTTP server. Pure: a write returns a Decision, whose records must be stored
-// before its response is sent.
+// The registry's logic without its log or HTTP server. Pure: a write returns a WriteDecision, whose records must be
+// stored before its response is sent.
 
 import { schemaTypes, type ParsedSchema } from '../../formats/parsed-schema.ts';
 import { RegistryError } from '../../registry-error.ts';
@@ -40,8 +40,9 @@ export class Registry {
   }
 
   /**
-   * Returns all versions that have this id. Ids are scoped to a context: that of `subject`, or else the default one. An
-   * unqualified subject is searched for in all contexts.
+   * Returns all versions that have this schema id. Ids are scoped to a context, which `subject` selects. If `subject`
+   * is empty, the default context is used. If it is a name without a context, the context in which that subject has the
+   * id is preferred.
    */
   findById(id: number, subject: string): readonly SchemaVersion[] {
     const name = splitSubject(subject);

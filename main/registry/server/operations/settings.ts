@@ -25,8 +25,8 @@ const defaultMode = 'READWRITE';
 export type WriteDecision<Answer> = { readonly records: readonly RegistryRecord[]; readonly answer: Answer };
 
 /**
- * Returns the scopes in which a setting is looked up, in order: the subject, its context, then all contexts. Null
- * represents the default context.
+ * Returns the scopes in which a setting is looked up, in order: the subject, the subject's context, and the global
+ * context. Null represents the default context.
  */
 function scopesOf(subject: string | null): readonly (string | null)[] {
   const context = subject === null ? defaultContext : subjectContext(subject);
@@ -35,7 +35,7 @@ function scopesOf(subject: string | null): readonly (string | null)[] {
 
 /**
  * Returns the effective config, which always has a compatibility level. A subject's own config inherits most unset
- * fields from the global config, but an unset level falls back to BACKWARD.
+ * fields from the global config. An unset compatibility level is the exception, and falls back to BACKWARD.
  */
 export function effectiveConfig(
   state: RegistryState,

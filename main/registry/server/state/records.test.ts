@@ -1,4 +1,4 @@
-// Records written by other registry implementations.
+// Tests reading `_schemas` records that other registry implementations wrote.
 
 import { expect, test } from 'vitest';
 import { readRecord } from './records.ts';

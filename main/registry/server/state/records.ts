@@ -1,5 +1,6 @@
-// Encodes and decodes the records of the `_schemas` topic, byte for byte as Confluent's registry writes them. This
-// matters because compaction compares key bytes, and either registry must be able to take over the other's topic. Pure.
+// Encodes and decodes the records of the `_schemas` topic, byte for byte as Confluent's registry writes them. The exact
+// bytes matter because compaction compares keys as bytes, and either registry must be able to take over the other's
+// topic. Pure.
 
 import {
   isArray,
@@ -32,7 +33,7 @@ export type StoredSchema = {
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
   readonly metadata: SchemaMetadata | null;
-  /** Stored without interpretation, since serializers execute the rules. */
+  /** The schema's rules. The registry stores them without interpreting them, because serializers execute them. */
   readonly ruleSet: Json;
   readonly schema: string;
   readonly deleted: boolean;

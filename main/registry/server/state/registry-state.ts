@@ -84,8 +84,8 @@ export class RegistryState {
   }
 
   /**
-   * Returns the subject itself, or all subjects of a context if `name` is only a context. Null means the default
-   * context.
+   * Returns the subjects that a setting for `name` covers: that subject itself, or all subjects of a context if `name`
+   * names only a context. Null means the default context.
    */
   subjectsUnder(name: string | null): readonly string[] {
     const { context, subject } = splitSubject(name ?? '');
@@ -94,8 +94,8 @@ export class RegistryState {
   }
 
   /**
-   * Returns all versions with this id, sorted by subject. Includes soft-deleted ones, because messages may still use
-   * them.
+   * Returns all versions with this id, sorted by subject. Soft-deleted versions are included, because existing messages
+   * may still refer to the id.
    */
   withId(context: string, id: number): readonly SchemaVersion[] {
     return sortedBySubject(this.#ids.get(context)?.byId.get(id));
