@@ -101,8 +101,8 @@ export class WireReader {
   }
 
   // Reads a saturating int64 when the `wide` option is set. Values of magnitude 2^53−1 or more are returned as bigint.
-  // That includes 2^53−1 itself, so that a value that was really sent can be told apart from a field's default of
-  // 2^63−1, which Highwater represents as the number 2^53−1.
+  // That includes 2^53−1 itself, to distinguish a value that was really sent from a field's default of 2^63−1, which
+  // Highwater represents as the number 2^53−1.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);

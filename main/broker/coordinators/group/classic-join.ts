@@ -277,8 +277,8 @@ export class ClassicJoin {
     }
     if (group.state !== 'Stable') return;
     if (client.apiVersion >= skipsAssignmentFrom) {
-      // A static group leader still needs the member list to monitor the subscribed topics. `skipAssignment` tells it
-      // not to compute a new assignment (KIP-814).
+      // A static group leader still needs the member list to monitor the subscribed topics. `skipAssignment` instructs
+      // the leader not to compute a new assignment (KIP-814).
       group.respondToJoin(member, { ...present, skipAssignment: group.isLeader(memberId) });
     } else {
       // Older clients cannot skip the assignment. Return the previous leader id, so that the member does not consider

@@ -245,7 +245,7 @@ export class GroupCoordinator {
     return this.#write(
       this.partitionFor(request.groupId),
       (machine) => machine.membership.heartbeat(request),
-      // A Heartbeat succeeds while the offsets partition is still loading, because the coordinator cannot yet tell
+      // A Heartbeat succeeds while the offsets partition is still loading, because the coordinator cannot yet determine
       // whether the member is invalid.
       (code) => ({ errorCode: code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.NONE : code }),
     );

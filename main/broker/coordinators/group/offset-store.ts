@@ -1,5 +1,5 @@
 // The committed offsets of all groups in one `__consumer_offsets` partition, kept in two layers. The `newest` layer
-// includes records that are not replicated yet, and is what write operations see. The `committed` layer includes only
+// includes records that are not replicated yet, and serves write operations. The `committed` layer includes only
 // records below the high watermark, and serves read-only requests.
 
 import { assert } from '../../../core/assert.ts';

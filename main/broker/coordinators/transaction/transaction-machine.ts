@@ -339,7 +339,7 @@ function checked(current: TransactionMetadata | null, producerId: number, produc
 
 /**
  * Whether the request carries the transactional id's current producer id. The previous producer id is also accepted if
- * the request's epoch is exhausted, since that is what caused the id to change.
+ * the request's epoch is exhausted, because an exhausted epoch causes the id to change.
  */
 function isKnownProducer(
   known: TransactionMetadata,

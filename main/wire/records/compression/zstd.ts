@@ -72,8 +72,8 @@ function decompressFrame(frame: Buffer, outputBytesMax: number, isTight: boolean
   try {
     return codec().decompress(frame, outputBytesMax);
   } catch (error) {
-    // The codec's error does not say why it failed. If the output limit was below the frame's maximum size, assume that
-    // the output did not fit. Otherwise the frame is corrupt.
+    // The codec's error does not give the cause of the failure. If the output limit was below the frame's maximum size,
+    // assume that the output did not fit. Otherwise the frame is corrupt.
     if (isTight) throw new OutputTooLarge(outputBytesMax);
     throw error;
   }
