@@ -196,8 +196,8 @@ export type JournalEntry =
       readonly producerEpoch: number;
       readonly decision: 'commit' | 'abort';
       /**
-       * What ended the transaction: the client's EndTxn, a new producer that took over the transactional id, or the
-       * transaction timeout.
+       * The cause of the transaction's end: the client's EndTxn, a new producer that took over the transactional id, or
+       * the transaction timeout.
        */
       readonly by: 'client' | 'successor' | 'timeout';
       readonly startedWallMs: number;

@@ -48,9 +48,9 @@ export async function findHangingTransactions(
 }
 
 /**
- * What the coordinators know about a transaction that is open in a partition. `goesOn` is true if a coordinator also
- * has the transaction open. `doubt` is a message if a coordinator that could not be queried might own the transaction,
- * and null otherwise.
+ * The coordinators' view of a transaction that is open in a partition. `goesOn` is true if a coordinator also has the
+ * transaction open. `doubt` is a message if a coordinator that could not be queried might own the transaction, and null
+ * otherwise.
  */
 type CoordinatorCheck = { readonly goesOn: boolean; readonly doubt: string | null };
 

@@ -1,5 +1,6 @@
 // Stores the requests that brokers report, pushes them to subscribers, and decodes one on demand. A broker reports
-// requests only for a few seconds after being told to, so the monitor repeats that command while there are subscribers.
+// requests only for a few seconds after each command to do so, so the monitor repeats the command while there are
+// subscribers.
 
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
