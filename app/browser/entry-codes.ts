@@ -6,8 +6,8 @@ import { randomBytes } from 'node:crypto';
 /** How long a code stays valid. This allows for a browser that has to start and restore many tabs. */
 const validMs = 5 * 60_000;
 /**
- * The maximum number of unused codes. Beyond it, the oldest is dropped. Creating a code requires the token or access to
- * the terminal.
+ * The maximum number of unused codes. When there are more, the oldest code is dropped. Creating a code requires the
+ * token or access to the terminal.
  */
 const codesMax = 64;
 

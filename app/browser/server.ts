@@ -49,8 +49,8 @@ export async function startUiServer(app: AppApi, options: { port: number; render
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') return void answer(405, 'GET only.');
     if (request.method === 'GET' && address?.pathname === '/' && address.searchParams.has('token')) {
-      // A URL with a wrong token may date from before the app restarted. Redirect to the page without a code, because
-      // the browser may have stored the current token.
+      // A URL with a wrong token may date from before the app restarted. Redirect such a URL to the page without a
+      // one-time code, because the browser may have stored the current token.
       const location = hasToken(address, token) ? `/?code=${codes.issue()}` : '/';
       return void response.writeHead(303, { ...headers, location }).end();
     }
@@ -63,8 +63,8 @@ export async function startUiServer(app: AppApi, options: { port: number; render
     if (!mayConnect(request, port, token) || sockets.clients.size >= sessionsMax) return refuse(socket);
     hasShownToken(socket);
     sockets.handleUpgrade(request, socket, head, (webSocket) => {
-      // Exclude responses from the buffer limit, since one record of many megabytes does not mean that the client is
-      // slow.
+      // Unsent response bytes do not count towards `bufferedBytesMax`, because one response with a record of many
+      // megabytes does not mean that the client is slow.
       let answerBytes = 0;
       const session = openSession(app, (message) => {
         if (webSocket.bufferedAmount - answerBytes > bufferedBytesMax) return webSocket.terminate();

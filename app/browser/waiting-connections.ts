@@ -1,5 +1,5 @@
-// Limits the connections that have not authenticated yet. Any local account can open them, so they must not crowd out
-// the page. Over the limit, the oldest is closed, starting with those that have sent no request.
+// Limits the number of unauthenticated connections, which any local account can open, so that they cannot lock out the
+// user's browser. Over the limit, the oldest connection is closed, starting with those that have sent no request.
 
 import type { Server } from 'node:http';
 import type { Duplex } from 'node:stream';

@@ -1,5 +1,5 @@
-// Every command with its forms and options. The parser, the help and shell completion all read this table, so an option
-// is accepted exactly if the help lists it.
+// Every command with its synopses and options. The parser, the help and shell completion all read this table, so the
+// parser accepts exactly the options that the help lists.
 
 import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
 import { flagOption, repeatableOption, valueOption, type OptionDefinitions } from './parse-options.ts';

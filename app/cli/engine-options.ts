@@ -18,8 +18,8 @@ import type { ParsedArguments } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /**
- * Builds the engine options. `keptDir` is used as the data directory, except that --ephemeral without --data creates a
- * temporary one.
+ * Builds the engine options from the command line. The data directory is `keptDir`, or a new temporary directory if
+ * --ephemeral is given without --data.
  */
 export function parseEngineOptions(parsed: ParsedArguments, keptDir: string): Omit<EngineOptions, 'brokerScript'> {
   const ephemeral = parsed.values['ephemeral'] === true;

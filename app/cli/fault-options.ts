@@ -16,8 +16,8 @@ import { flagOption, valueOption, type OptionDefinitions, type ParsedArguments }
 import { UsageError } from './usage.ts';
 
 /**
- * `fault add` accepts a power loss, but it is a one-off action rather than a fault kind, because it leaves nothing to
- * heal.
+ * `fault add` accepts `power-loss`, but a power loss is a one-off action rather than a fault kind, because it leaves no
+ * active fault to heal.
  */
 const powerLoss = 'power-loss';
 
@@ -58,7 +58,7 @@ export const faultKindsHelp = [
 export function faultKindSynopsis(kind: FaultKind): string {
   const { on, amounts, needsOne } = faultKindDefinition(kind);
   const own = Object.values(amounts).map((amount) => {
-    // Show `=` for signed values, because a leading minus would be parsed as another option.
+    // Show signed values as `--option=N`, because a separate negative number would be parsed as another option.
     const isSigned = amount.form === 'number' && amount.least < 0;
     const option = `--${amount.option}${isSigned ? '=' : ' '}${placeholderOf(amount)}`;
     return amount.otherwise === undefined || needsOne === true ? option : `[${option}]`;

@@ -61,8 +61,8 @@ function forTerminal(error: unknown, bootstrap: string | undefined): unknown {
 }
 
 /**
- * Rejects connection options without --bootstrap. They imply an external cluster, but the local one would be used
- * silently.
+ * Rejects connection options that are given without --bootstrap. Such options are meant for an external cluster, but
+ * the command would silently use the local cluster.
  */
 function requireBootstrapFor(parsed: ParsedArguments): void {
   if (stringOption(parsed, 'bootstrap') !== undefined) return;

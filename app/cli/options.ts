@@ -115,7 +115,7 @@ export function validateHostNames(names: readonly string[], option: string): rea
   throw new UsageError(`${option} needs a host name or an address, not "${wrong}"`);
 }
 
-/** Returns this machine's host name if it is valid in a certificate. */
+/** Returns a list with this machine's host name, or an empty list if that name is not valid in a certificate. */
 export function ownHostName(): readonly string[] {
   return [hostname()].filter(isHostName);
 }

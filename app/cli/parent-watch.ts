@@ -4,7 +4,7 @@ import { fstatSync } from 'node:fs';
 import { isRunning, lookUpProcess } from '../../main/runtime/node/process-table.ts';
 import { UsageError } from './usage.ts';
 
-/** Polling is needed because there is no portable notification of a parent's exit. */
+/** The parent process is polled, because there is no portable notification of a parent's exit. */
 const pollIntervalMs = 500;
 /** Matches wrapper processes that only forward a command: `npx highwater`, `npm run kafka` and the shell in between. */
 const wrapperCommand =

@@ -7,7 +7,10 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** Returns a "did you mean" suggestion to append to an error message, or an empty string if no known name is close. */
+/**
+ * Returns a "did you mean" suggestion to append to an error message, or an empty string if no name in `names` resembles
+ * `written`.
+ */
 export function didYouMean(written: string, names: readonly string[], format = (name: string) => `"${name}"`): string {
   const near = closestName(written, names);
   return near === null ? '' : `; did you mean ${format(near)}?`;

@@ -12,7 +12,8 @@ import {
 } from './window-bounds.ts';
 
 /**
- * A second crash within this interval suggests a crash loop, so the app prompts the user before reloading again.
+ * A second renderer crash within this interval suggests a crash loop, so the app prompts the user before reloading
+ * again.
  */
 const crashIntervalMs = 30_000;
 
@@ -59,7 +60,7 @@ export class AppWindow {
     this.#window = window;
     this.#address = address;
     window.once('ready-to-show', () => {
-      // maximize() also shows the window, so it must wait until the page has rendered.
+      // maximize() also shows the window, so call it only after the page has rendered.
       if (placement?.maximized === true) window.maximize();
       window.show();
     });
@@ -67,8 +68,8 @@ export class AppWindow {
     window.on('page-title-updated', (event) => event.preventDefault());
     window.on('close', () => onClose(windowPlacementToSave(window, bounds)));
     window.on('closed', onClosed);
-    // Do not block a Windows shutdown or logout, because Windows would ask the user whether to wait. Acknowledged
-    // records are safe even if the brokers are killed.
+    // Do not block a Windows shutdown or logout, because Windows would ask the user whether to wait for the app.
+    // Acknowledged records are safe even if the brokers are killed.
     window.on('query-session-end', onSessionEnd);
     window.webContents.on('render-process-gone', (_event, details) => {
       if (details.reason !== 'clean-exit') this.#recover(window, details.reason);

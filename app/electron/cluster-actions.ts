@@ -8,8 +8,8 @@ import type { MenuActions } from './menu.ts';
 type ClusterActions = Pick<MenuActions, 'copyBootstrap' | 'openDataDirectory' | 'openBrokerLogs'>;
 
 /**
- * Builds the menu and tray actions. `shown` returns the cluster that they currently apply to, and its last known
- * bootstrap address.
+ * Builds the menu and tray actions. The `shown` callback returns the cluster that the actions currently apply to, with
+ * its last known bootstrap address.
  */
 export function createClusterMenuActions(
   shown: () => { readonly workspace: WorkspaceView | null; readonly lastBootstrap: string | null },

@@ -44,7 +44,7 @@ export function countRunningBrokers({ workspaces }: Pick<WorkspaceList, 'workspa
   return counts.reduce((sum, count) => sum + count, 0);
 }
 
-/** Returns the alerts for a journal event. A broker exit that was requested raises none. */
+/** Returns the desktop alerts for a journal event. A broker exit raises an alert only if it was not requested. */
 export function alertsForEvent({ entry }: JournalEvent): DesktopAlert[] {
   if (entry.kind === 'process.exited' && !entry.wanted) {
     const how = entry.signal === null ? `exited with code ${entry.code}` : `was terminated by ${entry.signal}`;

@@ -32,7 +32,8 @@ function lockDownSession(appSession: Session): void {
     (contents, permission) => contents !== null && isGranted(permission, contents.getURL()),
   );
   appSession.setDevicePermissionHandler(() => false);
-  // Defense in depth: the content security policy forbids the same requests, but this also covers foreign pages.
+  // Defense in depth: the content security policy already blocks these requests from the app's page. This filter also
+  // covers pages of other origins.
   appSession.webRequest.onBeforeRequest(({ url }, callback) =>
     callback({ cancel: !isAppUrl(url) && !isInternal(url) }),
   );

@@ -13,9 +13,9 @@ const defaultTimeoutMs = 10_000;
 const outputCharactersMax = 4_000_000;
 
 /**
- * The command that prints the environment by running this executable as plain Node. It goes through /bin/sh and passes
- * its arguments in variables, so that it works whatever quoting rules the user's shell has. This also hides
- * ELECTRON_RUN_AS_NODE from programs that the shell's startup files run.
+ * The command that prints the environment by running this executable as plain Node. The command goes through /bin/sh
+ * and receives its arguments in variables, so that it works with the quoting rules of any login shell. Setting
+ * ELECTRON_RUN_AS_NODE inside /bin/sh also hides that variable from programs that the shell's startup files run.
  */
 const printCommand = `/bin/sh -c 'ELECTRON_RUN_AS_NODE=1 exec "$HIGHWATER_ENV_EXECUTABLE" -p "$HIGHWATER_ENV_SCRIPT"'`;
 
@@ -25,8 +25,9 @@ const ignoredVariables = /^(HIGHWATER_ENV_\w+|ELECTRON_RUN_AS_NODE|XDG_RUNTIME_D
 const environmentSchema = v.record(v.string(), v.string());
 
 /**
- * Whether the app lacks the shell's environment. An app that was started from a terminal already has it, including
- * changes made in that terminal, which must not be overwritten. Windows gives every program the user's variables.
+ * Whether the app must read the login shell's environment. An app that was started from a terminal already has that
+ * environment, and variables changed in that terminal must not be overwritten. On Windows, every program inherits the
+ * user's variables.
  */
 export function needsLoginShell(platform: NodeJS.Platform, env: NodeJS.ProcessEnv): boolean {
   return platform !== 'win32' && ['', 'dumb'].includes(env['TERM'] ?? '');

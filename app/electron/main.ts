@@ -19,7 +19,10 @@ import { parseStartOptions } from './start-options.ts';
 import { loadUserEnvironment, withUserEnvironment } from './user-environment.ts';
 
 const distDir = join(__dirname, '..');
-/** The broker script is outside the asar archive, because brokers run as plain Node processes that cannot read it. */
+/**
+ * The broker script is outside the asar archive, because brokers run as plain Node processes, which cannot read the
+ * archive.
+ */
 const brokerScript = join(distDir, 'broker', 'process.js').replace('app.asar', 'app.asar.unpacked');
 const demoMessagesPerSecond = 200;
 /** Must match `appId` in electron-builder.yml. */
@@ -66,8 +69,8 @@ async function start(): Promise<void> {
   if (prepared === null) return app.quit();
   const { engine, workspaces } = prepared;
   serveRendererFiles(join(distDir, 'renderer'));
-  // Load the login shell's variables only after the data directories are chosen, so that the choice never depends on
-  // how fast the shell responds.
+  // Load the login shell's variables only after the data directories are chosen, so that the directories never depend
+  // on how fast the shell responds.
   serveApiOverIpc(withUserEnvironment(workspaces, loadUserEnvironment()), isAppUrl);
   shell = new DesktopShell({ engine, workspaces, distDir });
   for (const open of early) open(shell);

@@ -60,7 +60,8 @@ export class QuitGuard {
       return this.#stop();
     }
     if (response === 1) {
-      // The saved choice applies only to closing the last window. If it applied to Quit, the app could never be quit.
+      // A saved "keep running" choice applies only when the last window is closed. If it also applied to the Quit
+      // command, the user could never quit the app.
       if (checkboxChecked) settings.rememberQuit('keep');
       this.#closingKept = BrowserWindow.getAllWindows().length > 0;
       return this.#options.onKept();

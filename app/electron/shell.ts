@@ -70,7 +70,10 @@ export class DesktopShell {
     if (settings.updates) void this.#updates.check(false);
   }
 
-  /** Opens the drill file or deep link in the command-line arguments. Without either, it only shows the window. */
+  /**
+   * Opens the drill file or deep link in the command-line arguments. If the arguments contain neither, shows the
+   * current window.
+   */
   openArguments(args: readonly string[], directory: string): void {
     const drill = args.find((arg) => !arg.startsWith('-') && isDrillFile(arg));
     if (drill === undefined) this.openLink(findDeepLink(args));
@@ -122,7 +125,8 @@ export class DesktopShell {
     app.on('activate', () => this.#windows.showCurrent());
     app.on('second-instance', (_event, args, directory) => this.openArguments(args.slice(1), directory));
     app.on('will-quit', () => this.#tray.remove());
-    // These override Electron's own signal handlers, which would show the quit dialog when no user is there to respond.
+    // These handlers replace Electron's own signal handlers, which would show the quit dialog although no user may be
+    // there to respond.
     for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
       process.on(signal, () => this.#guard.quitUnattended());
     // preventDefault() makes the system wait until the app has exited. Windows sends query-session-end to the windows

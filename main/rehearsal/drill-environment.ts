@@ -10,7 +10,10 @@ import type { RequestDetails, RequestsPush } from '../contract/request-views.ts'
 import type { Programs } from '../runtime/programs.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
-/** Client requests, which the brokers report while there is a subscriber. */
+/**
+ * A feed of the requests that clients send to the brokers. The brokers report requests only while the feed has a
+ * subscriber.
+ */
 export type ClientRequestFeed = {
   follow(receive: (push: RequestsPush) => void): () => void;
   details(id: number): RequestDetails;
@@ -30,6 +33,6 @@ export type DrillEnvironment = {
   readonly incidentFilter: Pick<IncidentFilter, 'over' | 'lift'>;
   /** Returns the current view and passes later deltas to `receive` until `end` is called. */
   follow(receive: (delta: ClusterDelta) => void): { readonly snapshot: ClusterView; end(): void };
-  /** Records a drill step in the cluster's journal. */
+  /** Adds a drill step to the cluster's journal. */
   record(entry: JournalEntry): EventId;
 };

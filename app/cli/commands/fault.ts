@@ -70,7 +70,10 @@ async function list(parsed: ParsedArguments, rest: readonly string[], asJson: bo
   return 0;
 }
 
-/** `clear` keeps its original output, "cleared", for compatibility. */
+/**
+ * Removes the given faults, or all faults. When called as `fault clear`, it prints "cleared" instead of "healed", as
+ * earlier versions did.
+ */
 async function heal(
   parsed: ParsedArguments,
   ids: readonly string[],

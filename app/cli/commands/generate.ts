@@ -92,7 +92,7 @@ function contentOf(parsed: ParsedArguments, name: string): string | null {
   }
 }
 
-/** Stops reading at the limit instead of checking the size first, because a pipe has no size. */
+/** Reads a file, but stops at the size limit. The size is not checked in advance, because the file may be a pipe. */
 function readWithinLimit(file: string): Uint8Array {
   const bytes = Buffer.alloc(schemaFileBytesMax + 1);
   const descriptor = openSync(file, 'r');
@@ -154,7 +154,7 @@ async function write(
         result.problem = problem ?? result.problem;
       },
       onRefused: ({ count }, error) => {
-        // If the very first messages are rejected, fail immediately instead of continuing.
+        // If a batch is rejected before any message was written, fail the command instead of trying further batches.
         if (result.written === 0) throw error;
         result.failed += count;
         result.problem = errorMessage(error);

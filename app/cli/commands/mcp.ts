@@ -22,7 +22,7 @@ export async function run(args: string[]): Promise<number> {
     mayChange,
     mayRunPrograms: parsed.values['allow-programs'] === true,
     cluster: () => cluster.get(),
-    // Standard output belongs to the protocol.
+    // Log to stderr, because stdout carries the MCP messages.
     log: (line) => console.error(line),
   });
   const end = listenForShutdownSignals();

@@ -21,9 +21,12 @@ import { readMessages } from './find-records.ts';
 export type McpClusterConnection = {
   readonly bootstrap: string;
   readonly request: Bridge['request'];
-  /** Refreshes the view of the cluster. False if no broker responds, or if a different cluster does. */
+  /**
+   * Refreshes the view of the cluster. Returns false if no broker responds, or if another cluster now runs at the
+   * address.
+   */
   look(): Promise<boolean>;
-  /** Records a tool call in the cluster's journal, if it has one. */
+  /** Adds a tool call to the cluster's journal, if the cluster has a journal. */
   note(tool: string, subject: string): Promise<void>;
   stop(): Promise<void>;
 };

@@ -1,4 +1,4 @@
-// Explains why a group is behind, from two polls. Pure.
+// Explains why a consumer group lags, by comparing two snapshots of the group. Pure.
 
 import type { GroupView } from '../../../main/contract/views.ts';
 

@@ -20,9 +20,9 @@ export type FoundRecords = {
   readonly undecoded: readonly UndecodedCount[];
   /** The number of records on which the expression threw an error, and the first such error. */
   readonly failed: { readonly count: number; readonly reason: string } | undefined;
-  /** Sentences about partitions and ranges of offsets that could not be read. */
+  /** Messages that describe the partitions and offset ranges that could not be read. */
   readonly unread: readonly string[];
-  /** A sentence if a quota slowed the read, or null. */
+  /** A message for the assistant if a client quota throttled the fetches, or null otherwise. */
   readonly throttled: string | null;
   /** False if part of the topic was not scanned. */
   readonly atEnd: boolean;
@@ -39,7 +39,7 @@ const valueBytesMax = 4096;
 const scanMax = 100_000;
 const searchMsMax = 15_000;
 
-/** Returns the newest records, or the oldest matching ones if there is an expression. */
+/** Returns the newest records of a topic. With a filter expression, returns the oldest matching records instead. */
 export async function findRecords(
   request: Bridge['request'],
   { topic, count, expression, timeZone }: RecordQuery,

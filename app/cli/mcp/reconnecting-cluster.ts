@@ -1,5 +1,6 @@
-// Keeps the MCP server's cluster connection. It opens on first use, because the cluster may start after the assistant,
-// and reopens if the cluster has stopped or been replaced, because an MCP server gets no signal to reconnect.
+// Holds the MCP server's cluster connection. The connection is opened on first use, because the cluster may start after
+// the assistant. It is reopened if the cluster has stopped or been replaced, because nothing notifies an MCP server of
+// either event.
 
 import type { McpClusterConnection } from './assistant-server.ts';
 

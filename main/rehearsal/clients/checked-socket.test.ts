@@ -1,4 +1,4 @@
-// Responses that would make kafkajs crash the process close the connection instead.
+// Tests that a response that would make kafkajs crash the process closes the connection instead.
 
 import { createServer, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';

@@ -44,7 +44,7 @@ export type GroupPlan = {
   readonly deadLetters: string | null;
 };
 
-/** A read-process-write program. */
+/** The settings of a copier: a read-process-write program that copies the records of one topic to another. */
 export type CopierPlan = {
   readonly name: string;
   readonly from: string;
@@ -56,7 +56,7 @@ export type CopierPlan = {
   readonly atStart: boolean;
 };
 
-/** A program that registers new versions of its schema. */
+/** The settings of a drill client that keeps registering new versions of a schema. */
 export type SchemaRegistrationPlan = {
   readonly name: string;
   readonly subject: string;

@@ -28,7 +28,10 @@ export class CopierLoad {
   #number = 0;
   #copied = 0;
   #fenced = 0;
-  /** Partition and offset of each record whose side effect outside Kafka has been performed. */
+  /**
+   * The partition and offset of each input record that was processed. Processing simulates an external side effect,
+   * such as a payment.
+   */
   readonly #worked = new Set<string>();
   #workedAgain = 0;
   /** Null until `countCopies` has run. */
@@ -53,7 +56,7 @@ export class CopierLoad {
     return this.#fenced;
   }
 
-  /** The number of repeated side effects outside Kafka. */
+  /** How many times an input record was processed again, which repeats its simulated external side effect. */
   get workedAgain(): number {
     return this.#workedAgain;
   }

@@ -33,7 +33,10 @@ export type CopierOptions = {
   readonly name: string;
   addMark(mark: Omit<ClientTimelineEvent, 'count' | 'untilMs'>): void;
   copied(count: number): void;
-  /** Reports the side effect outside Kafka for each record, such as charging a card or inserting a database row. */
+  /**
+   * Called with the processed input records. Processing simulates an external side effect, such as charging a card or
+   * inserting a database row.
+   */
   worked(partition: number, offsets: readonly number[]): void;
   fenced(): void;
 };
@@ -72,7 +75,7 @@ export class Copier {
   #thaw: (() => void) | null = null;
   #isFrozen = false;
   #done: Promise<void> = Promise.resolve();
-  /** Partitions that were read to the end since `beginDrain`. */
+  /** The input partitions that were read to their end since `beginDrain` was called. */
   #seenEmpty = new Set<number>();
 
   constructor(options: CopierOptions) {
@@ -250,7 +253,7 @@ export class Copier {
         await this.#commit(turn);
         await this.#betweenWrites();
         this.#work(turn);
-        // Do not retry, because a second attempt could write a duplicate.
+        // Do not retry the produce request in at-most-once mode, because a second attempt could write a duplicate.
         await this.#produceOnce(turn).catch((error: unknown) => this.#addMark('error', String(error)));
         return;
       case 'at-least-once':
@@ -268,7 +271,7 @@ export class Copier {
     }
   }
 
-  /** Performs the side effect, which an aborted transaction does not undo. */
+  /** Reports the batch as processed, simulating an external side effect that a transaction abort cannot undo. */
   #work({ partition, offsets }: CopyBatch): void {
     this.#options.worked(partition, offsets);
   }
@@ -338,8 +341,8 @@ export class Copier {
   }
 
   /**
-   * Retries until the attempt succeeds. Throws if the process is fenced or has ended, or on an exception in
-   * at-most-once mode.
+   * Repeats `attempt` while it returns a retriable error code or throws. Gives up and throws if the process is fenced
+   * or has ended. In at-most-once mode, an exception or a non-retriable error code is not retried either.
    */
   async #retried(what: string, attempt: () => Promise<number | null>): Promise<void> {
     while (this.#state !== 'ended') {

@@ -19,7 +19,10 @@ export type DemoOrder = Readonly<Record<(typeof members)[number], number | strin
 
 type Group = Pick<GroupView, 'groupId' | 'partitions'>;
 
-/** Returns the default names if they are unused or belong to an earlier demo. `groups` lists the cluster's groups. */
+/**
+ * Returns the default topic and group names if they are unused or belong to an earlier demo, and fallback names
+ * otherwise. `groups` lists the cluster's groups.
+ */
 export async function chooseDemoNames(
   runtime: Pick<Runtime, 'clock' | 'random' | 'network'>,
   bootstrap: readonly NodeEndpoint[],

@@ -27,7 +27,7 @@ export type DemoWorkloadOptions = {
 const partitions = 6;
 const batchesPerSecond = 20;
 const viewIntervalMs = 250;
-/** After a stall, the next batch makes up for at most this much missed sending time. */
+/** After a stall, the next batch includes the records that were due during at most this many milliseconds. */
 const backlogMsMax = 1000;
 const keys = 500;
 const disconnectMsMax = 2000;

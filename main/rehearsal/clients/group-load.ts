@@ -47,7 +47,10 @@ export class GroupLoad {
   readonly gaps: ClientOutage[] = [];
   #number = 0;
   #workPerRecordMs: number;
-  /** The position of the poison record, which crashes any consumer. It is 'next' until a member receives a record. */
+  /**
+   * The position of the poison record, which crashes any consumer that reads it. The value 'next' means that the next
+   * record that a member receives becomes the poison record.
+   */
   #poison: 'next' | { readonly partition: number; readonly offset: number } | null = null;
   #sendsDeadLetters = false;
   #crashes = 0;
@@ -107,8 +110,8 @@ export class GroupLoad {
   }
 
   /**
-   * Starts counting rebalances and their cost, which excludes the initial formation of the group. Called before a step
-   * affects the group or the cluster. Only the first call has an effect.
+   * Starts counting rebalances and the time that partitions spend unassigned, so that the group's initial formation is
+   * excluded. Called before a step affects the group or the cluster. Only the first call has an effect.
    */
   countFromNow(): void {
     if (this.#formed !== null) return;
@@ -189,7 +192,10 @@ export class GroupLoad {
     return this.#poison.partition === partition && offsets.includes(offset) ? offset : null;
   }
 
-  /** Restarts a crashed consumer, as an orchestrator would. The replacement receives the same record. */
+  /**
+   * Restarts a crashed consumer, as an orchestrator would. The replacement receives the record that caused the crash
+   * again.
+   */
   #replace(member: GroupMember): void {
     this.#crashes += 1;
     const index = this.#members.indexOf(member);
@@ -202,7 +208,7 @@ export class GroupLoad {
     this.#replacements = Promise.all([this.#replacements, replacement]).then(() => undefined);
   }
 
-  /** Hangs the oldest member and returns its name. */
+  /** Makes the oldest member stop processing records, and returns its name. */
   hangFirst(): string | null {
     const [first] = this.#members;
     first?.hang();

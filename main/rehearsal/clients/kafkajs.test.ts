@@ -8,7 +8,7 @@ import { createKafkaJsClient } from './kafkajs.ts';
 type Runner = { start(): Promise<void>; stop(): Promise<void> };
 const Runner: new (options: object) => Runner = createRequire(import.meta.url)('kafkajs/src/consumer/runner.js');
 
-/** Limits the number of polls, because a test timeout cannot interrupt a busy loop. */
+/** The maximum number of polls. A limit is needed because a test timeout cannot interrupt a busy loop. */
 const pollsMax = 1000;
 
 test('a consumer that is stopped while its brokers change does not block the event loop', async () => {
@@ -38,7 +38,8 @@ test('a consumer that is stopped while its brokers change does not block the eve
   await runner.start();
   await vi.waitFor(() => expect(pendingFetches).toHaveLength(2));
 
-  // The first fetcher notices the change, and kafkajs waits for the second one before it replaces both.
+  // The first fetcher notices the changed broker list. kafkajs then waits for the second fetcher before it replaces
+  // both.
   nodeIds = ['1'];
   pendingFetches[0]?.();
   await new Promise(setImmediate);

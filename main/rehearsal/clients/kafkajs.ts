@@ -1,4 +1,4 @@
-// kafkajs, loaded on first use because it takes 20 MB.
+// Creates kafkajs clients. The library is loaded on first use, because it takes 20 MB.
 
 import type { ICustomPartitioner, ISocketFactory, Kafka, LogEntry } from 'kafkajs';
 import { errorMessage } from '../../core/error-message.ts';
@@ -53,8 +53,8 @@ export async function createKafkaJsClient(options: KafkaJsClientOptions): Promis
 
 /**
  * If a consumer is stopped while kafkajs replaces its fetchers after a change of brokers, the new fetchers start
- * anyway. They then loop on resolved promises, which blocks the event loop of the whole app permanently. This log entry
- * is the only code of ours that the loop calls, and an exception ends it.
+ * anyway. They then loop on resolved promises, which blocks the event loop of the whole app permanently. The logger is
+ * the only code of ours that this loop calls, so this function throws from the logger to end the loop.
  */
 function endOrphanedFetcher({ namespace, log }: LogEntry): void {
   if (namespace === 'Runner' && log.message === 'consumer not running, exiting') {

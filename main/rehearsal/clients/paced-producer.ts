@@ -21,7 +21,7 @@ export type SentRecord = {
   offset: number | null;
   error: string | null;
   attempts: number;
-  /** Whether the record failed and is known not to have been written by any attempt. */
+  /** True if the record failed and every attempt was definitely rejected, so that the record cannot be in the log. */
   isRefused: boolean;
 };
 
@@ -43,7 +43,7 @@ const restartMs = 1000;
 const answeredWindowMs = 1000;
 /** The producer stops sending after this many records in one run. */
 const recordsMax = 200_000;
-/** The limit on unacknowledged records. A real application would block in send(). */
+/** The maximum number of unacknowledged records. At this point a real application would block in send(). */
 const pendingMax = 20_000;
 
 export class PacedProducer {

@@ -23,7 +23,10 @@ export type SchemaRegistration = {
 };
 
 const retryMs = 100;
-/** A registration that takes at least this long counts as slow. It takes less while the schemas topic has a leader. */
+/**
+ * A schema registration that takes at least this long counts as slow. Registrations are normally faster while the
+ * schemas topic has a leader.
+ */
 const slowFromMs = 250;
 /** How long a pending registration is retried after `stop`, so that a run always ends. */
 const closeMs = 30_000;
@@ -56,7 +59,7 @@ export class SchemaRegistrationLoad {
     this.#done = this.#work();
   }
 
-  /** Returns the longest wait for a registration, counting only the time after `sinceMs`. */
+  /** Returns the longest duration of an acknowledged registration, counting only the time after `sinceMs`. */
   unansweredMs(sinceMs: number): number {
     return this.acknowledged
       .filter(({ endMs }) => endMs > sinceMs)

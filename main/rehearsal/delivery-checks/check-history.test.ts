@@ -183,7 +183,7 @@ describe('losses after power losses', () => {
     expect(report.counts.lostExcused).toBe(1);
   });
 
-  it('a non-idempotent record that survives only as a duplicate at another offset is not reported as moved', () => {
+  it('a non-idempotent record whose acknowledged copy is lost but whose duplicate survives is not reported as having changed its offset', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 6, broker: 2 },

@@ -163,8 +163,8 @@ class HistoryCheck {
       const { offset } = event;
       // Without acks=all, a record may be lost and sent again, so its offset is not guaranteed.
       if (acks !== 'all' || offset === null || copies.some((copy) => copy.offset === offset)) return;
-      // The record was written twice. The acknowledged copy was lost in a way that Kafka permits, and the other copy
-      // survived.
+      // The record may have been written twice. If Kafka permits the loss of the acknowledged copy, the surviving copy
+      // at another offset is not a violation.
       if (this.#mayBeWrittenTwice(event, copies) && this.#verdictOn(event) !== 'broken-promise') return;
       const places = copies.map((copy) => copy.offset).join(', ');
       this.#violation('moved', log, `${nameOf(event)} was acknowledged at offset ${offset} but is stored at ${places}`);
@@ -182,9 +182,9 @@ class HistoryCheck {
   }
 
   /**
-   * Whether a record may legitimately have been written twice. Without idempotence it always may. With idempotence, the
-   * other copies must be from epochs before that of the acknowledging leader. That leader did not have those copies,
-   * and they survive only on a disk whose truncation was undone by a power loss.
+   * Whether a record may legitimately have been written twice. Without idempotence, duplicates are always possible.
+   * With idempotence, the surviving copies must be from leader epochs before that of the acknowledging leader. That
+   * leader did not have those copies, which survive only on a disk whose truncation was undone by a power loss.
    */
   #mayBeWrittenTwice(event: HistoryEventOfType<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
@@ -211,8 +211,8 @@ class HistoryCheck {
     const leaders = new Map<number, number>();
     for (const event of acknowledged) {
       const record = event.offset === null ? undefined : epochs.get(event.offset);
-      // Skip records whose epoch or leader is unknown. Idempotent producers are exempt below, because a later leader
-      // may acknowledge their duplicate.
+      // Skip records whose leader epoch or acknowledging broker is unknown. Idempotent producers are exempted below,
+      // because a later leader may acknowledge a retry of a record that an earlier leader wrote.
       if (record === undefined || record.leaderEpoch === null || event.leader === null) continue;
       if (nameOf(record) !== nameOf(event)) continue;
       const known = leaders.get(record.leaderEpoch);
@@ -224,7 +224,7 @@ class HistoryCheck {
     }
   }
 
-  // Checks what consumers read against each other and against the final log.
+  // Checks that the records that consumers read agree between consumers and with the final log.
 
   #checkReads(): void {
     const reads = this.#history.events.filter((event) => event.type === 'read');
@@ -287,8 +287,8 @@ class HistoryCheck {
   }
 
   /**
-   * Checks that an offset reported by one leader in one epoch never decreases. A new leader may start lower. Each
-   * reader is checked separately, because only its own responses are ordered.
+   * Checks that an offset reported by one leader in one leader epoch never decreases. A new leader may start lower.
+   * Each consumer is checked separately, because responses to different consumers have no defined order.
    */
   #checkNeverDecreases(
     event: HistoryEventOfType<'read'>,
@@ -315,7 +315,7 @@ class HistoryCheck {
     const reads = this.#history.events.filter((event) => event.type === 'read');
     const readsByGroup = groupBy(reads, (event) => `${event.group ?? ''} ${keyOf(event)}`);
     for (const [key, events] of groupBy(commits, (event) => `${event.group} ${keyOf(event)}`)) {
-      // A request is constrained only by commits that were acknowledged before it started.
+      // An offset request is compared only with commits that were acknowledged before the request started.
       const acknowledged: HistoryEventOfType<'committed'>[] = [];
       for (const event of events) {
         if (event.type === 'committed') this.#counts.commits++;

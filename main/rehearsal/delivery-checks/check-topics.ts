@@ -1,6 +1,7 @@
-// Checks three further guarantees: the log start offset never falls below an acknowledged DeleteRecords, compaction
-// keeps the latest record of each key, and a partition is never assigned to two members in one epoch or while another
-// member holds it (KIP-848).
+// Checks three of Kafka's guarantees:
+// - The log start offset never falls below the offset of an acknowledged DeleteRecords.
+// - Compaction keeps the latest record of each key.
+// - A partition is never assigned to two members in one epoch, or while another member holds it (KIP-848).
 
 import type { HistoryEventOfType, FinalLog, ClientHistory, ReportViolation } from './history.ts';
 import { isLossExcused } from './loss-excuse.ts';
@@ -17,7 +18,9 @@ export function checkDeletionCompactionAndOwnership(history: ClientHistory, repo
   checkHolders(history, report);
 }
 
-/** A fetch is constrained only by deletions that were acknowledged before it started. */
+/**
+ * Checks that no fetch reports a log start offset below a DeleteRecords that was acknowledged before the fetch started.
+ */
 function checkLogStarts(history: ClientHistory, report: ReportViolation): void {
   const deleted = new Map<string, HistoryEventOfType<'recordsDeleted'>[]>();
   for (const event of history.events) {
@@ -39,7 +42,7 @@ function checkLogStarts(history: ClientHistory, report: ReportViolation): void {
 }
 
 /**
- * Whether the broker that served a read took part in the deletion. DeleteRecords waits only for the ISR, not for
+ * Whether the broker that served a fetch took part in a DeleteRecords. DeleteRecords waits only for the ISR, not for
  * eligible leader replicas (KIP-966).
  */
 function tookPartInDeletion(

@@ -67,16 +67,16 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
 }
 
 /**
- * If a marker or a decision is lost with the disks, the transaction stays open in the partition. The producer's next
- * writes become part of it, and the next marker ends both.
+ * Whether a transaction may have stayed open in a partition because disk losses removed its marker or the coordinator's
+ * decision. The producer's next writes then join the open transaction, and the next marker ends both transactions.
  */
 function mayStayOpen(topic: string, history: ClientHistory): boolean {
   return mayHaveLostRecords(topic, history) || mayHaveLostRecords(transactionsTopic, history);
 }
 
 /**
- * Checks that each new producer instance of a transactional id gets an unused epoch. Otherwise its predecessor is not
- * fenced.
+ * Checks that each new producer instance of a transactional id gets an unused producer epoch. A reused epoch would not
+ * fence the previous instance.
  */
 function checkEpochs(history: ClientHistory, report: ReportViolation): void {
   // A coordinator that lost part of its log may reuse epochs.
@@ -115,7 +115,8 @@ function checkExactlyOnce(group: string, transactions: readonly TransactionEvent
   const { history, visible, report } = facts;
   const records = transactions.flatMap((each) => each.records);
   const topics = new Set(records.flatMap((record) => [record.topic, record.source.topic]));
-  // The offsets of lost records are reused, so they no longer identify an input.
+  // Skip the check if records may have been lost. The offsets of lost records are reused, so an offset would no longer
+  // identify one input record.
   if ([...topics, offsetsTopic, transactionsTopic].some((topic) => mayHaveLostRecords(topic, history))) return;
   const copies = new Map<string, Map<number, TransactionRecord>>();
   for (const record of records) {

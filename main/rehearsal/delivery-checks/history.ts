@@ -21,7 +21,7 @@ export type HistoryEvent =
       InPartition & {
         readonly type: 'acknowledged';
         readonly atMs: number;
-        /** When the request was sent. Needed only if disks lose data. */
+        /** When the produce request was sent. Needed only in runs in which disks lose data. */
         readonly startMs?: number;
         /** Null if the broker reported a duplicate without the original offset. */
         readonly offset: number | null;
@@ -40,22 +40,23 @@ export type HistoryEvent =
   | (InPartition & {
       readonly type: 'read';
       readonly atMs: number;
-      /** When the request was sent. Needed only if disks lose data. */
+      /** When the fetch request was sent. Needed only in runs in which disks lose data. */
       readonly startMs?: number;
       readonly reader: string;
-      /** The reader's group, or null for a reader that does not commit offsets. */
+      /** The consumer's group, or null for a consumer that does not commit offsets. */
       readonly group: string | null;
       readonly isolation: 'read_uncommitted' | 'read_committed';
       /**
-       * The broker that responded and the leader epoch known to the reader. Null if the library does not report them.
+       * The broker that responded and the leader epoch known to the consumer. Null if the client library does not
+       * report them.
        */
       readonly leader: number | null;
       readonly leaderEpoch: number | null;
       readonly highWatermark: number | null;
-      /** Present for read_committed readers whose library reports it. */
+      /** Present for read_committed consumers whose client library reports the last stable offset. */
       readonly lastStableOffset?: number | null;
       readonly logStartOffset?: number | null;
-      /** Sorted by offset. Gaps may be control records. */
+      /** The fetched records, sorted by offset. Gaps between offsets may be control records. */
       readonly records: readonly StoredRecord[];
     })
   | (InPartition & {
@@ -109,7 +110,7 @@ export type HistoryEvent =
       readonly producer: string;
       readonly producerId: number;
       readonly producerEpoch: number;
-      /** Whether this is the instance's first epoch. */
+      /** Whether this is the first producer epoch that the producer instance received. */
       readonly isInitial: boolean;
     }
   | TransactionEvent;
@@ -135,15 +136,18 @@ export type StoredRecord = RecordName & {
   readonly offset: number;
   /** The epoch of the leader that wrote the record, or null if the library does not report it. */
   readonly leaderEpoch: number | null;
-  /** Needed only for compacted topics. */
+  /** The record's key. Needed only for compacted topics. */
   readonly key?: string;
 };
 
-/** The contents of a partition, read from its leader after the cluster has recovered. Deleted topics have none. */
+/**
+ * The contents of a partition, read from its leader after the cluster has recovered. Partitions of deleted topics have
+ * no final log.
+ */
 export type FinalLog = InPartition & {
   readonly logStartOffset: number;
   readonly highWatermark: number;
-  /** If true, a missing record does not prove a loss. */
+  /** In a compacted log, a missing record does not prove a loss. */
   readonly isCompacted: boolean;
   readonly records: readonly StoredRecord[];
   /** The records visible to a read_committed consumer. Absent for topics without transactions. */
@@ -154,7 +158,7 @@ export type FinalLog = InPartition & {
 export type IsrSnapshot = InPartition & {
   readonly atMs: number;
   readonly leader: number;
-  /** Absent if not recorded. */
+  /** The partition's leader epoch. Absent if the run did not capture it. */
   readonly leaderEpoch?: number;
   /** The ISR, with the eligible leader replicas (KIP-966) where there are any. */
   readonly inSyncReplicas: readonly number[];
@@ -162,7 +166,10 @@ export type IsrSnapshot = InPartition & {
    * The members of `inSyncReplicas` that are only eligible leader replicas and may be offline. Absent if not recorded.
    */
   readonly eligibleOnly?: readonly number[];
-  /** The assigned replicas. Any other broker deletes its copy. Absent if not recorded. */
+  /**
+   * The assigned replicas. A broker that is not listed deletes its copy of the partition. Absent if the run did not
+   * capture the assignment.
+   */
   readonly replicas?: readonly number[];
   /** The leader was elected from outside the ISR, so acknowledged records may be lost. */
   readonly isUnclean?: boolean;
@@ -184,7 +191,10 @@ export type ClientHistory = {
    */
   readonly inSync: readonly IsrSnapshot[];
   readonly diskLosses: readonly DiskLoss[];
-  /** If present, `inSync` must list every metadata change of the partitions, in order. */
+  /**
+   * The broker registrations that followed an unclean shutdown. If this field is present, `inSync` must list every
+   * metadata change of the partitions, in order.
+   */
   readonly uncleanEnds?: readonly UncleanShutdown[];
   /** Topics that allow unclean elections. The resulting losses are counted but are not violations. */
   readonly uncleanTopics?: readonly string[];
@@ -231,20 +241,28 @@ export type HistoryCounts = {
    * Kafka permits.
    */
   readonly lost: { readonly all: number; readonly leader: number };
-  /** Lost acks=all records for which no in-sync replica's disk survived. Kafka does not guarantee these. */
+  /**
+   * The number of lost acks=all records for which no in-sync replica's disk survived. Kafka does not guarantee
+   * durability in that case.
+   */
   readonly lostExcused: number;
   /**
-   * Lost acks=all records that a disk still held. All in-sync replicas had shut down uncleanly, so the last known
-   * leader was elected although it had lost them (KIP-966). Apache Kafka loses these records too.
+   * The number of acks=all records that were lost although a disk still held them. All in-sync replicas had shut down
+   * uncleanly, so the controller elected the last known leader, which no longer had the records (KIP-966). Apache Kafka
+   * loses these records too.
    */
   readonly lostGivenUp: number;
   /** Lost acks=all records that were removed by an unclean election that the topic allows. */
   readonly lostToUnclean: number;
-  /** Extra copies in the final log. The next field counts only those of idempotent producers. */
+  /**
+   * The number of extra copies of records in the final log. `duplicatedIdempotent` counts only the copies from
+   * idempotent producers.
+   */
   readonly duplicated: number;
   readonly duplicatedIdempotent: number;
   /**
-   * Records stored after one that their producer sent later. The next field counts only those of idempotent producers.
+   * The number of records that are stored after a record that the same producer sent later. `reorderedIdempotent`
+   * counts only the records of idempotent producers.
    */
   readonly reordered: number;
   readonly reorderedIdempotent: number;
@@ -255,7 +273,7 @@ export type HistoryCounts = {
 
 export type HistoryEventOfType<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
 
-/** Reports a violated guarantee. */
+/** A callback that receives each violation of a guarantee. */
 export type ReportViolation = (
   rule: HistoryRule,
   place: { readonly topic: string; readonly partition: number },

@@ -64,10 +64,10 @@ function inOrder(promise: GuaranteedWrite, facts: readonly IsrSnapshot[], ends: 
 }
 
 /**
- * Whether every disk that certainly held the record has lost it. These disks are the ISR at the time of the write, plus
- * replicas that later joined the ISR under a leader that held the record, minus disks that lost unsynced data. If the
- * ISR history is incomplete, a replica stops counting when it leaves the ISR. Otherwise it counts until it is removed
- * from the assignment.
+ * Whether every disk that certainly held the record has lost it. The holders are the ISR at the time of the write, plus
+ * replicas that later joined the ISR under a leader that held the record. A broker stops being a holder when it loses
+ * its unsynced data or is removed from the assignment. If the ISR history is incomplete, a broker already stops being a
+ * holder when it leaves the ISR.
  */
 function areAllDisksLost(then: IsrSnapshot, steps: readonly Step[], areComplete: boolean): boolean {
   const holders = new Set(then.inSyncReplicas);
@@ -84,9 +84,10 @@ function areAllDisksLost(then: IsrSnapshot, steps: readonly Step[], areComplete:
 }
 
 /**
- * Whether Kafka accepts the loss under KIP-966. Kafka trusts the ISR and ELR members since the write to hold the
- * record, except those that registered after an unclean shutdown. The last known leader may be elected only when no
- * trusted replica is left. If the last one leaves the ISR without an unclean shutdown, the loss is a violation.
+ * Whether Kafka accepts the loss under KIP-966. Kafka assumes that every broker that was in the ISR or ELR since the
+ * write holds the record, unless the broker registered after an unclean shutdown. The last known leader may be elected
+ * only when no such trusted replica is left. If the last trusted replica leaves the ISR without an unclean shutdown,
+ * the loss is a violation.
  */
 function isGivenUp(then: IsrSnapshot, steps: readonly Step[]): boolean {
   const trusted = new Set(then.inSyncReplicas);

@@ -1,5 +1,5 @@
-// Compares the outcome reported for each record of a run with the contents of the log. Counts are exact and take two
-// bytes per record.
+// Compares the outcome that the producer reported for each record with the contents of the log. The counts are exact,
+// and the ledger uses two bytes of memory per record.
 
 export type LedgerCounts = {
   readonly sent: number;
@@ -7,13 +7,13 @@ export type LedgerCounts = {
   readonly failed: number;
   /** The total number of copies in the log. */
   readonly inLog: number;
-  /** Acknowledged and not in the log. */
+  /** The number of records that were acknowledged but are not in the log. */
   readonly lost: number;
-  /** Copies beyond the first. */
+  /** The number of extra copies, not counting the first copy of each record. */
   readonly duplicated: number;
-  /** First copies stored after a record that was sent later to the same partition. */
+  /** The number of records whose first copy is stored after a record that was sent later to the same partition. */
   readonly reordered: number;
-  /** Records reported as failed that are nevertheless in the log. */
+  /** The number of records that were reported as failed but are in the log. */
   readonly failedButInLog: number;
   /** Numbers of the first few lost records, as evidence. */
   readonly lostExamples: readonly number[];

@@ -1,6 +1,6 @@
-// Tracks the quotas that a run has changed and their original values. Unlike faults, quotas are stored in the cluster's
-// metadata and outlive the processes. Each change is therefore written to a file first, so that the next start can
-// restore it if the app is killed.
+// Tracks the client quotas that a run has changed, and their original values. Unlike faults, quotas are stored in the
+// cluster's metadata and outlive the processes. Each change is therefore written to a file first, so that the next
+// start can restore the original quota if the app is killed.
 
 import * as v from 'valibot';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -28,7 +28,7 @@ export class ChangedQuotas {
     return this.#changes.all.length === 0;
   }
 
-  /** Records a change. Call it before setting the quota. */
+  /** Saves a quota change together with the original value. Call it before setting the quota. */
   async note(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
     const now = await fetchProducerQuota(client, clientId);
     const { before, given } = this.#changes.all.find((each) => each.clientId === clientId) ?? {

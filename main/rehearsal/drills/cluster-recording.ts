@@ -1,11 +1,12 @@
-// Records the cluster view during a run with timestamps, so that its state at any time can be replayed.
+// Captures the changes of the cluster view during a run with timestamps, so that the view can be replayed for any point
+// in time.
 
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterDelta, JournalEvent } from '../../contract/views.ts';
 
 /**
- * Events that arrive later than this come from a broker that was unreachable. Their timestamps are not used to estimate
- * when a delta happened.
+ * An event that arrives more than this long after it happened comes from a broker that was unreachable. Its timestamp
+ * is not used to estimate when a delta happened.
  */
 const telemetryMsMax = 400;
 const deltasMax = 6000;
@@ -32,7 +33,8 @@ export class ClusterRecording {
   }
 
   /**
-   * Estimates when a delta's changes happened, since telemetry arrives up to 100 ms late. The result never decreases.
+   * Estimates when a delta's changes happened, since telemetry arrives up to 100 ms late. Successive results never
+   * decrease.
    */
   #momentOf(delta: ClusterDelta, nowMs: number): number {
     let happenedMs = nowMs;

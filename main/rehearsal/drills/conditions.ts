@@ -32,7 +32,7 @@ export type RunObservations = {
   registrar(name: string): SchemaRegistrationCounts | null;
   /** The time of the last fault or repair, and the cluster's state just before it. */
   readonly lastFault: PreFaultSnapshot;
-  /** Counts at the moment when the wait began. */
+  /** The clients' record counts at the start of the wait. */
   readonly baseline: WaitBaseline;
   /** Journal events since the last fault or repair, oldest first. */
   readonly events: readonly JournalEvent[];

@@ -1,5 +1,5 @@
 // Persists the ids of the topics that drills created on a user's cluster, so that a later drill can identify them even
-// after a restart. Unlike names, ids can never match a user's topic.
+// after a restart. Ids are used because a topic name could also match one of the user's topics.
 
 import * as v from 'valibot';
 import { PersistedList, type PersistedListLocation } from './list-file.ts';

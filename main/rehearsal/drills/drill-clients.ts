@@ -31,7 +31,7 @@ export class DrillClients {
   readonly #originMs: number;
   readonly #marks: ClientTimelineEvent[] = [];
   #marksTaken = 0;
-  /** Indexes of already published marks whose count has increased since. */
+  /** The indexes of timeline marks whose repeat count has increased since they were last published. */
   readonly #updatedMarks = new Set<number>();
 
   constructor(plan: DrillPlan, world: DrillEnvironment, seed: number, originMs: number) {

@@ -138,7 +138,7 @@ const wait = v.strictObject({
 
 /** The actions of a step. Each step has exactly one, and may also have `as` and `note`. */
 const actions = {
-  /** Waits for a condition or a duration. */
+  /** Waits until a condition is met or a duration has passed. */
   wait: valueOrSettingsSchema(durationSchema, wait),
   kill: brokerRoleSchema,
   stop: brokerRoleSchema,
@@ -148,7 +148,10 @@ const actions = {
   resume: brokerRoleSchema,
   rollingRestart: v.strictObject({ between: v.optional(wait) }),
   ...faultSteps,
-  /** Holds a message. In older files, `hold: 10s` means `wait: 10s`. */
+  /**
+   * Injects a `hold` fault, which makes a broker hold back a protocol message. In older files, `hold: 10s` means `wait:
+   * 10s`.
+   */
   hold: valueOrSettingsSchema(durationSchema, faultSteps.hold),
   /** Drops the messages that `hold` has caught. */
   dropMessages: v.literal(true),
@@ -172,7 +175,7 @@ const actions = {
   crashCopier: nameSchema,
   freezeCopier: nameSchema,
   thawCopier: nameSchema,
-  /** Disturbs a program at one of its requests, and waits until the program works again. */
+  /** Injects a fault at one of a program's requests, and waits until the program processes records again. */
   disturb: disturbSchema,
   killProgram: nameSchema,
   /** Waits until the program processes new records from every partition. */
@@ -195,12 +198,15 @@ const step = v.strictObject({ ...optionalActions, as: v.optional(nameSchema), no
 const incident = v.strictObject({
   cause: v.strictObject({
     kind: v.picklist(causeKinds),
-    /** A role, topic or client, depending on the kind of cause. In a list, each entry is a correct answer. */
+    /**
+     * The location of the cause: a broker role, a topic or a client, depending on the kind of cause. If it is a list,
+     * each entry is a correct answer.
+     */
     at: v.union([v.string(), v.array(v.string())]),
   }),
-  /** The explanation shown afterwards. */
+  /** The explanation of the cause, shown after the incident has ended. */
   why: v.string(),
-  /** Conditions that all hold while the clients are healthy. */
+  /** The conditions that define healthy clients. All of them must hold. */
   well: v.pipe(v.array(wait), v.minLength(1)),
   /** The observable signs of the cause: when each appears and where it can be seen. */
   signals: v.pipe(

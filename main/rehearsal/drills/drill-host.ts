@@ -38,7 +38,10 @@ export type DrillHostOptions = {
 type DrillEndpoint = Extract<keyof EndpointHandlers, `${'drill' | 'incident'}.${string}`>;
 
 const seedsMax = 1_000_000;
-/** A random incident is chosen again, up to `choicesMax` times, if it is one of this many most recent incidents. */
+/**
+ * The number of most recent incidents to avoid repeating. A random choice that hits one of them is drawn again, for at
+ * most `choicesMax` draws.
+ */
 const knownIncidents = 4;
 const choicesMax = 20;
 
@@ -97,7 +100,9 @@ export class DrillHost {
     };
   }
 
-  /** Restores the quotas of a run that was interrupted when the app ended. Call it once the cluster is ready. */
+  /**
+   * Restores the client quotas that a run changed if the app ended during that run. Call it once the cluster is ready.
+   */
   async restoreLeftoverQuotas(): Promise<void> {
     if (this.#quotas.isEmpty || this.#current !== null) return;
     const { runtime, bootstrap } = this.#options.world();
@@ -196,7 +201,7 @@ export class DrillHost {
       },
     });
     const done = run.run().then(async (record) => {
-      // If the cluster fails to close, its files are removed when the next temporary cluster starts.
+      // If the temporary cluster fails to shut down, its files are removed when the next temporary cluster starts.
       await own?.close().catch(() => undefined);
       this.#onEnd(record);
     });
@@ -241,7 +246,7 @@ export class DrillHost {
 type HowToRun = Pick<DrillRunOptions, 'predictions' | 'isOnCall'>;
 type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 
-/** The run id prefix for incidents, which must not reveal the cause. */
+/** The prefix of an incident's run id. The id omits the drill's name, which would reveal the cause. */
 const incidentRun = 'incident-';
 
 /** Merges a progress update into the accumulated progress. */
@@ -262,7 +267,8 @@ function joined(known: DrillProgress | null, added: DrillProgress): DrillProgres
  */
 function needsOwnCluster(plan: DrillPlan, world: DrillEnvironment): boolean {
   const { brokers, schemaRegistryUrl } = world.view();
-  // A user's program refers to its topics by name, so they cannot have a prefix.
+  // A drill with user programs needs a temporary cluster. The programs refer to their topics by name, so the topics
+  // cannot have the prefix that drills use on a shared cluster.
   const lacksRegistry = plan.registrars.length > 0 && !schemaRegistryUrl?.startsWith('http:');
   if (
     lacksRegistry ||

@@ -20,7 +20,10 @@ export type WaitCondition =
   | { readonly kind: 'acknowledged' | 'consumed' | 'failed'; readonly by: string; readonly more: number }
   | { readonly kind: 'refused'; readonly by: string; readonly error: string | null; readonly more: number }
   | { readonly kind: 'answered'; readonly by: string; readonly withinMs: number }
-  /** `well`: all conditions hold, so an incident's clients are healthy. `unwell`: at least one does not hold. */
+  /**
+   * `well` is met if every condition in `all` holds, which means that an incident's clients are healthy. `unwell` is
+   * met if at least one condition does not hold.
+   */
   | { readonly kind: 'well' | 'unwell'; readonly all: readonly WaitCondition[] }
   | { readonly kind: 'writesResume'; readonly by: string }
   | { readonly kind: 'writesStall'; readonly by: string; readonly forMs: number }
@@ -39,7 +42,7 @@ export type TimedWait = { readonly wait: WaitCondition; readonly withinMs: numbe
 
 export type BrokerActionKind = 'kill' | 'stop' | 'start' | 'restart' | 'pause' | 'resume' | 'powerLoss';
 
-/** The other end of a link. */
+/** The other end of the network link that a fault affects. */
 export type LinkPeer = BrokerRole | 'clients' | 'brokers';
 
 export type DrillAction =
@@ -51,7 +54,7 @@ export type DrillAction =
       readonly kind: 'fault';
       readonly fault: FaultKind;
       readonly of: BrokerRole;
-      /** If empty, the fault's default peer is used. */
+      /** The peers whose connections the fault affects. If empty, the fault's default peer is used. */
       readonly from: readonly LinkPeer[];
       readonly direction: FaultDirection;
       /** The fault's parameters, in the fault's own names and units. */

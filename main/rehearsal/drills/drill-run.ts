@@ -43,7 +43,7 @@ export type DrillRunOptions = {
   readonly onProgress?: (progress: DrillProgress) => void;
   /** Set on a persistent cluster, where the topics and groups of earlier runs are removed first. */
   readonly earlier?: EarlierRuns;
-  /** Records the quota changes on a persistent cluster. */
+  /** Tracks the run's quota changes on a persistent cluster, so that they can be undone. */
   readonly quotas?: ChangedQuotas;
   /** Called with the id of each created topic. */
   readonly onTopicMade?: (topicId: string) => void;
@@ -58,9 +58,15 @@ const calmMs = { least: 3000, most: 12_000 };
  * later.
  */
 const onCallMsMax = 1_200_000;
-/** Without a user on call, the incident is fixed after this time. A shorter disruption would not count as a symptom. */
+/**
+ * If no user is on call, an incident is fixed automatically after this time. A shorter disruption might not count as a
+ * symptom.
+ */
 const unattendedMs = 2500;
-/** Clients that take longer than this to stop are assumed to be waiting for an unavailable cluster. */
+/**
+ * How long a failed run waits for its clients to stop. Clients that take longer are assumed to be waiting for an
+ * unavailable cluster.
+ */
 const endingMs = 10_000;
 
 /** Thrown when the user stops the run. */
@@ -111,7 +117,7 @@ export class DrillRun {
     });
   }
 
-  /** Ends the run at the next poll. Its faults are still undone. */
+  /** Ends the run at its next poll. The run still removes the faults that it injected. */
   abort(): void {
     this.#isAborted = true;
   }
@@ -331,7 +337,7 @@ export class DrillRun {
       source: plan.source,
       profile: view.profile ?? '',
       brokers: view.brokers.length,
-      // Events from before the run are not part of it.
+      // Omit the snapshot's journal events, which happened before the run began.
       snapshot: { ...snapshot, events: [] },
       deltas: this.#recording.deltas,
       events: this.#recording.timedEvents(),

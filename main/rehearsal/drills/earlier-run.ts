@@ -11,7 +11,7 @@ import { parseCopyOrigin } from '../clients/copier.ts';
 import { parseRecordName } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfExists, removeTopics } from './drill-admin.ts';
 
-/** The saved records of earlier runs on the current cluster. */
+/** The information about earlier drill runs on the current cluster that is needed to clean up after them. */
 export type EarlierRuns = {
   /** Whether a drill created the topic with this id. */
   isMade(topicId: string): boolean;
@@ -80,7 +80,10 @@ export async function removeEarlierRunResources(
   );
 }
 
-/** Returns false for an empty or unreadable topic, which might belong to the user. */
+/**
+ * Whether a topic contains records that a drill wrote. Returns false for an empty or unreadable topic, which might
+ * belong to the user.
+ */
 async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: string): Promise<boolean> {
   const messages = await firstMessages(client, clock, name).catch(() => []);
   return messages.length > 0 && messages.every(isDrillRecord);

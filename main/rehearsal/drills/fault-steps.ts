@@ -16,7 +16,7 @@ import {
 export type FaultStep = {
   readonly kind: FaultKind;
   readonly broker: string;
-  /** If empty, the fault's default peer is used. */
+  /** The peers whose connections the fault affects. If empty, the fault's default peer is used. */
   readonly from: readonly string[];
   readonly direction: FaultDirection;
   readonly amounts: Readonly<Record<string, unknown>>;

@@ -9,7 +9,10 @@ import { SymptomTracker } from '../incidents/symptoms.ts';
 
 /** After an incident is closed, clients that are still affected get this long to show progress. */
 const progressTimeoutMs = 15_000;
-/** After an incident is closed, a symptom that has not appeared within this time is taken as prevented. */
+/**
+ * If no symptom appears within this time after the user closes an incident, the user is assumed to have prevented the
+ * symptom.
+ */
 const symptomTimeoutMs = 8000;
 /** The longest wait for an incident's outcome. It is reached only with a large backlog or a repair that hangs. */
 const closingMsMax = 120_000;
@@ -34,7 +37,7 @@ export class IncidentWatch {
     this.#seenMs = plan.signals.map(() => null);
   }
 
-  /** Records when and where the incident's steps caused the fault. */
+  /** Saves the time and the locations of the fault that the incident's steps injected. */
   broke(atMs: number, places: readonly string[]): void {
     this.#brokeMs = atMs;
     this.#places = places;
@@ -96,8 +99,8 @@ export class IncidentWatch {
   #onCall({ noticedAtMs, diagnoses, repairs }: OnCallView): IncidentReport['onCall'] {
     const isRight = ({ cause, place }: OnCallView['diagnoses'][number]) =>
       cause === this.#plan.cause && this.#places.includes(place);
-    // Find the start of the final run of correct diagnoses. A correct diagnosis that was later abandoned does not
-    // count.
+    // Find the first diagnosis after the last wrong one. A correct diagnosis that was later replaced by a wrong one
+    // does not count.
     const standing = diagnoses.slice(diagnoses.findLastIndex((each) => !isRight(each)) + 1)[0];
     return { noticedAtMs, diagnoses, repairs, diagnosedAtMs: standing?.atMs ?? null };
   }

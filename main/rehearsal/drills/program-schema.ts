@@ -40,6 +40,8 @@ export const disturbSchema = v.strictObject({
   when: v.picklist(['before', 'after']),
   /** Kafka's name of the request, like OffsetCommit. */
   request: v.pipe(v.string(), v.regex(/^[A-Z][A-Za-z]+$/, 'a request needs Kafka’s API name, like OffsetCommit')),
-  /** Set if the program sends this request only at startup, so that it is restarted to trigger it. */
+  /**
+   * True if the program sends this request only at startup. The drill then restarts the program to trigger the request.
+   */
   atStart: v.optional(v.boolean(), false),
 });

@@ -42,7 +42,7 @@ function familyOf({ kind }: Fault): RepairKind {
   return on === 'link' || on === 'message' ? 'network' : on;
 }
 
-/** A link fault concerns the brokers at both ends. */
+/** Whether a fault involves the broker. A network fault involves the brokers at both ends of the link. */
 function concerns(fault: Fault, brokerId: number): boolean {
   return fault.brokerId === brokerId || ('peer' in fault && fault.peer === brokerId);
 }

@@ -1,5 +1,5 @@
 // Tracks what a run changes in a user's cluster (faults, stopped brokers and client quotas) and undoes exactly those
-// changes at the end. Faults that others injected remain, and brokers that others stopped stay down.
+// changes at the end. Faults that the run did not inject remain, and brokers that it did not stop stay down.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -19,7 +19,7 @@ export class RunChangeTracker {
   readonly control: ClusterControl;
   readonly #cluster: ClusterControl;
   readonly #view: Cluster['view'];
-  /** Brokers that were not running when the run began, which it leaves alone. */
+  /** The brokers that were not running when the run began. The run leaves them alone. */
   readonly #idle: ReadonlySet<number>;
   /** The faults that this run injected. They are compared by identity, since the cluster keeps the same objects. */
   readonly #faults = new Set<Fault>();
@@ -32,8 +32,8 @@ export class RunChangeTracker {
   readonly #pendingChanges: Promise<void>[] = [];
   readonly #quotas: ChangedQuotas;
   /**
-   * Whether this run has changed a quota yet. Before its first change, it restores any quotas left by an interrupted
-   * run, so that all recorded changes are its own.
+   * Whether this run has changed a quota yet. Before its first change, the run restores any quotas left by an
+   * interrupted run, so that all tracked changes belong to this run.
    */
   #hasSetQuota = false;
   #isOver = false;
@@ -92,7 +92,7 @@ export class RunChangeTracker {
     const down = this.#view().brokers.filter(
       (broker) => isOurs(broker) && isDown(broker.process) && !this.#idle.has(broker.id),
     );
-    // Start them concurrently, because each waits for a majority of the voters.
+    // Start the brokers concurrently, because each start waits until a majority of the voters is up.
     await Promise.all(down.map(({ id }) => this.#cluster.start(id)));
   }
 

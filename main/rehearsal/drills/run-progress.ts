@@ -3,7 +3,7 @@
 import type { DrillProgress, DrillSample, DrillStepRecord, RunState } from '../../contract/drill-views.ts';
 import type { NarratedSentence } from '../timeline/run-narrator.ts';
 
-/** A sentence stays for this long before a less important one may replace it. */
+/** A narrated sentence stays on screen for this long before a less important sentence may replace it. */
 const readingMs = 1500;
 
 export class RunProgress {

@@ -18,7 +18,7 @@ export type FinishRunOptions = {
 
 const drainMs = 30_000;
 const readBackMs = 30_000;
-/** Telemetry arrives ten times per second, so the last events have arrived after this delay. */
+/** How long to wait for a run's last events. Brokers send telemetry ten times per second. */
 export const telemetryDelayMs = 300;
 
 /** Returns the final logs of the drill's topics. Throws if a client cannot finish or a log cannot be read. */

@@ -62,7 +62,7 @@ export class StepRunner {
         const kind = stepKindOf(action);
         const resolve = (role: BrokerRole): number => {
           const brokerId = this.resolve(role);
-          // Register the name immediately, because the same step may also refer to "the other follower".
+          // Bind the `as` name to the broker immediately, because the same step may also refer to "the other follower".
           if (as !== null && !this.#remembered.has(as)) this.#remembered.set(as, brokerId);
           return brokerId;
         };

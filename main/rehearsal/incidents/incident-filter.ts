@@ -9,7 +9,7 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 type ProcessAction = 'paused' | 'killed' | 'stopped';
 type Process = { readonly id: number; readonly state: BrokerView['process'] };
 
-/** The journal event that would reveal each hidden action. */
+/** The kind of journal event that would reveal each hidden action on a broker process. */
 const eventOf = { paused: 'process.paused', killed: 'process.killed', stopped: 'process.stopping' } as const;
 
 export class IncidentFilter {
@@ -78,7 +78,7 @@ export class IncidentFilter {
       ...(brokers === undefined ? {} : { brokers: brokers.map((broker) => this.broker(broker)) }),
       ...(events === undefined ? {} : { events: events.flatMap((event) => this.#event(event)) }),
     };
-    // Stop filtering a broker once it has been started or resumed.
+    // Stop hiding a broker's true state once the broker has been started or resumed.
     for (const { entry } of events ?? []) {
       if (entry.kind === 'process.started' || entry.kind === 'process.resumed') this.#brokers.delete(entry.brokerId);
     }
@@ -142,7 +142,9 @@ const noFigures = {
   messagesInPerSecond: 0,
 };
 
-/** Removes the marks that a real client could not log, such as being frozen. */
+/**
+ * Removes the timeline marks that show that a client was frozen, because a real client could not log its own freeze.
+ */
 export function removeFrozenMarks(marks: readonly ClientTimelineEvent[]): readonly ClientTimelineEvent[] {
   return marks.filter(({ kind }) => kind !== 'frozen');
 }

@@ -1,5 +1,5 @@
-// Records what the person on call noticed, diagnosed and repaired, with timestamps. Whether a diagnosis is correct is
-// not revealed until the incident is closed.
+// Keeps a timestamped list of what the person on call noticed, diagnosed and repaired. Whether a diagnosis is correct
+// is not revealed until the incident is closed.
 
 import { errorMessage } from '../../core/error-message.ts';
 import {
@@ -26,7 +26,7 @@ export type OnCallSessionOptions = {
   repair(repair: RepairKind, place: string): Promise<void>;
 };
 
-/** The most diagnoses and repairs that are recorded. Further ones are ignored. */
+/** The maximum number of diagnoses and repairs that are kept. Further ones are ignored. */
 const entriesMax = 100;
 
 export class OnCallSession {
@@ -61,7 +61,7 @@ export class OnCallSession {
     };
   }
 
-  /** Records that the user noticed a problem. Only the first call counts. */
+  /** Saves the time at which the user noticed a problem. Only the first call has an effect. */
   notice(): void {
     this.#requireOpen();
     if (this.#noticedAtMs !== null) return;
@@ -69,7 +69,7 @@ export class OnCallSession {
     this.#options.addNote('noticed that something is wrong');
   }
 
-  /** Records a diagnosis. The last one counts. */
+  /** Adds a diagnosis. The most recent diagnosis is the user's answer. */
   diagnose(cause: CauseKind, place: string): void {
     this.#requirePlace(incidentCauses[cause].at, place);
     this.notice();

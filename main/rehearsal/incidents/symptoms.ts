@@ -1,6 +1,6 @@
 // Tracks the periods in which an incident's clients were affected, from periodic health samples.
 
-/** Shorter stalls are not symptoms, since a busy machine causes them too. */
+/** A client stall shorter than this is not a symptom, because a busy machine also causes short stalls. */
 const leastMs = 400;
 /** The clients must stay healthy for this long to count as recovered. */
 const steadyMs = 2500;

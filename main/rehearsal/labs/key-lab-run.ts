@@ -31,7 +31,7 @@ const ratesMs = 2000;
 const readyMs = 20_000;
 /** A run ends automatically after this time. */
 const runMsMax = 600_000;
-/** A run ends this long after its lag has drained. */
+/** A run of the lab ends this long after the group's lag has drained. */
 const calmMs = 4000;
 const sessionTimeoutMs = 6000;
 
@@ -122,7 +122,10 @@ export class KeyLabRun {
     if (this.#state === 'running' || this.#state === 'preparing') this.#state = 'ending';
   }
 
-  /** Applies a new layout. Throws ClusterError if it has fewer partitions, which Kafka does not support. */
+  /**
+   * Applies a new layout of partitions, consumers and keys. Throws ClusterError if the layout has fewer partitions,
+   * because Kafka cannot remove partitions.
+   */
   async change(layout: KeyLabLayout): Promise<void> {
     if (this.#state !== 'running') throw new ClusterError('NOT_RUNNING', 'the lab is not running', 'start it first');
     if (layout.partitions < this.#layout.partitions) {
@@ -257,8 +260,8 @@ export class KeyLabRun {
   }
 
   /**
-   * Records when the lag has drained after the last layout change, that is, when it falls below one second's worth of
-   * records.
+   * Saves the time at which the lag has drained after the last layout change. The lag counts as drained when it is
+   * below one second's worth of records.
    */
   #noteDrained(atMs: number, lag: number): void {
     const { perSecond } = this.#options.setup;

@@ -45,7 +45,10 @@ export async function removeGroup(
   }
 }
 
-/** Treats the `absent` error code as success. */
+/**
+ * Checks the error code of a delete request. The `absent` code means that the resource does not exist, and counts as
+ * success.
+ */
 function requireGone(errorCode: number | undefined, absent: number): void {
   if (errorCode !== absent) requireOk(errorCode);
 }

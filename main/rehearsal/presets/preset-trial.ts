@@ -24,7 +24,7 @@ export type PresetTrialOptions = TrialLoadOptions & {
 };
 
 const warmUpMs = 700;
-/** Unmeasured time in which each round's new producer opens its connections. */
+/** The time that each round's new producer gets to open its connections before measuring starts. */
 const connectedMs = 150;
 const latencyRatePerSecond = 1000;
 const killRatePerSecond = 10_000;
@@ -173,7 +173,7 @@ async function measureKill(options: PresetTrialOptions): Promise<NonNullable<Tri
 function busiestLeader(client: ClusterClient, topic: string): number {
   const counts = new Map<number, number>();
   for (const { leader } of client.topic(topic)?.partitions ?? []) counts.set(leader, (counts.get(leader) ?? 0) + 1);
-  // Avoid the active controller, since a controller failover would distort the result.
+  // Prefer to kill a broker that is not the active controller, because a controller failover would distort the result.
   const ranked = [...counts].sort((a, b) => b[1] - a[1]);
   const victim = ranked.find(([id]) => id !== client.controllerId) ?? ranked[0];
   if (victim === undefined) throw new ClusterError('NO_LEADER', `${topic} has no leader to kill`);

@@ -1,5 +1,5 @@
-// The load of a measurement: one producer sends synthetic orders of a given size, at full speed or at a steady rate.
-// Records latencies, gaps between acknowledgements and, with a ledger, the outcome of each record.
+// Generates the load of a preset measurement: one producer sends synthetic orders of a given size, at full speed or at
+// a steady rate. It tracks latencies, gaps between acknowledgements and, with a ledger, the outcome of each record.
 
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { pause } from '../../runtime/pause.ts';

@@ -50,25 +50,25 @@ test('detectCommitOrder decides by the majority of records, so one early commit 
   expect(detectCommitOrder(records, copies, [commit(12, 1, true)], 'orders')).toBe('in transactions');
 });
 
-test('attributes the loss of a record committed before the kill to commits-first', () => {
+test("diagnoses commits-first if a lost record's offset was committed before the program was killed", () => {
   expect(lost(killed, { commits: [commit(99, 6), commit(400, 9)] })).toBe('commits-first');
 });
 
-test('attributes a loss in a partition without earlier commits to starts-at-end', () => {
+test('diagnoses starts-at-end if the record was lost in a partition that had no committed offset', () => {
   expect(lost(killed, { commits: [commit(400, 9)] })).toBe('starts-at-end');
 });
 
-test('reports unknown-loss when the commits do not explain a loss', () => {
+test("diagnoses unknown-loss if the program's commits do not explain a lost record", () => {
   expect(lost(killed, { commits: [] })).toBe('unknown-loss');
   expect(lost(killed, { commits: [commit(50, 3), commit(400, 9)] })).toBe('unknown-loss');
 });
 
-test('attributes a commit after a failed write to goes-on-after-errors', () => {
+test('diagnoses goes-on-after-errors if the program committed an offset after a failed write', () => {
   const failing: ProbeMoment = { disturbance: 'refuse', api: 'Produce', when: 'before' };
   expect(lost(failing, { commits: [commit(12_000, 6)] })).toBe('goes-on-after-errors');
 });
 
-test('attributes duplicates to not-idempotent after a lost response, and to two-writes after a kill', () => {
+test('diagnoses duplicates as not-idempotent after a lost response, and as two-writes after the program was killed', () => {
   const answerLost: ProbeMoment = { disturbance: 'drop', api: 'Produce', when: 'after' };
   expect(twice(answerLost, { copies: new Map([['r5', [copy(1, -1), copy(2, -1)]]]) })).toBe('not-idempotent');
   expect(twice(killed, { copies: new Map([['r5', [copy(1), copy(2)]]]) })).toBe('two-writes');

@@ -1,4 +1,5 @@
-// Records each trial ("moment") of a probe as a replayable run: the cluster, the program's processes and its progress.
+// Captures each trial ("moment") of a probe as a replayable run: the cluster, the program's processes and the program's
+// progress.
 
 import type {
   ClientTimelineEvent,
@@ -24,7 +25,7 @@ export type ProbeTrialRecorderOptions = {
   readonly world: Pick<DrillEnvironment, 'runtime' | 'follow' | 'view'>;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
-  /** Receives each run, in order. */
+  /** Called with the captured run of each trial, in trial order. */
   readonly keep: (run: Omit<DrillRunRecord, 'runId'>) => void;
 };
 
@@ -39,7 +40,7 @@ type Recording = {
 
 const sampleMs = 100;
 const marksMax = 2000;
-/** Records that wait at least this long are shown as a gap. */
+/** A backlog that the program leaves unprocessed for at least this long is shown as a gap on the timeline. */
 const gapFromMs = 500;
 
 export class ProbeTrialRecorder implements ProbeObserver {
@@ -80,7 +81,7 @@ export class ProbeTrialRecorder implements ProbeObserver {
     samples.push({ atMs, producers: {}, groups: { [name]: group } });
   }
 
-  /** Records a line of the program's output or a lifecycle event of one of its processes. */
+  /** Adds a line of the program's output, or a lifecycle event of one of its processes, to the captured run. */
   recordOutput(client: string, text: string, kind: 'output' | 'life'): void {
     const recording = this.#recording;
     if (recording === null || recording.marks.length >= marksMax) return;

@@ -3,11 +3,17 @@
 
 import type { ApiUsageSummary, Disturbance, ProbeMoment } from '../../contract/probe-views.ts';
 
-/** Requests that decide a record's outcome, where a program's weaknesses show first. */
+/**
+ * The APIs that decide whether a record is lost or duplicated. Faults at these requests are the most likely to expose a
+ * bug in the program.
+ */
 const decisive = ['OffsetCommit', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
 /** Routine requests that client libraries send continuously and retry transparently. */
 const upkeep = ['Fetch', 'Heartbeat', 'ConsumerGroupHeartbeat', 'Metadata', 'FindCoordinator'];
-/** Requests for versions, authentication and telemetry, which do not affect records. */
+/**
+ * The APIs for version negotiation, authentication and telemetry. They do not affect records, so no fault is injected
+ * at them.
+ */
 const ignored = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', 'GetTelemetrySubscriptions', 'PushTelemetry'];
 
 type Rank = { readonly disturbance: Disturbance; readonly when: ProbeMoment['when']; readonly rank: number };
@@ -26,7 +32,10 @@ const atWork: readonly Rank[] = [
   { disturbance: 'late', when: 'before', rank: 14 },
 ];
 
-/** The faults to inject at routine requests. Only those with distinct effects are included. */
+/**
+ * The faults to inject at routine requests such as Fetch and Heartbeat. Faults that would have the same effect as these
+ * are omitted.
+ */
 const atUpkeep: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
   { disturbance: 'drop', when: 'after', rank: 12 },

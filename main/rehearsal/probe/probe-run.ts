@@ -38,13 +38,13 @@ export type ProbeObserver = {
   /** Called many times per second while the program runs. */
   poll(program: ProgramUnderTest): void;
   /**
-   * Called after each trial. `struckMs` is the wall-clock time at which the request was intercepted, or null if it
-   * never arrived.
+   * Called after each trial. `struckMs` is the wall-clock time at which a broker intercepted the targeted request, or
+   * null if the program never sent it.
    */
   tried(result: ProbeMomentResult, struckMs: number | null): void;
 };
 
-/** How long to observe the undisturbed program, so that timer-based commits are seen too. */
+/** How long to observe the program before injecting faults, so that commits on a timer are seen too. */
 const listenMs = 2500;
 const listenMsMax = 6500;
 const examplesMax = 20;
@@ -58,7 +58,7 @@ export class ProbeRun {
   readonly #results: ProbeMomentResult[] = [];
   #isAborted = false;
   #habit: CommitOrder = 'never commits';
-  /** The requests of the undisturbed program. */
+  /** A summary of the requests that the program sent before any fault was injected. */
   #conversation: readonly ApiUsageSummary[] = [];
   /** All trials that apply to this program, before filtering by `only`. */
   #possibleMoments: readonly ProbeMoment[] = [];

@@ -24,7 +24,7 @@ const fileSchema = v.looseObject({ format: v.literal(format) });
 export class ProbeStore {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** The last probe, if it could not be written. It stays readable until the next probe ends. */
+  /** The last probe, if it could not be saved to disk. It is kept in memory until the next probe ends. */
   #unwritten: { readonly probeId: string; readonly probe: SavedProbe } | null = null;
 
   constructor(disk: Disk, directory: string) {
@@ -90,7 +90,9 @@ export class ProbeStore {
       .reverse();
   }
 
-  /** Deletes the runs of all other probes, including those that crashed before writing a report. */
+  /**
+   * Deletes the saved runs of every probe that is not in `kept`, including probes that crashed before writing a report.
+   */
   #removeRunsBut(kept: ReadonlySet<string>): void {
     for (const name of this.#disk.list(this.#directory)) {
       const probeId = /^probe\.([a-z0-9]+)\.\d+\./.exec(name)?.[1];

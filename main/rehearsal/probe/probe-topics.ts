@@ -16,7 +16,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
 /** The ListOffsets timestamp that requests the end of a log. */
 const latest = -1;
-/** How long to retry, since a newly elected leader does not know its high watermark immediately. */
+/** How long to retry ListOffsets, since a newly elected leader does not know its high watermark immediately. */
 const listOffsetsTimeoutMs = 5000;
 
 export const probeClusterRequirements: ClusterRequirements = {
@@ -59,7 +59,9 @@ export async function createProbeTopics(
   }
 }
 
-/** Throws if a partition has records, or cannot be read and therefore might have some. */
+/**
+ * Throws if a partition contains records. Also throws if a partition cannot be read, because it might contain records.
+ */
 async function requireUnused(client: ClusterClient, clock: Clock, places: readonly TopicPartition[]): Promise<void> {
   let ends: readonly ListedOffset[] = [];
   const isRead = ({ errorCode }: ListedOffset): boolean => errorCode === ErrorCode.NONE;

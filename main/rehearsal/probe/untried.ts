@@ -1,4 +1,4 @@
-// A probe that never disturbed the program proves nothing and must not count as passed.
+// Detects a probe that injected no fault into the program. Such a probe proves nothing and must not count as passed.
 
 import type { ProbeMoment, ProbeMomentResult } from '../../contract/probe-views.ts';
 import { describeProbeTrial } from '../timeline/probe-words.ts';

@@ -1,5 +1,5 @@
-// Injects one disturbance: waits on all brokers for the chosen request, then kills, drops, delays or freezes.
-// Afterwards the program and all brokers are running.
+// Injects one fault into a program: waits until any broker intercepts the chosen request, and then kills or freezes a
+// process, or drops or delays the message. Afterwards the program and all brokers are running.
 
 import type { ProbeMoment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
@@ -9,7 +9,7 @@ import type { ProgramUnderTest } from './program-under-test.ts';
 const reachMsMax = 12_000;
 const holdMsMax = 60_000;
 const lateMs = 3000;
-/** How long writes are dropped. It is longer than the 10 s after which kafkajs abandons a write. */
+/** How long Produce requests are dropped. This is longer than the 10 s after which kafkajs abandons a write. */
 const refusedMs = 12_000;
 
 /**
@@ -33,7 +33,7 @@ async function act(program: ProgramUnderTest, { disturbance, when }: ProbeMoment
   switch (disturbance) {
     case 'kill':
       await program.instances.kill();
-      // Drop a held request, because the broker would otherwise still process it after its sender's death.
+      // If a request is being held, drop it. The broker would otherwise still process it after the program was killed.
       await (when === 'before' ? control.dropMessage(caught.id) : control.clearFault(caught.id));
       await program.endSessions();
       return program.instances.start();

@@ -28,7 +28,7 @@ type Instance = {
 
 const restartMs = 300;
 const linesKept = 12;
-/** A program that exits within this time `shortLivesMax` times in a row is not restarted again. */
+/** A program is no longer restarted once it has exited within this time of its start `shortLivesMax` times in a row. */
 const shortLifeMs = 10_000;
 const shortLivesMax = 6;
 
@@ -61,7 +61,7 @@ export class ProgramInstances {
   }
 
   start(): void {
-    // A restart may race with `stop`, and nothing would end a process started now.
+    // A restart may race with `stop`. Do not start a process after `stop`, because nothing would end that process.
     if (this.#isOver) return;
     const { clock, programs, plan, bootstrap, onOutput } = this.#options;
     const name = `${plan.name}-${this.#all.length + 1}`;
@@ -121,7 +121,7 @@ export class ProgramInstances {
   }
 
   async #restart(): Promise<void> {
-    // If this fails, the new process merely has to wait for the old session to expire.
+    // If `beforeRestart` fails, the new process only has to wait until the old process's group session expires.
     await this.#options.beforeRestart().catch(() => undefined);
     // Another caller may have started a process in the meantime.
     if (!this.#isOver && this.running === 0) this.start();

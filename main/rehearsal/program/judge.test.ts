@@ -25,7 +25,7 @@ test('counts a record without a result as lost, unless it was never acknowledged
   expect(meetsGuarantee('at-most-once', counts)).toBe(true);
 });
 
-test('counts a record from before the trial only if the trial caused it to be processed again', () => {
+test('counts a record sent before the trial only if the program processed it again during the trial', () => {
   const before = new Map([
     ['r1', 2],
     ['r2', 1],

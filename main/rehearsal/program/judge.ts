@@ -1,4 +1,4 @@
-// Determines the outcome of each record that was written during a trial.
+// Determines whether the program lost, duplicated or reordered each input record of a trial.
 
 import type { DeliveryGuarantee, RecordOutcome } from '../../contract/probe-views.ts';
 import type { InputRecord } from './record-feed.ts';
@@ -13,8 +13,8 @@ export type OutcomeCounts = {
 };
 
 /**
- * Counts the lost, duplicated and reordered records of a trial. `before` holds the number of results that each earlier
- * record already had, since those records may be processed again.
+ * Counts the lost, duplicated and reordered records of a trial. `before` maps each input record from before the trial
+ * to the number of results that it had then, because the trial may cause such a record to be processed again.
  */
 export function countOutcomes(
   fed: readonly InputRecord[],

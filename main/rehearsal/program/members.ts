@@ -1,5 +1,5 @@
-// Removes a program's dead or frozen members from their groups, as the coordinator would after session.timeout.ms. This
-// saves a probe from waiting 45 s in every trial.
+// Removes a program's dead or frozen members from their groups, as the coordinator would after session.timeout.ms.
+// Otherwise a probe would wait 45 s for the session timeout in every trial.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { GroupCoordinatorClient } from '../../cluster/groups/group-coordinator.ts';

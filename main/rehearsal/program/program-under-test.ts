@@ -31,11 +31,11 @@ const startMsMax = 60_000;
 /** The program counts as idle after this long without progress. */
 const quietMs = 350;
 /**
- * The program counts as stalled after this time. It is longer than any client's default session timeout, so that a dead
- * member has expired by then.
+ * The program counts as stalled after this long without progress. This is longer than Kafka's default session timeout
+ * of 45 s, so that a dead group member has expired by then.
  */
 const stallTimeoutMs = 50_000;
-/** A working client sends requests more often than this, even when there are no records. */
+/** A working client sends a request at least once in this interval, even when there are no records to process. */
 const silenceMs = 15_000;
 
 /** The program cannot be observed, because it does not start or its results cannot be found. */
@@ -119,7 +119,7 @@ export class ProgramUnderTest {
         throw this.#notReady();
       }
       await this.poll();
-      // Check after polling, because the poll that finds the first result may also end this loop.
+      // Check for the first result after polling, because the poll that finds that result may also end this loop.
       if (this.workingMs === Infinity && this.results.copies.size > 0) this.workingMs = this.#wallMs;
     }
     await this.drain();
@@ -162,8 +162,8 @@ export class ProgramUnderTest {
   }
 
   /**
-   * Feeds new records until one from every partition is processed, then waits for the rest. Returns false if the
-   * program has stalled.
+   * Writes new input records until the program has processed one from every partition, then waits until it has
+   * processed the remaining ones. Returns false if the program has stalled.
    */
   async recover(graceMs: number): Promise<boolean> {
     this.feed.flow();

@@ -26,7 +26,7 @@ export type RecordFeedOptions = {
   readonly handled: () => number;
 };
 
-/** This client id is exempt from faults. See core/own-clients.ts. */
+/** The client id that the probe itself uses. It is exempt from faults (see core/own-clients.ts). */
 export const probeClientId = 'highwater-ui-probe';
 
 const everyMs = 120;
@@ -45,7 +45,7 @@ export class RecordFeed {
   readonly records = new Map<string, InputRecord>();
   #timer: Timer | null = null;
   #turn = 0;
-  /** The result counts at the ticks of the last second. */
+  /** The number of processed input records at each timer tick of the last second. */
   readonly #handled: number[] = [];
 
   constructor(options: RecordFeedOptions) {

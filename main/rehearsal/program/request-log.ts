@@ -1,4 +1,4 @@
-// Records the program's requests to the brokers, including the offsets and times of its commits.
+// Collects the requests that the program sends to the brokers, including the offsets and times of its offset commits.
 
 import type { ApiUsageSummary } from '../../contract/probe-views.ts';
 import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';

@@ -11,12 +11,12 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
 export type ProgramResult = {
-  /** −1 for a result outside Kafka. */
+  /** The result's partition in the output topic, or −1 for a result outside Kafka. */
   readonly partition: number;
   readonly offset: number;
   /** The wall-clock time at which the leader appended the result, or at which the check command first listed it. */
   readonly atMs: number;
-  /** −1 without an idempotent producer. */
+  /** The id of the producer that wrote the result, or −1 if the producer is not idempotent. */
   readonly producerId: number;
 };
 

@@ -7,7 +7,7 @@ import { injectDisturbance } from './disturbance.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 
 export type ProgramTrialResult = {
-  /** The wall-clock time at which the request was caught, or null if it never arrived. */
+  /** The wall-clock time at which a broker intercepted the targeted request, or null if the program never sent it. */
   readonly struckMs: number | null;
   /**
    * The wall-clock time at which the program was killed. If it was not killed, the time at which its request was

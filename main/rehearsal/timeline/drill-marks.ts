@@ -1,4 +1,5 @@
-// Merges client marks. A mark that is published again with a higher count replaces its earlier version.
+// Merges updates into a list of client timeline marks. A mark that is published again with a higher repeat count
+// replaces its earlier version.
 
 import type { ClientTimelineEvent } from '../../contract/drill-views.ts';
 

@@ -8,7 +8,10 @@ export function formatCount(value: number | null): string {
   return value === null ? unknown : grouped.format(value);
 }
 
-/** Formats an offset difference as `≈ 1,234`, since compaction and markers leave gaps. Zero is exact. */
+/**
+ * Formats a record count that was computed from offsets, as in `≈ 1,234`. The count is approximate because compaction
+ * and transaction markers leave gaps. Zero is shown as exact.
+ */
 export function formatEstimate(value: number | null): string {
   return value === null || value === 0 ? formatCount(value) : `≈ ${formatCount(value)}`;
 }

@@ -43,7 +43,8 @@ type EventStyle = {
   readonly label: string;
   readonly tone: EventTone;
   /**
-   * The event's importance for narration. 0: never narrated. 1: narrated if nothing else happened. 2: always narrated.
+   * How important the event is for the running commentary on screen. 0: never mentioned. 1: mentioned if nothing else
+   * happened. 2: always mentioned.
    */
   readonly weight: 0 | 1 | 2;
 };
@@ -111,14 +112,14 @@ const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
 const unknownEventStyle: EventStyle = { family: 'data', label: 'Event', tone: 'plain', weight: 0 };
 
 export function eventStyleOf(entry: JournalEntry): EventStyle {
-  // A newer engine may know kinds that this page does not.
+  // A newer engine may send event kinds that this version of the page does not know.
   const reading: EventStyle | undefined = eventStyles[entry.kind];
   if (reading === undefined) return unknownEventStyle;
   if (entry.kind === 'process.exited')
     return entry.wanted ? { ...reading, tone: 'plain', weight: 0 } : { ...reading, label: 'Crashed', weight: 2 };
   if (entry.kind === 'partition.leaderElected' && (entry.leader < 0 || entry.unclean))
     return { ...reading, label: entry.leader < 0 ? 'Leader lost' : 'Unclean election', tone: 'bad' };
-  // The release or drop of the held message has its own event.
+  // Do not narrate the clearing of a `hold` fault, because releasing or dropping the held message has its own event.
   if (entry.kind === 'fault.cleared' && entry.fault.kind === 'hold') return { ...reading, weight: 0 };
   return reading;
 }

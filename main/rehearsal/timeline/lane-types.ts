@@ -1,4 +1,5 @@
-// The data of a timeline: lanes for brokers, clients and transactions, with spans and marks on the run's time axis.
+// The data types of a timeline. Each broker, client and transactional id has a row ("lane") with spans and marks on the
+// run's time axis.
 
 import type { ClientTimelineEvent, DrillSample, DrillStepRecord, ClientOutage } from '../../contract/drill-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
@@ -43,6 +44,6 @@ export type TimelineInput = {
   readonly topics: readonly string[];
   /** The active controller at the start of the run, or null if unknown. */
   readonly controllerBefore: { readonly leader: number; readonly epoch: number } | null;
-  /** The gaps from the verdict, or null while the run is in progress. */
+  /** The client outages from the run's verdict, or null while the run is in progress. */
   readonly gaps: readonly ClientOutage[] | null;
 };

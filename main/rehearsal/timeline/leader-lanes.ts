@@ -1,5 +1,5 @@
-// Leadership lanes for the metadata quorum and each partition of a run. A span is one broker's term, and a gap means
-// that there was no working leader.
+// Builds the timeline rows that show the leader of the metadata quorum and of each partition. A span is one broker's
+// term as leader, and a gap means that there was no working leader.
 
 import type { JournalEntry } from '../../contract/views.ts';
 import {
@@ -16,8 +16,8 @@ type Term = { readonly fromMs: number; readonly leader: number; readonly epoch: 
 type Absence = { readonly fromMs: number; readonly toMs: number | null; readonly isDead: boolean };
 
 /**
- * If a run has at most this many partitions, each gets a lane. Otherwise only partitions whose leader changed or was
- * down get one.
+ * If a run has at most this many partitions, each partition gets a timeline lane. Otherwise only partitions whose
+ * leader changed or was down get a lane.
  */
 const calmPartitionsMax = 3;
 const partitionsMax = 8;

@@ -125,7 +125,7 @@ const timeoutEffects: Readonly<Record<string, string>> = {
 /** Explains how long the same events take with Kafka's default timeouts. Returns null if none was shortened. */
 export function shortenedTimeoutsText(timeouts: readonly ShortTimeout[] = []): string | null {
   if (timeouts.length === 0) return null;
-  // Group by effect, since each group protocol has its own setting for the same timeout.
+  // Group the settings by their effect, because each group protocol has its own setting for the same timeout.
   const settings = new Map<string, readonly string[]>();
   for (const { setting, defaultMs } of timeouts) {
     const effect = `${timeoutEffects[setting] ?? setting} after ${formatPeriod(defaultMs)}`;

@@ -21,14 +21,18 @@ export type GroupRebalance = {
   /** The number of partitions that changed owner. */
   readonly moved: number;
   /**
-   * The number of partitions that were temporarily unassigned. The next fields are the longest and the total such time.
+   * The number of partitions that were temporarily unassigned. The following two fields give the longest and the total
+   * time that they spent unassigned.
    */
   readonly unowned: number;
   readonly longestMs: number;
   readonly totalMs: number;
 };
 
-/** Also accept rebalances that began this long before the event's recorded time. */
+/**
+ * A rebalance that began up to this long before the recorded time of the triggering event is still attributed to that
+ * event.
+ */
 const leadMs = 50;
 
 /**

@@ -1,6 +1,7 @@
 // Reconstructs a group's rebalances from the journal: which members joined and left, which partitions moved, and how
-// long each was unassigned. Times are the coordinator's. A consumer stops reading slightly before it reports a
-// revocation, and a dead one counts as an owner until its session expires, unless the caller knows when it died.
+// long each partition was unassigned. All times are as the coordinator saw them. A consumer actually stops reading
+// slightly before it reports a revocation. A dead consumer counts as an owner until its session expires, unless the
+// caller provides the time of the crash.
 
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { buildMemberDisplayNames } from './member-name.ts';
@@ -78,7 +79,7 @@ export function movedPartitionCount({ moves }: Pick<Rebalance, 'moves'>): number
   return moves.filter(({ from, to }) => from !== to).length;
 }
 
-/** The wall-clock times at which members crashed, by client id. The coordinator cannot know these. */
+/** The wall-clock time at which each member crashed, by client id. The coordinator does not know these times. */
 export type MemberCrashTimes = ReadonlyMap<string, number>;
 
 /** Builds a group's rebalance history from the journal. `protocolType` comes from the group's view. */
@@ -174,7 +175,7 @@ class HistoryFold {
   }
 
   #settle(id: string, wallMs: number, entry: Extract<JournalEntry, { kind: 'group.stable' | 'group.empty' }>): void {
-    // If the trigger is no longer in the journal, the duration is unknown.
+    // If the event that triggered the rebalance is no longer in the journal, the duration of the rebalance is unknown.
     const begun = this.#open ?? Object.assign(this.#next, { id, wallMs });
     if (this.#open === null) {
       this.#rebalances.push(begun);
@@ -230,7 +231,8 @@ class HistoryFold {
     const had = this.#held.get(memberId)?.size ?? 0;
     const { kind } = this.#current;
     if (told === 'reconciled') this.#current.kind = this.#serverKind();
-    // One member that keeps a partition proves the protocol cooperative, because an eager consumer never does.
+    // If any member keeps a partition while it rejoins, the protocol is cooperative, because an eager consumer revokes
+    // all its partitions first.
     else if (told === 'rejoined' && had > 0 && kind !== 'cooperative') {
       this.#current.kind = now.size > 0 ? 'cooperative' : 'eager';
     }

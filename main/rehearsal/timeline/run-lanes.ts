@@ -13,9 +13,9 @@ import type { TimelineLane, TimelineInput, LaneMark, LaneSpan, LaneTone, TimedEv
 import { buildLeaderLanes } from './leader-lanes.ts';
 import { buildTransactionLanes } from './transaction-lanes.ts';
 
-/** A producer shows a gap once a record has been pending for this long. */
+/** A producer's timeline lane shows an outage once a record has been pending for this long. */
 const gapFromMs = 250;
-/** A group shows a gap once it has read nothing for this long despite a backlog. */
+/** A group's timeline lane shows an outage once the group has read nothing for this long despite a backlog. */
 const unreadFromMs = 500;
 
 /** Sorts `billing-2` before `billing-10`. */
@@ -156,7 +156,7 @@ function producerLane(name: string, input: TimelineInput): TimelineLane {
   let before = { atMs: 0, acknowledged: 0, failed: 0 };
   for (const { atMs, producers } of input.samples) {
     const { acknowledged = 0, failed = 0, unansweredMs = 0 } = producers[name] ?? {};
-    // Records that are rejected immediately never wait, but still count as a gap.
+    // A record that is rejected immediately is never pending, but its failure still counts as an outage.
     const isRefused = failed > before.failed && acknowledged === before.acknowledged;
     if (unansweredMs >= gapFromMs || isRefused) {
       open ??= { fromMs: isRefused ? before.atMs : atMs - unansweredMs, untilMs: atMs };
@@ -167,14 +167,17 @@ function producerLane(name: string, input: TimelineInput): TimelineLane {
     }
     before = { atMs, acknowledged, failed };
   }
-  // Close the gap if the producer was stopped before it recovered.
+  // End the outage if the producer was stopped before it recovered.
   if (open !== null && open.untilMs < before.atMs)
     spans.push({ fromMs: open.fromMs, toMs: open.untilMs, tone: 'lost', text: `${name} could not write` });
   else if (open !== null) spans.push({ fromMs: open.fromMs, toMs: null, tone: 'lost', text: `${name} can’t write` });
   return { ...clientLane(name, input), spans };
 }
 
-/** Shows when a group left a backlog unread: per partition once the run is over, and for the whole group until then. */
+/**
+ * Builds the timeline lane that shows when a group left a backlog unread. Outages are shown per partition after the run
+ * has ended, and for the whole group while it is running.
+ */
 function groupLane(name: string, { gaps, samples }: TimelineInput): TimelineLane {
   const unread = gaps?.filter(({ client, kind }) => client === name && kind === 'reads');
   const spans = unread?.map(({ partition, fromMs, toMs }): LaneSpan => ({

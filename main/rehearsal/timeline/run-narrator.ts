@@ -22,7 +22,7 @@ const faults: readonly JournalEntry['kind'][] = [
   'process.stopping',
   'fault.added',
 ];
-/** The events that the controller's decisions name as their cause. */
+/** The journal events that a controller's decision, such as a leader election, can name as its cause. */
 type Reason = Extract<JournalEntry, { kind: 'broker.fenced' | 'broker.controlledShutdown' }>;
 
 export class RunNarrator {
@@ -119,7 +119,8 @@ export class RunNarrator {
           2,
         );
       case 'transaction.fenced':
-        // The first process of a run fences only a predecessor from an earlier run, which is not worth narrating.
+        // Ignore fencing of a transactional id that this run has not used yet. It only fences a producer from an
+        // earlier run.
         if (!this.#transactional.has(entry.transactionalId)) return null;
         return told(
           `${entry.transactionalId} has a new process with epoch ${entry.producerEpoch}: the previous one is fenced`,

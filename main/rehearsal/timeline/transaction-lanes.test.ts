@@ -29,7 +29,7 @@ it('shows each transaction from its first partition to its last marker, and mark
   const lanes = buildTransactionLanes({
     topics: ['drill-ledger'],
     events: timed(
-      // This fences a process from an earlier run.
+      // This event fences a producer from an earlier run.
       [50, { kind: 'transaction.fenced', ...identity, fencedEpoch: 0, producerEpoch: 1 }],
       [100, { kind: 'transaction.began', ...identity, partitions }],
       [150, { kind: 'transaction.completed', ...ended, decision: 'commit', by: 'client', startedWallMs: 50_100 }],

@@ -30,8 +30,8 @@ export function buildTransactionLanes({ events, topics }: TransactionLaneInput):
 export type OpenTransaction = { readonly transactionalId: string; readonly fromMs: number };
 
 /**
- * Adds the transactions that coordinators report as open. The journal omits begin events for busy ids, which would hide
- * a transaction that never ends.
+ * Adds spans for the transactions that coordinators report as open. The journal omits begin events for busy
+ * transactional ids, so a transaction that never ends would otherwise be invisible.
  */
 export function addOpenTransactionSpans(
   lanes: readonly TimelineLane[],
@@ -80,7 +80,7 @@ function laneOf(id: string, events: readonly Timed[]): TimelineLane {
         break;
       }
       case 'transaction.fenced':
-        // Fencing before any transaction is just a process starting up, so it gets a neutral mark.
+        // Fencing before the first transaction only means that a producer is starting up, so it gets a neutral mark.
         if (spans.length > 0 || open !== null) marks.push({ atMs, shape: 'cross', tone: 'lost', text });
         else marks.push({ atMs, shape: 'tick', tone: 'muted', text });
         break;

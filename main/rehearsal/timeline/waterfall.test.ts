@@ -38,7 +38,7 @@ it('an outage lasts from the first error, through finding the new leader, to the
     mark(1100, 'refresh', 'still broker 1', 7),
     mark(1950, 'leader', 'broker 2 leads'),
     mark(2000, 'recovered'),
-    // A note alone does not start an outage.
+    // A timeline mark of the kind `note` does not start an outage.
     { ...mark(2500, 'note'), partition: 'orders-1' },
   ];
   const [outage, ...others] = reconstructOutages(marks, [election({ of: 'orders-1' }), election()]);

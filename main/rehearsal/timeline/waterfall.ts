@@ -104,7 +104,7 @@ function electionOf(
         of === partition &&
         decidedAtMs <= (recoveredAtMs ?? Infinity) &&
         decidedAtMs >= errorAtMs - electionWithinMs &&
-        // The fault that caused the election must be recent too.
+        // The fault that caused the election must also lie within `electionWithinMs` of the first error.
         (faultAtMs ?? decidedAtMs) >= errorAtMs - electionWithinMs,
     ) ?? null
   );

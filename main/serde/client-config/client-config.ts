@@ -6,7 +6,7 @@ import { readRegistryConfig, type RegistryConfig } from './read-registry.ts';
 import { readLoginModule, readSettings } from './read-settings.ts';
 
 export type ClientConfig = ConfiguredCertificates & {
-  /** This and the following fields are null when the configuration does not set them. */
+  /** The bootstrap servers. This field and the following ones are null when the configuration does not set them. */
   readonly bootstrap: string | null;
   readonly protocol: 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL' | null;
   readonly mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER' | 'AWS_MSK_IAM' | null;
@@ -145,7 +145,10 @@ class ConfigReader {
     };
   }
 
-  /** Returns the value of the first of these settings that is set. A placeholder is recorded and yields null. */
+  /**
+   * Returns the value of the first setting in `names` that is not empty. If that value is a placeholder, remembers the
+   * setting's name and returns null.
+   */
   #value(...names: readonly string[]): string | null {
     const name = names.find((each) => (this.#settings.get(each) ?? '') !== '');
     return name === undefined ? null : this.#unlessPlaceholder(name, this.#settings.get(name) ?? null);

@@ -36,7 +36,8 @@ function derLabel(bytes: Uint8Array): string | null {
   if (bytes[0] !== 0x30 || inner?.end !== bytes.length) return null;
   const first = bytes[inner.begin];
   if (first === 0x30) return 'CERTIFICATE';
-  // Keys start with a one-byte version. The tag of the next element identifies the key format.
+  // A DER private key starts with a one-byte version number. The tag of the element after the version identifies the
+  // key format.
   if (first !== 0x02 || bytes[inner.begin + 1] !== 1) return null;
   const version = bytes[inner.begin + 2];
   const next = bytes[inner.begin + 3];

@@ -3,7 +3,7 @@
 
 import { normalizePemText } from './pem.ts';
 
-/** Returns the value of the first of these settings that is set. */
+/** Returns the value of the first setting in `names` that has a value. */
 export type SettingLookup = (...names: readonly string[]) => string | null;
 
 /** A PEM, PKCS #12 or JKS file. `keyPath` is set when the private key is in a separate file. */

@@ -44,7 +44,7 @@ export function decodeFramed(framed: FramedKeyOrValue, lookup: SchemaLookup): De
   const mayBeLong = bytes.length === longBytes && header === null;
   if (lookup.status !== 'found') {
     const json = decode(bytes, 'auto');
-    // Messages of a JSON Schema are readable without it.
+    // A message that was written with a JSON Schema is plain JSON, so it can be decoded without the schema.
     if (json.kind === 'json' && json.guess === undefined) return json;
     const isLong = mayBeLong && (lookup.status === 'no-registry' || (lookup.status === 'unknown' && part === 'key'));
     return isLong ? guessLong(bytes, lookup.reason) : asHex(bytes, lookup.reason);
@@ -87,7 +87,10 @@ function asHex(bytes: Uint8Array, problem: string): Decoded {
 }
 
 const compiledByObject = new WeakMap<RegisteredSchema, Decoder>();
-/** A worker thread receives a new copy of the schemas with every request, so they are also recognized by their text. */
+/**
+ * Compiled decoders by schema text. A worker thread receives new schema objects with every request, so caching by
+ * object identity is not enough.
+ */
 const compiledByText = new Map<string, Decoder>();
 
 function compile(schema: RegisteredSchema): Decoder {

@@ -145,7 +145,8 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
   return (bytes) => {
     const isGlue = hasGlueFraming(bytes);
     if (!isGlue && (bytes[0] !== 0 || bytes.length < framingBytes)) return reading(bytes, 0, null);
-    // An unframed value can also start like framing. Try the framed form first, since it is more common.
+    // An unframed value can happen to start with bytes that look like Confluent's framing. Try the framed form first,
+    // since it is more common.
     try {
       if (isGlue) {
         const { payload, note } = parseGlueFraming(bytes);
@@ -200,8 +201,8 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
 }
 
 /**
- * The lowest possible field tag, that of field 1. Read as a zigzag count of message indexes, the same byte would mean a
- * message nested four deep.
+ * The lowest possible Protobuf field tag, that of field 1. If the same byte were the zigzag-encoded count of message
+ * indexes, it would mean a message type nested four levels deep.
  */
 const lowestTag = 8;
 

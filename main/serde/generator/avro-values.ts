@@ -73,7 +73,10 @@ export function generateAvroValue(
   }
 }
 
-/** Prefers the branches that are not records, and then the records that need no further record. */
+/**
+ * Returns the union branches that nest least: those that need no record, or else the records that need no further
+ * record, or else all branches.
+ */
 function shallowest(branches: readonly AvroType[]): readonly AvroType[] {
   const plain = branches.filter((branch) => !needsRecord(branch));
   const flat = branches.filter((branch) => {

@@ -29,9 +29,12 @@ type GenerationHooks = {
 };
 
 const batchIntervalMs = 500;
-/** Catch up on at most this much delay, so that a slow cluster is not flooded afterwards. */
+/**
+ * A run that has fallen behind its rate catches up on at most this many milliseconds of messages, so that a slow
+ * cluster is not flooded afterwards.
+ */
 const catchUpMsMax = 1000;
-/** Keep going through failures for this long, since brokers may be restarting. */
+/** How long a run continues while its batches are rejected, since brokers may be restarting. */
 const refusedForMsMax = 60_000;
 export const batchSizeMax = 20_000;
 

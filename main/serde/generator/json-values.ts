@@ -14,7 +14,7 @@ const nullShare = 0.1;
 const redrawsMax = 20;
 const partsMax = 1000;
 
-/** Generates one value. */
+/** Generates one value for a JSON Schema. */
 export class JsonValueGenerator {
   readonly #root: Json;
   readonly #values: FieldValueGenerator;
@@ -89,7 +89,7 @@ export class JsonValueGenerator {
     return this.#values.pick(leaves.length > 0 ? leaves : filled);
   }
 
-  /** Whether no required property refers to another schema, which could be a recursive one. */
+  /** Whether none of the schema's required properties contains a `$ref`, which could make the value recursive. */
   #isLeaf(choice: Json): boolean {
     const reference = isObject(choice) ? choice.get('$ref') : undefined;
     const schema = typeof reference === 'string' ? resolveReference(this.#root, reference) : choice;
@@ -125,7 +125,7 @@ export class JsonValueGenerator {
     return made;
   }
 
-  /** Draws a name for a property that the schema does not declare. */
+  /** Generates a name for a property that the schema does not declare. */
   #propertyName(schema: JsonObject, suffix: string, depth: number): string {
     const [names, patterns] = [schema.get('propertyNames'), entriesOf(schema, 'patternProperties')];
     const name = isObject(names) ? this.#value(new Map([...names, ['type', 'string']]), 'word', depth) : null;

@@ -8,8 +8,8 @@ type Limits = {
   readonly optionalDepth: number;
   readonly valuesMax: number;
   /**
-   * The maximum number of values beyond the first for each schema node. First values do not count, so that a wide
-   * schema still gets all its fields.
+   * The limit on repeated values, such as further array items. The first value of each schema node does not count, so
+   * that a wide schema still gets all its fields.
    */
   readonly repeatsMax: number;
 };
@@ -41,7 +41,10 @@ export class SizeBudget {
     return depth > this.#limits.optionalDepth;
   }
 
-  /** Whether to choose alternatives that end the nesting. This is needed only after a value was too large. */
+  /**
+   * Whether to choose schema alternatives that do not nest further. This is true only at deep levels, and only when an
+   * earlier attempt produced a value that was too large.
+   */
   prefersLeaves(depth: number): boolean {
     return this.#limits.optionalDepth < usualDepth && this.isDeep(depth);
   }
@@ -56,14 +59,17 @@ export class SizeBudget {
     }
   }
 
-  /** Counts text or bytes whose length the schema dictates, before they are allocated. */
+  /** Charges text or bytes whose length the schema dictates to the size budget, before they are allocated. */
   spendBytes(count: number): void {
     this.#bytes += count;
     if (this.#bytes > bytesMax) throw new OverBudget(`more than ${bytesMax / 1024 / 1024} MB`);
   }
 }
 
-/** `isMinimal` leaves out everything optional. Throws InvalidSchema if even the required parts are too large. */
+/**
+ * Calls `make` with a size budget, and retries with fewer optional levels if the value is too large. `isMinimal` leaves
+ * out everything optional. Throws InvalidSchema if even the required parts are too large.
+ */
 export function generateWithinBudget<Value>(make: (budget: SizeBudget) => Value, isMinimal = false): Value {
   let excess = '';
   for (const limits of isMinimal ? attempts.slice(-1) : attempts) {

@@ -16,7 +16,7 @@ export const templateExample = `{
 
 const placePattern = /\{\{\s*(.*?)\s*\}\}/g;
 
-/** `key` is null for a message without a key. */
+/** Fills in a template's placeholders. `key` replaces {{key}}, and is null for a message without a key. */
 export function fillTemplate(template: string, random: Random, key: string | null): string {
   const values = new FieldValueGenerator(random);
   return template.replace(placePattern, (_place, inside: string) => {

@@ -19,8 +19,9 @@ export type GenerateValue = (random: Random) => Json;
 /** Candidates for a JSON Schema can violate combinations of keywords, so generation is retried. */
 const attemptsMax = 30;
 /**
- * The attempts from which generation ignores a schema's examples, and then also omits everything optional. Some schemas
- * have examples that are invalid, and some allow only one of their optional properties.
+ * From attempt `withoutExamplesFrom` on, generation ignores a schema's examples, because some schemas have invalid
+ * ones. From attempt `minimalFrom` on, it also omits everything optional, because some schemas allow only one of their
+ * optional properties.
  */
 const [withoutExamplesFrom, minimalFrom] = [20, 25];
 

@@ -1,5 +1,5 @@
-// Infers a file's format, its columns and the questions for the user from its beginning. The user's choices override
-// the guesses. Pure.
+// Infers a file's format and columns from the start of the file, and lists the ambiguities that the user must resolve.
+// The user's choices override the guesses. Pure.
 
 import {
   formatOfKind,
@@ -43,7 +43,10 @@ export type FileAnalysis = RecordPlan & {
 
 const sampleRowsMax = 1000;
 
-/** `beginning` is the entire text if `isWhole`, and otherwise a prefix of it. A `known` format is not detected. */
+/**
+ * Analyzes the start of a file. `beginning` is the entire text if `isWhole` is true, and otherwise a prefix. If `known`
+ * gives the format, format detection is skipped.
+ */
 export function analyzeSample(
   beginning: string,
   isWhole: boolean,

@@ -23,7 +23,10 @@ const checksumBytes = 4;
 const headerBytesMax = 4 * 1_048_576;
 /** The limit for a block, both before and after decompression. Writers use 64 KB by default. */
 const blockBytesMax = 64 * 1_048_576;
-/** A record can be empty, so the size of a block does not limit its record count. */
+/**
+ * The maximum number of records in an Avro block. A record can take zero bytes, so the size limit of a block does not
+ * limit its record count.
+ */
 const blockRecordsMax = 10_000_000;
 const chunkCharacters = 1_048_576;
 

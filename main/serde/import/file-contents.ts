@@ -17,12 +17,15 @@ export type FileContents = {
 
 const gzipMagic = '\x1f\x8b';
 const sliceBytes = 1_048_576;
-/** A file may expand to this size, or by this factor if that is more. Real data rarely compresses 50 times. */
+/**
+ * A gzip file may decompress to `bytes`, or to `factor` times its compressed size if that is more. Real data rarely
+ * compresses 50 times.
+ */
 const expansionLimit = { bytes: 256 * 1_048_576, factor: 200 };
 const damagedGzip =
   'This gzip file is damaged, incomplete, or made of several gzip files. Decompress it first and import the result.';
 
-/** Throws UnreadableFile, as does reading from the result. */
+/** Opens a file as a stream of text bytes. Both this function and reading from the stream can throw UnreadableFile. */
 export async function openContents(blob: Blob): Promise<FileContents> {
   let readBytes = 0;
   async function* slices(): AsyncGenerator<Uint8Array> {

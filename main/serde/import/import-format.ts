@@ -71,10 +71,11 @@ export function detectFormat(beginning: string, isWhole: boolean, fileName: stri
       : { kind: 'lines' };
   }
   const head = headOf(beginning, separator);
-  // Log lines can all have the same number of commas without being a table.
+  // Lines of a log file can all have the same number of commas without being a table.
   const isText = /\.(log|txt)$/i.test(fileName ?? '') && separator !== '\t';
   if (isTable || head === true || (head === null && !isText)) return { kind: 'table', separator, head };
-  // Prose can have the same number of commas on each line. Two tab-separated cells are kcat's key and value.
+  // Prose can have the same number of commas on each line, so treat the file as plain lines. The exception is two
+  // tab-separated cells, which are a key and a value as kcat prints them.
   return separator === '\t' && tableOf(beginning, separator).lines[0]?.cells.length === 2
     ? { kind: 'keyed', separator }
     : { kind: 'lines' };
@@ -100,7 +101,7 @@ export function detectLayout(form: ImportFormat, beginning: string): FileLayout 
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };
   const columns = columnNames((lines[0]?.cells ?? []).map((cell) => (hasHead ? cell : null)));
-  // Ignore lines with quotes: the reader has already dropped the space before a quoted cell.
+  // Ignore lines that contain quotes, because the CSV parser has already dropped the space before a quoted cell.
   const following = lines.flatMap(({ cells, text }) => (text.includes('"') ? [] : cells.slice(1)));
   const table = {
     columns,
@@ -230,8 +231,8 @@ function shapeOf(cell: string): 'year' | 'date' | 'data' | 'text' {
 }
 
 /**
- * Whether a first line with numbers or dates may still be a header, as in a table with a column per year. It may be if
- * it holds consecutive integers, or if one of its cells is unlike all cells below it.
+ * Whether a first line with numbers or dates may still be a header, as in a table with a column per year. This is the
+ * case if the line holds consecutive integers, or if one of its cells is unlike all the cells below that cell.
  */
 function mayNameColumns(names: readonly (string | null)[], others: readonly TableLine[]): boolean {
   const numbers = names.flatMap((name) => (name !== null && /^\s*\d+\s*$/.test(name) ? [Number(name)] : []));

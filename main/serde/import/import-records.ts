@@ -90,8 +90,8 @@ export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: F
 }
 
 /**
- * Whether the row comes from a tool that prints records with partition and offset. Such tools omit absent fields: rpk
- * omits the key, value or headers, and kcat the headers.
+ * Whether the row comes from a tool that prints records with their partition and offset. Such tools omit absent fields:
+ * rpk may omit the key, value or headers, and kcat may omit the headers.
  */
 function isPlacedRecord({ cells }: Row): boolean {
   return cells.has('partition') && cells.has('offset') && [...cells.keys()].every(isRecordFieldName);

@@ -3,7 +3,10 @@
 import type { ByteQueue } from './byte-queue.ts';
 import { UnreadableFile } from './unreadable-file.ts';
 
-/** Deflate expands at most 1,032 times, so one piece cannot yield more than 17 MB before the caller sees any of it. */
+/**
+ * Input is passed to the decompressor in pieces of this size. Deflate expands data at most 1,032 times, so one piece
+ * yields at most 17 MB.
+ */
 const inputPieceBytes = 16_384;
 
 /** Throws UnreadableFile with the message `damaged` if the data is invalid. Errors of `input` pass through. */
@@ -25,7 +28,7 @@ export async function* inflate(
       await writer.write(new Uint8Array(piece));
     }
   };
-  // Any failure while writing also fails the next read, which reports it.
+  // A failure while writing to the decompressor also fails the next read, so the error is reported there.
   feed()
     .catch((error: unknown) => writer.abort(error))
     .catch(() => undefined);

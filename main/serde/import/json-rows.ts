@@ -69,7 +69,10 @@ export class JsonReader implements RowReader {
     return rows;
   }
 
-  /** A comment is reported as one invalid row. Otherwise a number in it would be imported as a record. */
+  /**
+   * Returns the extent of a comment line, which is reported as one invalid row. Otherwise a number in the comment would
+   * be imported as a record.
+   */
   #restOfLine(at: number, isLast: boolean): JsonExtent {
     const length = this.#text.slice(at).search(/[\r\n]/);
     if (length >= 0) return { end: at + length };

@@ -17,7 +17,7 @@ export type InspectedFile = FileAnalysis & { readonly encoding: FileEncoding; re
 /** Sample sizes to try in order. The first is nearly always enough, but the first record may be longer. */
 const beginningsBytes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;
 
-/** Throws UnreadableFile. */
+/** Detects a file's encoding, format and columns from its beginning. Throws UnreadableFile. */
 export async function inspectFile({ blob, fileName }: ImportSource, choices: FileChoices): Promise<InspectedFile> {
   const sniffed = await sniffFile(blob);
   const { packaging } = sniffed;

@@ -17,7 +17,10 @@ export type RowReader = {
   take(piece: string, isLast: boolean): readonly Row[];
 };
 
-/** Larger than any realistic message. At this length, an open quote or bracket is treated as unclosed. */
+/**
+ * The maximum length of a row, which is larger than any realistic message. A quote or bracket that is still open at
+ * this length is treated as unclosed.
+ */
 export const rowCharactersMax = 64 * 1024 * 1024;
 
 export const noCells: ReadonlyMap<string, string | null> = new Map();
@@ -43,7 +46,8 @@ export class LineReader implements RowReader {
   }
 
   take(piece: string, isLast: boolean): readonly Row[] {
-    // Splitting a long line again for each chunk would take quadratic time.
+    // Only buffer a chunk that contains no line ending. Splitting a long line again for each chunk would take quadratic
+    // time.
     if (!isLast && !piece.includes(this.#lineEnd)) {
       this.#rest += piece;
       return [];

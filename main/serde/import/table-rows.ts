@@ -165,7 +165,8 @@ export class TableRows implements RowReader {
     const { columns } = this.#shape;
     const extra = cells.slice(columns.length).filter((cell) => cell !== null).length;
     const count = extra > 0 ? columns.length + extra : cells.length;
-    // A short row is valid and lacks its last columns. A single cell is a note or the end of a pasted block, not a row.
+    // A row with too few cells is valid and lacks its last columns. A line with a single cell is invalid, because it is
+    // usually a note or the end of a pasted block.
     const isOther = extra > 0 || (cells.length === 1 && columns.length > 1);
     const named = columns.slice(0, cells.length).map((name, index) => [name, cells[index] ?? null] as const);
     const words = count === 1 ? '1 cell' : `${count} cells`;

@@ -21,7 +21,7 @@ type Parts = {
   readonly sign: -1 | 0 | 1;
   /** The significant digits, without leading or trailing zeros. */
   readonly digits: string;
-  /** The number of digits before the decimal point. */
+  /** The position of the decimal point, as the number of digits before it. */
   readonly whole: number;
 };
 

@@ -24,7 +24,10 @@ const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 const spacePattern = /[ \t\r\n]*/y;
 const spaceAndCommentsPattern = /[ \t\r\n]*(?:(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)[ \t\r\n]*)*/y;
 
-/** Throws JsonProblem. `comments` exists because Avro's parser accepts them. */
+/**
+ * Parses JSON and throws JsonProblem if it is invalid. The `comments` option allows comments, which Avro's schema
+ * parser accepts.
+ */
 export function parseJson(
   text: string,
   options: { readonly comments?: boolean; readonly depthMax?: number } = {},

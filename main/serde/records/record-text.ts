@@ -76,7 +76,7 @@ export function encodeJson(record: RecordWithPosition, decoded: DecodedParts = {
   return `{${parts.join(',')}}`;
 }
 
-/** Throws RecordTextError. */
+/** Parses a record from one JSON line. Throws RecordTextError if the line is invalid. */
 export function decodeJson(text: string): FileRecord {
   const members = jsonMembers(text);
   if (members === null) throw new RecordTextError('not a JSON object');
@@ -119,7 +119,9 @@ export function encodeCsv(record: RecordWithPosition, decoded?: DecodedParts): s
   ]);
 }
 
-/** Whether the header belongs to a Highwater export. Only then are escape markers in cells interpreted. */
+/**
+ * Whether a CSV header line belongs to a Highwater export. Escape markers in cells are interpreted only in such files.
+ */
 export function isExportHeader(head: readonly string[]): boolean {
   return legacyColumns.every((column) => head.includes(column));
 }
@@ -156,7 +158,8 @@ function canEmbedAsJson(text: string): boolean {
 }
 
 function oneLine(json: string): string {
-  // This is safe because JSON escapes newlines in strings, so raw ones occur only between tokens.
+  // Replacing newlines with spaces is safe, because JSON escapes newlines in strings, so raw newlines occur only
+  // between tokens.
   return json.replace(/[\r\n]+/g, ' ');
 }
 

@@ -9,7 +9,7 @@ export class SchemaProblem extends Error {
 }
 
 const shortTextBytes = 48;
-/** Shared by all readers, because creating a DataView costs more than decoding a small record. */
+/** A scratch buffer shared by all ByteReaders, because creating a DataView costs more than decoding a small record. */
 const scratch = new DataView(new ArrayBuffer(8));
 
 export class ByteReader {
@@ -108,7 +108,8 @@ export class ByteReader {
   within<Result>(name: string, read: () => Result): Result {
     this.path.push(name);
     const result = read();
-    // Deliberately not in `finally`, so that the path still points at the field that failed.
+    // The path is deliberately not popped in a `finally` block, so that after an exception it still points at the field
+    // that failed.
     this.path.pop();
     return result;
   }

@@ -1,5 +1,5 @@
-// Parses bytes from JSON strings, either in the hex form that the readers display or in each format's own encoding.
-// Pure.
+// Parses bytes from JSON strings, either in the hex form that the decoders display or in the JSON encoding of Avro or
+// Protobuf. Pure.
 
 import { bytesOfBase64 } from '../../core/bytes.ts';
 

@@ -3,7 +3,7 @@
 /** The value is unscaled / 10^scale. */
 export type Decimal = { readonly unscaled: bigint; readonly scale: number };
 
-/** Without a limit, a short input like 1e999999999 would exhaust memory. */
+/** The largest accepted exponent. Without a limit, a short input like 1e999999999 would exhaust memory. */
 const exponentMax = 1000;
 
 /** Returns null if the text is not a number or its exponent exceeds ±1000. */

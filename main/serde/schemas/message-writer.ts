@@ -24,7 +24,7 @@ export type WriterSchema = {
   readonly isMainFirst?: boolean;
 };
 
-/** Throws InvalidSchema. */
+/** Parses the message types of a Protobuf schema. Throws InvalidSchema. */
 export function parseProtoMessageTypes({ text, isMainFirst = true }: WriterSchema): MessageTypes {
   return new MessageTypes(text, { isMainFirst });
 }
@@ -52,7 +52,7 @@ export type ValueWriter = {
   readonly places: readonly number[] | null;
 };
 
-/** Throws InvalidSchema. */
+/** Compiles a schema into an encoder for JSON values. Throws InvalidSchema. */
 export function createMessageWriter(schema: WriterSchema): MessageWriter {
   const { kind, text } = schema;
   switch (kind) {

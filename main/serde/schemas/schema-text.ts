@@ -31,7 +31,7 @@ function documentsOf(text: string): readonly string[] {
     while (/[\s,;]/.test(text[at] ?? '')) at += 1;
     if (at >= text.length) return documents;
     const extent = findJsonValueEnd(text, at, true);
-    // Pass a malformed remainder on, so that the schema parser reports the error.
+    // Return malformed trailing text as if it were a schema, so that the schema parser reports the error.
     const end = typeof extent === 'object' ? extent.end : text.length;
     documents.push(text.slice(at, end));
     at = end;

@@ -41,7 +41,8 @@ export class PathTracker {
   within<Result>(part: string | number, write: () => Result): Result {
     this.#path.push(part);
     const result = write();
-    // Deliberately not in `finally`, so that the path still points at the field that failed.
+    // The path is deliberately not popped in a `finally` block, so that after an exception it still points at the field
+    // that failed.
     this.#path.pop();
     return result;
   }

@@ -27,10 +27,13 @@ export class AssignmentState {
   readonly #positions = new Map<number, number>();
   readonly #committed = new Map<number, number>();
   #partitions: readonly number[] = [];
-  /** The positions at the application's last poll. */
+  /** The fetch position of each partition at the time of the application's last poll. */
   #polled: ReadonlyMap<number, number> = new Map();
   #nextCommitMs = 0;
-  /** An assignment whose committed offsets could not be fetched yet. */
+  /**
+   * The most recent assignment passed to `take`, kept so that `retryPending` can repeat the call if fetching the
+   * committed offsets fails.
+   */
   #pending: readonly number[] | null = null;
 
   constructor(options: AssignmentStateOptions) {
@@ -45,7 +48,10 @@ export class AssignmentState {
     return this.#positions;
   }
 
-  /** Records a poll, which means that the application has processed all records returned so far. */
+  /**
+   * Saves the current fetch positions when the application polls. A poll implies that all records returned so far were
+   * processed.
+   */
   poll(): void {
     this.#polled = new Map(this.#positions);
   }
@@ -69,7 +75,10 @@ export class AssignmentState {
     this.#set(partitions);
   }
 
-  /** Repeats a `take` that failed. The coordinator sends each assignment only once, so the member would stay idle. */
+  /**
+   * Repeats a failed call of `take`. The coordinator sends each assignment only once, so without a retry the member
+   * would stay idle.
+   */
   async retryPending(): Promise<void> {
     if (this.#pending !== null) await this.take(this.#pending);
   }

@@ -27,7 +27,8 @@ export function assignCooperatively(members: readonly AssignorMember[], partitio
   const target = balanced(members, partitionCount);
   const owner = new Map<number, string>();
   for (const { memberId, owned } of members) for (const partition of owned) owner.set(partition, memberId);
-  // A partition that moves stays unassigned in this round. Its owner revokes it and rejoins.
+  // A partition that changes owner stays unassigned in this rebalance. The current owner revokes it and rejoins, which
+  // triggers a second rebalance.
   return new Map(
     [...target].map(([id, partitions]) => [id, partitions.filter((partition) => (owner.get(partition) ?? id) === id)]),
   );

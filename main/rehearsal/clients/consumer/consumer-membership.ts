@@ -13,7 +13,7 @@ type HeartbeatResult = {
   readonly errorCode: number;
   readonly memberEpoch: number;
   readonly intervalMs: number;
-  /** Null if the assignment is unchanged. */
+  /** The partitions that the heartbeat response assigns, or null if the assignment is unchanged. */
   readonly assigned: readonly number[] | null;
 };
 
@@ -51,7 +51,7 @@ export class ConsumerMembership implements GroupMembership {
     addMark('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);
   }
 
-  /** Only requests a heartbeat, because the coordinator detects new partitions itself. */
+  /** Only schedules a heartbeat. Under KIP-848 the coordinator detects new partitions itself. */
   refreshTopic(): void {
     this.#options.session.mustRejoin = true;
   }

@@ -23,9 +23,9 @@ export type GroupMemberOptions = {
   read(partition: number, offsets: readonly number[], position: number, highWatermark: number): void;
   /** Returns the current processing time per record. */
   workPerRecordMs(): number;
-  /** Returns the first of these offsets that the consumer cannot process, or null. */
+  /** Returns the first of `offsets` whose record the consumer cannot process, or null if it can process them all. */
   firstUnhandled(partition: number, offsets: readonly number[]): number | null;
-  /** Returns the topic for unprocessable records, or null if they crash the consumer. */
+  /** Returns the dead letter topic for unprocessable records, or null if such records crash the consumer. */
   deadLetterTopic(): string | null;
   /** Called when a record has crashed the consumer, which then leaves its group. */
   died(): void;

@@ -23,7 +23,10 @@ export class GroupSession {
     this.#onLost = onLost;
   }
 
-  /** Throws Rejoin if the error code requires a rejoin, and Error for any other failure. */
+  /**
+   * Handles a coordinator's error code. Throws RejoinRequired if the member must rejoin, and Error for any other
+   * failure.
+   */
   check(errorCode: number): void {
     switch (errorCode) {
       case ErrorCode.NONE:

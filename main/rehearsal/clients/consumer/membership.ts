@@ -7,7 +7,10 @@ import type { GroupSession } from './group-session.ts';
 import type { AddTimelineMark } from './member-marks.ts';
 
 export type GroupMembership = {
-  /** Sends any join or heartbeat that is due. Call it in a loop. Throws Rejoin, or the error of a failed request. */
+  /**
+   * Sends any join or heartbeat request that is due. Call it in a loop. Throws RejoinRequired, or the error of a failed
+   * request.
+   */
   step(): Promise<void>;
   /** Triggers the assignment of partitions that were added to the topic. */
   refreshTopic(): void;
@@ -21,7 +24,10 @@ export type GroupMembershipOptions = Pick<GroupMemberOptions, 'runtime' | 'rando
   readonly addMark: AddTimelineMark;
 };
 
-/** Throws if the broker does not know the topic yet. A member that joined without it would be assigned nothing. */
+/**
+ * Refreshes the topic's metadata. Throws if the broker does not know the topic yet, because a member that joined
+ * without that metadata would be assigned nothing.
+ */
 export async function refreshTopicMetadata({ client, topic }: GroupMembershipOptions): Promise<void> {
   await client.refresh([topic]);
   if (client.topic(topic) === null) throw new Error(`the broker does not know the topic ${topic}`);

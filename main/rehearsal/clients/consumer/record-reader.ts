@@ -35,7 +35,7 @@ const fetchWaitMs = 200;
 const partitionMaxBytes = 65_536;
 const idleMs = 20;
 const retryMs = 60;
-/** The simulated application processes and reports fetched records in slices of this many. */
+/** The simulated application processes fetched records, and reports its progress, in groups of this many records. */
 const sliceRecords = 25;
 
 export class ConsumerPollLoop {
@@ -201,7 +201,10 @@ export class ConsumerPollLoop {
     if (workMs > 0) await pause(this.#options.runtime.clock, workMs);
   }
 
-  /** Returns false if one of the records is unprocessable and there is no dead letter topic. */
+  /**
+   * Sends the first unprocessable record, if any, to the dead letter topic. If there is no such topic, crashes the
+   * consumer and returns false.
+   */
   async #canHandle(partition: number, offsets: readonly number[], records: Buffer): Promise<boolean> {
     const { topic, firstUnhandled, deadLetterTopic, died, control, addMark } = this.#options;
     const offset = firstUnhandled(partition, offsets);

@@ -1,5 +1,5 @@
-// Tracks how a producer recovers after an error, for the timeline: the leader it last knew, the leader in each metadata
-// response, and the first acknowledgement afterwards. Holds at most one entry per partition.
+// Tracks, for the timeline, how a producer finds a partition's leader after an error: the last known leader, the leader
+// in each metadata response, and the first acknowledgement afterwards. Holds at most one entry per partition.
 
 export type LeaderDiscoveryEvent =
   /** A metadata response arrived. `leader` is −1 if the partition has no leader. */
@@ -17,7 +17,10 @@ type Search = { readonly topic: string; readonly partition: number; leader: numb
 export class LeaderDiscoveryTracker {
   readonly #searches = new Map<string, Search>();
 
-  /** Records a failed attempt. `leader` is the broker that the client believed to be the leader. */
+  /**
+   * Starts tracking a partition after a failed produce attempt. `leader` is the broker that the client believed to be
+   * the leader.
+   */
   failed(topic: string, partition: number, leader: number): void {
     const key = `${topic}-${partition}`;
     if (!this.#searches.has(key)) this.#searches.set(key, { topic, partition, leader });

@@ -7,7 +7,7 @@ import { noSequence, ProducerBatch, type SendCallback } from './producer-batch.t
 export class PartitionQueue {
   readonly topic: string;
   readonly partition: number;
-  /** Waiting to be sent, retries first. */
+  /** The batches that are waiting to be sent. Batches to be retried come first. */
   readonly waiting: ProducerBatch[] = [];
   /** Batches that have a sequence but no final outcome, whether in flight or awaiting a retry. Sorted by sequence. */
   readonly unanswered: ProducerBatch[] = [];

@@ -11,7 +11,7 @@ export type SendOutcome =
       readonly type: 'acknowledged';
       readonly topic: string;
       readonly partition: number;
-      /** −1 with acks=0, and for a duplicate whose offset the broker no longer knows. */
+      /** The record's offset. It is −1 with acks=0, and for a duplicate whose offset the broker no longer knows. */
       readonly offset: number;
       readonly attempts: number;
     }
@@ -22,7 +22,9 @@ export type SendOutcome =
       /** Kafka's error name. */
       readonly error: string;
       readonly message: string;
-      /** Whether the record may be in the log anyway, because at least one attempt was not definitely rejected. */
+      /**
+       * Whether the record may be in the log despite the error, because the outcome of at least one attempt is unknown.
+       */
       readonly mayBeWritten: boolean;
       readonly attempts: number;
     };

@@ -38,7 +38,7 @@ export class ProducerMetadata {
     this.#options = options;
   }
 
-  /** −1 until an id is assigned, and always for a non-idempotent producer. */
+  /** The producer id. It is −1 until InitProducerId has succeeded, and always −1 for a non-idempotent producer. */
   get producerId(): number {
     return this.#producerId;
   }
@@ -52,7 +52,7 @@ export class ProducerMetadata {
     return !this.#options.settings.enableIdempotence || this.#producerId >= 0;
   }
 
-  /** Idempotent producers raise their epoch themselves (KIP-360). */
+  /** Increments the producer epoch locally, without InitProducerId, as idempotent producers do (KIP-360). */
   raiseEpoch(): void {
     // Exhausting the epochs would require a new producer id, but no workload runs long enough for that.
     this.#producerEpoch = Math.min(this.#producerEpoch + 1, producerEpochMax);
@@ -63,7 +63,7 @@ export class ProducerMetadata {
     this.#isStale = true;
   }
 
-  /** Records that the metadata was just refreshed. */
+  /** Marks the metadata as fresh and saves the time of the refresh. */
   noteFresh(): void {
     this.#isStale = false;
     this.#refreshedMs = this.#options.clock.monotonicMs();
@@ -96,7 +96,7 @@ export class ProducerMetadata {
         this.#producerEpoch = answer.producerEpoch;
       }
     } catch {
-      // No broker is reachable. The records wait until the retry after the backoff.
+      // No broker is reachable. The queued records wait until the request is retried after the backoff.
     }
     this.#isInitializing = false;
     this.#answered(this.#producerId >= 0, settings.retryBackoffMs);

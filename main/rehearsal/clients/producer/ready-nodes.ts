@@ -36,7 +36,10 @@ export class NodeReadinessTracker {
     return false;
   }
 
-  /** Returns when to call `isReady` again, or Infinity while a connection attempt is pending and will call back. */
+  /**
+   * Returns when to call `isReady` again, or Infinity while a connection attempt is in progress, because its completion
+   * triggers a callback.
+   */
   retryAtMs(node: number): number {
     if (this.#connecting.has(node)) return Infinity;
     return Math.max(this.#options.client.connectableAtMs(node), this.#notBeforeMs.get(node) ?? 0);

@@ -48,8 +48,8 @@ export class RecordAccumulator {
   }
 
   /**
-   * Appends a record and returns the time at which its batch must be sent, or null if an earlier append already
-   * returned that time.
+   * Appends a record and returns the time at which its batch must be sent. Returns null if an earlier append to the
+   * batch already returned that time.
    */
   append(
     { topic, partition }: { readonly topic: string; readonly partition: number },
@@ -93,7 +93,10 @@ export class RecordAccumulator {
     return isUrgent ? 0 : batch.createdMs + this.#settings.lingerMs;
   }
 
-  /** Updates the compression estimate as Kafka does: it improves slowly and worsens quickly. */
+  /**
+   * Updates the estimated compression ratio as Kafka's producer does: the estimate falls in small steps and rises
+   * quickly.
+   */
   noteRatio(observed: number): void {
     if (observed < this.#ratio) this.#ratio = Math.max(this.#ratio - compressionRatioImproveStep, observed);
     else this.#ratio = Math.min(1, Math.max(this.#ratio + compressionRatioWorsenStep, observed));

@@ -347,7 +347,8 @@ export class Sender {
 
   #giveUp(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string): void {
     if (batch.isSettled) return;
-    // Later batches cannot continue this sequence: the broker either never saw it, or its state is unknown.
+    // A failed batch leaves a possible gap in the partition's sequence numbers, so later batches need a new producer
+    // epoch.
     if (batch.baseSequence !== noSequence) queue.needsNewEpoch = true;
     this.#accumulator.remove(queue, batch);
     this.counters.failed += batch.recordCount;

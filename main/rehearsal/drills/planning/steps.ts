@@ -60,7 +60,7 @@ function faultAction(step: DrillFileStep, path: DrillValuePath, planning: Planni
   if (typeof given?.[1] !== 'object') return null;
   const { kind: fault, broker, from: peers, direction, amounts } = given[1] as FaultStep;
   const { on } = faultKindDefinition(fault);
-  // The sender of a held message may be one of the drill's producers, whose name is its client id.
+  // The sender of a held message may be one of the drill's producers. A producer's name is also its client id.
   const producer = on === 'message' ? peers.find((each) => each in file.producers) : undefined;
   const from =
     producer === undefined ? peers.map((each) => planPeer(each, [...path, 'from'], planning)) : ['clients' as const];

@@ -119,7 +119,7 @@ function chart(
   const most = Math.max(1, ...run.samples.flatMap((sample) => names.map((name) => value(sample, name) ?? 0)));
   const y = (amount: number) => chartHeight - 18 - (amount / most) * (chartHeight - 32);
   const lines = names.map((name, index) => {
-    // Leave a gap where there is no measurement.
+    // Leave a gap in the curve where a sample has no measurement.
     let isPenUp = true;
     const points = run.samples.flatMap((sample) => {
       const amount = value(sample, name);

@@ -7,7 +7,7 @@ import type { RunEvidence } from './evidence.ts';
 import { longestOutageMs } from './outages.ts';
 import type { OffsetsByRecord } from './ledger.ts';
 
-/** A group counts as drained when its lag has fallen to this fraction of its peak. */
+/** A group's backlog counts as drained when its lag has fallen to this fraction of the peak lag. */
 const drainedShare = 0.02;
 
 export function computeProducerVerdict(

@@ -42,7 +42,7 @@ test("splits an election's duration into phases using journal events and client 
   // The old leader acknowledged one request before it rejected the next.
   const handedOver = { ...input, strays: [{ client, partition: 'payments-0', untilMs: 2130 }] };
   expect(findElections(handedOver)).toMatchObject([{ discoveryMs: 1375, totalMs: 2300 }]);
-  // The client found the new leader quickly, but it rejected writes until enough replicas were in sync.
+  // The client found the new leader quickly, but that leader rejected writes until enough replicas were in sync.
   const refused = {
     ...input,
     acknowledgements: [{ client, partition: 'payments-0', atMs: 40_000 }],

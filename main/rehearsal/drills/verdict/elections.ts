@@ -65,7 +65,8 @@ export function findElections(input: ElectionEvidence): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')
     .map((step) => step.startMs);
-  // A rolling restart is a single step, so also count each shutdown as a fault.
+  // A rolling restart is a single step that stops several brokers, so also count each broker shutdown or kill as a
+  // fault.
   for (const { entry, monotonicMs } of input.events) {
     if (entry.kind === 'process.stopping' || entry.kind === 'process.killed') faults.push(monotonicMs - input.originMs);
   }

@@ -34,7 +34,8 @@ export function findShortenedTimeouts({ plan, profile, events }: ShortTimeoutsIn
       } else if (entry.kind === 'broker.controlledShutdown') fenced.add(entry.brokerId);
       else if (entry.kind === 'broker.unfenced') fenced.delete(entry.brokerId);
       else if (entry.kind === 'quorum.prospective') found.add('controller.quorum.fetch.timeout.ms');
-      // A fenced broker leaves the ISR immediately. Any other broker leaves because of the lag timeout.
+      // A fenced broker is removed from the ISR immediately. A broker that is not fenced is removed because of
+      // replica.lag.time.max.ms.
       else if (entry.kind === 'partition.isrShrunk' && entry.changed.some((id) => !fenced.has(id)))
         found.add('replica.lag.time.max.ms');
     }
@@ -53,7 +54,10 @@ export function findShortenedTimeouts({ plan, profile, events }: ShortTimeoutsIn
   return [...found].map((setting) => ({ setting, defaultMs: defaultsMs[setting] }));
 }
 
-/** Returns the longest broker freeze. A freeze shorter than the request timeout does not trigger it. */
+/**
+ * Returns the duration of the longest broker freeze. Only a freeze that outlasts the request timeout makes requests
+ * time out.
+ */
 function longestFreezeMs(events: readonly JournalEvent[]): number {
   const frozenAtMs = new Map<number, number>();
   let longest = 0;

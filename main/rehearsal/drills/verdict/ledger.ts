@@ -80,7 +80,10 @@ function producerLedger(
   return entries.ledger();
 }
 
-/** A copier's group has committed past every input record by the end, so each loss counts as acknowledged. */
+/**
+ * Builds the ledger of a copier. By the end of the run its group has committed past every input record, so each input
+ * record without a copy counts as acknowledged and lost.
+ */
 function copierLedger({ plan, fates }: Pick<CopierLoad, 'plan' | 'fates'>, prefix: string): Ledger {
   const entries = new Entries(plan.name);
   for (const { partition, offset, copies } of fates) {

@@ -28,7 +28,7 @@ export function clearLogBasedMetrics(figures: DrillMetrics): DrillMetrics {
   );
 }
 
-/** Computes the metrics of each client and their totals. `brokenMs` is the time of the first fault. */
+/** Computes the metrics of each client, and the totals over all clients. `brokenMs` is the time of the first fault. */
 export function computeClientMetrics(
   producers: readonly ProducerVerdict[],
   groups: readonly GroupVerdict[],

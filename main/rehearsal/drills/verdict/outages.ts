@@ -39,14 +39,14 @@ export function firstFaultAtMs({
   return first?.startMs ?? 0;
 }
 
-/** Returns the part of a gap after `atMs`, if any. */
+/** Returns the part of an outage that lies after `atMs`, or an empty list if there is none. */
 function clippedTo(atMs: number, gap: ClientOutage): readonly ClientOutage[] {
   return gap.toMs <= atMs ? [] : [{ ...gap, fromMs: Math.max(gap.fromMs, Math.floor(atMs)) }];
 }
 
 /**
- * Returns, per partition, the union of the periods in which records waited too long or failed. Consecutive failures
- * form one gap, even if each record was rejected immediately.
+ * Returns the write outages of each partition: the merged periods in which records waited too long or failed.
+ * Consecutive failures form one outage, even if each record was rejected immediately.
  */
 export function findWriteOutages(
   client: string,
@@ -65,7 +65,7 @@ export function findWriteOutages(
       if (last !== undefined) last.isFailing = false;
       continue;
     }
-    // The records are in send order, so only the last gap can be extended.
+    // The records are in send order, so only the most recent outage can be extended.
     if (last !== undefined && (sentMs <= last.toMs || (isFailing && last.isFailing))) {
       last.toMs = Math.max(last.toMs, endMs);
       last.isFailing = isFailing;

@@ -9,7 +9,9 @@ import type { DrillMetrics } from './metrics.ts';
 export function summarizeVerdict(
   failure: string | null,
   producers: readonly ProducerVerdict[],
-  /** Excludes the incident's expectations, which the start of the sentence covers. */
+  /**
+   * The drill's expectations, without those about the incident. The start of the summary already covers the incident.
+   */
   expectations: readonly ExpectationResult[],
   incident: IncidentReport | null,
   measures: DrillMetrics,

@@ -48,7 +48,7 @@ test('expandKeyStream returns normalized shares, hottest first, for every kind o
   expect((zipf[0]?.share ?? 0) / (zipf[1]?.share ?? 1)).toBeCloseTo(2 ** 1.2, 9);
 });
 
-test('assigns each key to the partition that a producer would choose', () => {
+test('computeKeyLoad assigns each key to the partition that a producer would choose', () => {
   const load = computeKeyLoad(setup, keys);
   const expected = new Float64Array(12);
   for (const { key, share } of keys) {

@@ -11,7 +11,7 @@ export type KeyTrafficByPartition = {
   /** Null represents all keys that are not shown individually. */
   readonly key: string | null;
   readonly share: number;
-  /** The fraction of all records that this flow sends to each partition. */
+  /** For each partition, the fraction of all records that reach it with this key. */
   readonly to: ReadonlyMap<number, number>;
 };
 
@@ -36,7 +36,7 @@ export type SkewMetrics = {
   readonly hottestPartition: number;
   /** The load of the hottest partition divided by the average load. */
   readonly hottestOverEven: number;
-  /** Null if the median load is zero. */
+  /** The 99th percentile of the partition loads divided by the median, or null if the median is zero. */
   readonly p99OverMedian: number | null;
   /** The Gini coefficient: 0 if all partitions are equal, close to 1 if one receives everything. */
   readonly gini: number;
@@ -155,7 +155,10 @@ const calmBelow = 0.8;
 
 export type RequiredConsumerCount = { readonly members: number; readonly busiest: number };
 
-/** Returns the fewest consumers that keep up without composite keys, or null if no number up to `membersMax` does. */
+/**
+ * Returns the smallest number of consumers that keeps up with the stream without composite keys, or null if
+ * `membersMax` consumers or one consumer per partition are not enough.
+ */
 export function findRequiredConsumerCount(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],
@@ -198,7 +201,10 @@ function greatestCommonDivisor(one: number, other: number): number {
   return other === 0 ? one : greatestCommonDivisor(other, one % other);
 }
 
-/** Returns the keys that move when the partition count changes. Their new records may be read before their old ones. */
+/**
+ * Returns the keys that move to another partition when the partition count changes. Consumers may read a moved key's
+ * new records before its old ones.
+ */
 export function findMovedKeys(
   keys: readonly HashedKey[],
   before: number,

@@ -11,7 +11,10 @@ import type { MessageTypes } from '../../schemas/protobuf/message-types.ts';
 const [version, uncompressed, zlib] = [3, 0, 5];
 const headerBytes = 18;
 const payloadBytesMax = 16 * 1024 * 1024;
-/** Deflate expands at most about 1,000 times, so the limit is checked after every 4 MB of output at the latest. */
+/**
+ * Compressed input is inflated in chunks of this size. Deflate expands data at most about 1,000 times, so the output
+ * size limit is checked at least once per 4 MB of output.
+ */
 const chunkBytes = 4096;
 
 export function hasGlueFraming(bytes: Uint8Array): boolean {

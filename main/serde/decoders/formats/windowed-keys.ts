@@ -11,7 +11,10 @@ const layouts = {
 } as const;
 
 export type WindowKind = keyof typeof layouts;
-/** Longest suffix first, because a session key also ends like the key of a time window. */
+/**
+ * The window kinds, ordered by suffix length with the longest first, because the end of a session window's key also
+ * looks like a time window's suffix.
+ */
 export const windowKinds: readonly WindowKind[] = ['session-window', 'window-store', 'time-window'];
 
 export const windowLabels: Readonly<Record<WindowKind, string>> = {
@@ -23,7 +26,7 @@ export const windowLabels: Readonly<Record<WindowKind, string>> = {
 export type WindowedKey = {
   readonly key: Uint8Array;
   readonly window: readonly (readonly [name: string, time: TimeValue])[];
-  /** Whether the window lies between 2001 and 2100. Other bytes rarely pass this test. */
+  /** Whether the window lies between the years 2001 and 2100. Bytes that are not window timestamps rarely do. */
   readonly isPlausible: boolean;
 };
 

@@ -1,5 +1,6 @@
-// Converts Avro bytes to editable JSON. Readers normally omit union branch names, but two branches can look the same,
-// such as a string and an enum, or two records with the same fields. In that case the branches are named. Pure.
+// Converts Avro bytes to editable JSON. The Avro decoder normally omits union branch names, but two branches can look
+// the same, such as a string and an enum, or two records with the same fields. Such values are wrapped in their branch
+// name. Pure.
 
 import { parseJson } from '../../json/json-tree.ts';
 import { SchemaProblem } from '../byte-reader.ts';

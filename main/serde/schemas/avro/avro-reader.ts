@@ -14,7 +14,10 @@ type Read = (reader: ByteReader) => unknown;
 const blocksItemsMax = 1_000_000;
 const depthMax = 200;
 
-/** Which union values are wrapped in their type name, as in Avro's JSON encoding: {"string": "text"}. */
+/**
+ * Selects which union values are wrapped in their type name, as in Avro's JSON encoding: {"string": "text"}. `alike`
+ * wraps only the values of branches that look the same as another branch in JSON.
+ */
 type NamedBranches = 'none' | 'alike' | 'all';
 
 type ReadBytes = (bytes: Uint8Array, from: number) => unknown;
@@ -73,7 +76,10 @@ function bytesOf(reader: ByteReader): Uint8Array {
 class Compiler {
   readonly #named: NamedBranches;
   hasNamed = false;
-  /** A record can contain itself, so recursive references look up their reader at read time. */
+  /**
+   * The decode function of each record type. A record can contain itself, so a recursive reference looks up the
+   * function only when it decodes a value.
+   */
   readonly #records = new Map<AvroType, { read: Read | null }>();
 
   constructor(named: NamedBranches) {

@@ -1,5 +1,5 @@
-// Encodes JSON as Avro binary data. Accepts everything that the reader displays: formatted decimals, dates and times,
-// and union values without a branch name. Pure.
+// Encodes JSON as Avro binary data. Accepts the forms that the Avro decoder displays: formatted decimals, dates and
+// times, and union values without a branch name. Pure.
 
 import { bytesOfUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
@@ -29,7 +29,10 @@ export function createAvroWriter(type: AvroType): (value: Json) => Uint8Array<Ar
   };
 }
 
-/** Consumers treat each record of a union as a different event, so the writer does not guess between them. */
+/**
+ * Thrown when a value matches several record types of a union equally well. Consumers treat each record type as a
+ * different event, so the encoder does not guess.
+ */
 class AmbiguousBranch extends ValueProblem {
   constructor(path: ValuePath, names: readonly string[]) {
     const listed = names.length > 3 ? `${names.length} types` : names.join(' and ');
@@ -118,8 +121,8 @@ class AvroWriter {
     for (const [position, index] of fitting.entries()) {
       const problem = this.#place.attempt(() => this.#branch(branches, index, value));
       if (problem instanceof AmbiguousBranch) throw problem;
-      // Keep trying branches if the next candidate is a record: only records can be ambiguous, and they are listed
-      // first. A default value always uses the first branch that it matches.
+      // After a match, also try the next candidate branch if it is a record type. Only record types can be ambiguous,
+      // and they are listed first. A default value always uses the first branch that it matches.
       const hasRival = !this.#isDefault && isRecord(branches[fitting[position + 1] ?? -1]);
       if (problem === null && written.size === 0 && !hasRival) return;
       if (problem === null) written.set(index, this.out.writtenFrom(start));
@@ -217,7 +220,10 @@ class AvroWriter {
     return whole;
   }
 
-  /** Returns null if the text is not a date or time. It may still be the raw number. */
+  /**
+   * Parses a date or time into the units of the logical type. Returns null if the text is not a date or time, in which
+   * case it may be the raw number.
+   */
   #moment(logical: LogicalType, text: string): bigint | null {
     if (logical.kind === 'decimal' || logical.kind === 'uuid') return null;
     const nanoseconds = logical.kind === 'time' ? parseTimeOfDay(text) : this.#momentOf(logical, text);

@@ -8,7 +8,10 @@ import { findBestMatchingBranches, candidateBranches, branchName, unwrapNamedBra
 
 type Chosen = { readonly index: number; readonly value: Json };
 
-/** Returns the bare value, or wraps it in the branch name if the writer would not choose this branch for it. */
+/**
+ * Returns the value as it is if the Avro encoder would choose the branch at `index` for it. Otherwise wraps the value
+ * in that branch's name.
+ */
 export function wrapInBranchNameIfNeeded(branches: readonly AvroType[], index: number, value: Json): Json {
   const branch = branches[index];
   if (branch === undefined) return value;
@@ -28,7 +31,10 @@ function writableBranches(branches: readonly AvroType[], value: Json): readonly 
   return findBestMatchingBranches(branches, writable, value);
 }
 
-/** Finds the branch of a value that is wrapped in its branch name, or is still incomplete. */
+/**
+ * Picks the union branch for a value that no branch can encode as it is: the branch that the value is wrapped in by
+ * name, or else the most likely branch for an incomplete value.
+ */
 function unwritableBranch(branches: readonly AvroType[], value: Json): Chosen | null {
   const [first] = candidateBranches(branches, value);
   return unwrapNamedBranch(branches, value) ?? (first === undefined ? null : { index: first, value });

@@ -1,5 +1,5 @@
-// Confluent's serializers write a value whose whole schema is `bytes` as it is, without the length that Avro puts
-// before it. These functions convert between that form and Avro's. Pure.
+// When a value's whole Avro schema is `bytes`, Confluent's serializers write the raw bytes without Avro's length
+// prefix. These functions add and remove that prefix. Pure.
 
 import { ByteReader } from '../byte-reader.ts';
 import { ByteWriter } from '../byte-writer.ts';

@@ -97,7 +97,9 @@ export function initialFormValue(type: FormType, depth = 0): Json {
 /** Bounds the recursion for a type that requires itself. */
 const blankDepthMax = 5;
 
-/** Whether the type needs no input of its own: a container or a single-valued enum. */
+/**
+ * Whether the form needs no input for the type itself, because the type is a record, list, map or single-valued enum.
+ */
 function needsNoInput(type: FormType): boolean {
   if (type.kind === 'enum') return type.symbols.length === 1;
   return type.kind === 'record' || type.kind === 'list' || type.kind === 'map';

@@ -7,7 +7,10 @@ import { mayMatchType, type FormField, type FormType } from './form-type.ts';
 
 /** Bounds the recursion for a schema that references itself directly. */
 const stepsMax = 20;
-/** Bounds the number of nested alternatives, which multiply. A subschema with more of them is edited as JSON. */
+/**
+ * The maximum number of alternatives built for one subschema, because nested alternatives multiply. A subschema with
+ * more alternatives is edited as JSON.
+ */
 const optionsMax = 2000;
 
 /** `steps` counts the enclosing choices, and `options` all alternatives that were built for one subschema. */

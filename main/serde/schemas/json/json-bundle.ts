@@ -1,5 +1,5 @@
 // Rewrites a JSON Schema and the schemas it refers to as one document in which every `$ref` is a pointer into `$defs`.
-// The validator, the form and the generator then need to know nothing about base URIs, and cannot disagree on them.
+// The validator, the form and the generator therefore need not resolve base URIs, and cannot resolve them differently.
 // Pure.
 
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
@@ -19,14 +19,17 @@ const mapKeywords: ReadonlySet<string> = new Set([
   'dependencies',
   'dependentSchemas',
 ]);
-/** Keywords that only serve to find a schema. */
+/** Keywords that only identify a schema as the target of references. */
 const addressKeywords: ReadonlySet<string> = new Set([
   ...['$id', 'id', '$anchor', '$dynamicAnchor', '$recursiveAnchor', '$defs', 'definitions'],
 ]);
 /** Dynamic references are resolved like `$ref`: an extending schema does not redirect them. */
 const referenceKeywords: ReadonlySet<string> = new Set(['$ref', '$recursiveRef', '$dynamicRef']);
 
-/** A reference that cannot be resolved is kept, so that only the values that need it are refused. */
+/**
+ * Bundles a schema and its references into one document. An unresolvable `$ref` is left in place, so that validation
+ * fails only for the values that reach it.
+ */
 export function bundleJsonSchema(document: Json, references: readonly JsonReference[]): Json {
   return new Bundler(new JsonSchemaRefResolver(document, references)).bundle();
 }
@@ -87,8 +90,8 @@ class Bundler {
 }
 
 /**
- * Whether a keyword holds a custom object, such as OpenAPI's `components`. The validator would index it as a schema and
- * fail on the ids in it.
+ * Whether a keyword holds a custom object, such as OpenAPI's `components`. The validator would index such an object as
+ * a schema and fail on the ids inside.
  */
 function isCustomObject(keyword: string, value: Json): boolean {
   return isObject(value) && !['const', 'default', 'dependentRequired'].includes(keyword);

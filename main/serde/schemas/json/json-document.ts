@@ -1,5 +1,5 @@
-// Reads a JSON Schema from pasted text or a registry response. Further schemas in the text are those that the first one
-// refers to, by their `$id`. Pure.
+// Parses a JSON Schema from pasted text or a registry response. The first schema in the text is the main one, and it
+// can refer to the following schemas by their `$id`. Pure.
 
 import { isObject, JsonProblem, parseJson, type Json } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';

@@ -19,7 +19,9 @@ export class JsonSchemaRefResolver {
   readonly root: JsonLocation;
   /** Keyed by URI, which includes a fragment only for anchors. */
   readonly #places = new Map<string, JsonLocation>();
-  /** Keyed by the name of the reference. A name is valid in every document, whatever its base URI. */
+  /**
+   * The referenced schemas by reference name. A name can be used in every document, whatever the document's base URI.
+   */
   readonly #named = new Map<string, JsonLocation>();
 
   constructor(document: Json, references: readonly JsonReference[]) {
@@ -77,7 +79,10 @@ export class JsonSchemaRefResolver {
   }
 }
 
-/** Returns the location of a subschema. One with its own `$id` is a document and the base of its references. */
+/**
+ * Returns the location of a subschema. A subschema with its own `$id` counts as a separate document, and that id is the
+ * base URI of its references.
+ */
 export function locateSubschema(outer: JsonLocation, json: Json): JsonLocation {
   const id = isObject(json) && json !== outer.document ? (json.get('$id') ?? json.get('id')) : null;
   if (typeof id !== 'string' || /^#|#./.test(id)) return { ...outer, json };

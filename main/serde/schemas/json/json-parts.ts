@@ -2,7 +2,10 @@
 
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
 
-/** Follows a reference of a bundled schema. Returns `true`, the schema that allows everything, if it is unresolved. */
+/**
+ * Resolves a `$ref` in a bundled schema. Returns `true`, the schema that allows everything, if the target does not
+ * exist.
+ */
 export function resolveReference(root: Json, reference: string): Json {
   if (reference === '#') return root;
   const definitions = isObject(root) ? root.get('$defs') : undefined;

@@ -13,7 +13,7 @@ import type { MessageType } from './message-types.ts';
 export type ConnectType = {
   readonly kind: 'decimal' | 'date' | 'time';
   readonly fields: readonly string[];
-  /** Describes the text form. */
+  /** A description of the text format in which a value is entered. */
   readonly words: string;
   /** Returns null if the fields have no text form, such as a date without a year. */
   readonly read: (fields: Members) => DecimalValue | TimeValue | null;

@@ -64,7 +64,7 @@ export type MessageField = {
   readonly isGroup: boolean;
   readonly isPacked: boolean;
   readonly isRequired: boolean;
-  /** If false, the type's default value is not written. */
+  /** Whether the field tracks presence. If it does not, a value equal to the type's default is not written. */
   readonly hasPresence: boolean;
   readonly oneof: string | null;
 };
@@ -82,7 +82,10 @@ export class MessageTypes {
   readonly #enums = new Map<string, EnumType>();
   /** Keyed by the full name of the extended message. */
   readonly #extensions = new Map<string, Declared[]>();
-  /** Messages whose fields are not resolved yet. Recursion would overflow the stack on a long chain of types. */
+  /**
+   * The messages whose fields are not resolved yet. A work list is used because recursion would overflow the stack on a
+   * long chain of types.
+   */
   readonly #unresolved: { readonly fullName: string; readonly fields: Map<number, MessageField> }[] = [];
 
   /**
@@ -108,7 +111,10 @@ export class MessageTypes {
     this.#roots = rootsOf((isMainFirst ? first : this.#mainFile()) ?? first);
   }
 
-  /** The full names of the main file's message types, which are the ones that framing can identify. */
+  /**
+   * The full names of the main file's message types. Only these types can be identified by the message indexes in
+   * Confluent's framing.
+   */
   get ownNames(): readonly string[] {
     return declaredNames(this.#roots.flatMap(withNested));
   }

@@ -19,8 +19,8 @@ export function fileFeatures({ syntax, options }: ProtoFile): ProtoEditionFeatur
 }
 
 /**
- * Applies the feature options of a file or field to the inherited features. They apply in any syntax, because a
- * registry that receives a compiled descriptor drops its edition but keeps its features.
+ * Applies the feature options of a file or field to the inherited features. The options are applied whatever the file's
+ * `syntax`, because a registry that receives a compiled descriptor drops the edition but keeps the features.
  */
 export function applyFeatureOptions(
   inherited: ProtoEditionFeatures,

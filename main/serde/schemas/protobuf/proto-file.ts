@@ -1,7 +1,7 @@
 // The syntax tree of a .proto file, without comments. Pure.
 
 export type ProtoFile = {
-  /** Null if omitted, which means proto2. For an edition, its year. */
+  /** The file's `syntax`, or the year of its edition. Null if the file declares neither, which means proto2. */
   readonly syntax: string | null;
   readonly packageName: string | null;
   readonly imports: readonly string[];

@@ -53,7 +53,7 @@ export class ProtoNameResolver {
     }
   }
 
-  /** Throws InvalidSchema. */
+  /** Like `find`, but throws InvalidSchema if the name is not found. */
   require(name: string, scope: string): NamedType {
     const found = this.find(name, scope);
     if (found !== null) return found;

@@ -19,7 +19,7 @@ import {
 } from './proto-file.ts';
 import { isQuoted, ProtoTokens } from './proto-tokens.ts';
 
-/** Throws InvalidSchema. */
+/** Parses one .proto file. Throws InvalidSchema. */
 export function parseProto(text: string): ProtoFile {
   return new ProtoParser(text).file();
 }
@@ -76,7 +76,8 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'edition':
-          // Confluent's registry cannot parse editions either. They are accepted for decoding and encoding messages.
+          // Reject editions when a schema is registered, as Confluent's registry does. Editions are accepted for
+          // decoding and encoding messages.
           if (!isOneOfMany) tokens.fail('editions can’t be registered as text. Use syntax = "proto3" or "proto2"');
           tokens.expect('=');
           syntax = tokens.text();

@@ -131,7 +131,10 @@ export class ProtoReader {
     }
   }
 
-  /** The values of absent fields. A field that tracks presence has none. */
+  /**
+   * Returns the default values of a message's fields, which apply when a field is absent. A field that tracks presence
+   * has no default.
+   */
   #defaultsOf(type: MessageType): Members {
     const known = this.#defaults.get(type);
     if (known !== undefined) return known;

@@ -62,7 +62,8 @@ class ProtoWriter {
         if (one !== undefined) this.#field(out, field, one.value);
         else if (field.isRequired) this.#place.fail('this field is required');
       };
-      // Keep the internal fields of a well-known type out of error paths, since the user wrote only "1.5s".
+      // Keep the internal fields of a well-known type out of error paths, since the user wrote a single value such as
+      // "1.5s", not those fields.
       if (wellKnown === null) this.#place.within(one?.name ?? field.name, write);
       else write();
     }
