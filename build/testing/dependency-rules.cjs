@@ -143,7 +143,7 @@ module.exports = {
           tests,
           '^main/runtime/node/',
           // These test helpers are exempt because they build and read the files of the import tests.
-          '^main/serde/import/.*\\.test-kit\\.ts$',
+          '^main/serde/.*\\.test-(kit|data)\\.ts$',
           '^main/broker/process\\.ts$',
           '^main/(cluster|registry|rehearsal/clients|rehearsal/presets)/',
           '^main/host/(engine|embed)\\.ts$',

@@ -123,7 +123,7 @@ test('a topic, config and record created on the page are visible to clients, and
   await consumer.disconnect();
   await admin.disconnect();
 
-  const where = page.getByRole('combobox', { name: /Expression/ });
+  const where = page.getByRole('combobox', { name: 'Filter expression' });
   await where.fill('value.weight >= 12 and key == "box-7"');
   await where.press('Enter');
   await page.getByRole('grid', { name: 'Messages of shipments' }).getByRole('row', { name: /box-7/ }).click();

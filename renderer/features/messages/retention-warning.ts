@@ -1,7 +1,7 @@
 // Decides whether records are older than a topic's retention before they are written. Pure.
 
 import { formatPeriod } from '../../text/format.ts';
-import { readConfigs } from '../partition/retention-forecast.ts';
+import { readConfigs } from '../../state/retention-configs.ts';
 
 type Config = { readonly name: string; readonly value: string | null };
 

@@ -23,10 +23,10 @@
     forecastDeletions,
     forecastSegmentRoll,
     countSegmentOffsets,
-    readConfigs,
     type SegmentRetention,
     forecastRetention,
   } from './retention-forecast.ts';
+  import { readConfigs } from '../../state/retention-configs.ts';
 
   type Props = {
     view: PartitionView;

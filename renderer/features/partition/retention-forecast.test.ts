@@ -5,9 +5,9 @@ import {
   forecastDeletions,
   forecastSegmentRoll,
   countSegmentOffsets,
-  readConfigs,
   forecastRetention,
 } from './retention-forecast.ts';
+import { readConfigs } from '../../state/retention-configs.ts';
 
 const hour = 3_600_000;
 const segment = (baseOffset: number, next: number | null, newest: number, logBytes = 100): SegmentView => ({

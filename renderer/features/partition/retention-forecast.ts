@@ -2,16 +2,7 @@
 // configs.
 
 import type { SegmentView } from '../../../main/contract/endpoints/segments.ts';
-
-export type RetentionConfigs = {
-  readonly deletes: boolean;
-  readonly compacts: boolean;
-  /** Retention limits. −1 means no limit. */
-  readonly retentionMs: number;
-  readonly retentionBytes: number;
-  readonly segmentMs: number;
-  readonly segmentBytes: number;
-};
+import type { RetentionConfigs } from '../../state/retention-configs.ts';
 
 export type SegmentRetention = {
   readonly segment: SegmentView;
@@ -20,22 +11,6 @@ export type SegmentRetention = {
   /** Whether the next retention check will delete the segment because the log exceeds retention.bytes. */
   readonly isOverSize: boolean;
 };
-
-export function readConfigs(
-  configs: readonly { readonly name: string; readonly value: string | null }[],
-): RetentionConfigs {
-  const value = (name: string): string => configs.find((config) => config.name === name)?.value ?? '';
-  const number = (name: string): number => (value(name) === '' ? -1 : Number(value(name)));
-  const policies = value('cleanup.policy').split(',');
-  return {
-    deletes: policies.includes('delete'),
-    compacts: policies.includes('compact'),
-    retentionMs: number('retention.ms'),
-    retentionBytes: number('retention.bytes'),
-    segmentMs: number('segment.ms'),
-    segmentBytes: number('segment.bytes'),
-  };
-}
 
 /** Returns a segment's largest timestamp, falling back to the file's modification time. */
 export function newestTimestampMs(segment: SegmentView): number {
