@@ -30,10 +30,7 @@ export class AssignmentState {
   /** The fetch position of each partition at the time of the application's last poll. */
   #polled: ReadonlyMap<number, number> = new Map();
   #nextCommitMs = 0;
-  /**
-   * The most recent assignment passed to `take`, kept so that `retryPending` can repeat the call if fetching the
-   * committed offsets fails.
-   */
+  /** The assignment of a `take` that has not succeeded yet, or null. `retryPending` repeats the call with it. */
   #pending: readonly number[] | null = null;
 
   constructor(options: AssignmentStateOptions) {
